@@ -31,12 +31,6 @@ def uses_mandates(tx: Transaction) -> bool:
     return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
 
 
-def name_employer(tx: Transaction, organisation_id: int) -> str:
-    """The name of the organisation for which somebody takes part; empty if they are a member themselves."""
-    organisation = tx.organisations.get(organisation_id)
-    return "" if organisation.is_person else organisation.name
-
-
 def list_reporting_groups(tx: Transaction) -> list[Group]:
     """The groups that have to write an update for every meeting."""
     return [g for g in tx.groups.all() if g.kind is GroupKind.WORKING and g.state not in ENDED_STATES]

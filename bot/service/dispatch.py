@@ -22,6 +22,7 @@ from bot.commands.registry import Registry
 from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.home.commands.start import add_introduction
+from bot.home.listed_commands import is_listed
 from bot.people.identities import identify_sender
 from bot.people.picked import introduce_picked
 from bot.phrases import Speech, Speeches, fit_speeches
@@ -224,7 +225,10 @@ class Dispatcher:
         def work(tx: Transaction) -> Reply | MustWrite:
             ctx = self._build_context(tx, request, command)
             if command is None:
-                return answer_unknown(request, self.registry.find_nearest(request.command), ctx.speech)
+                nearest = [
+                    near for near in self.registry.find_nearest(request.command) if is_listed(tx, near)
+                ]
+                return answer_unknown(request, nearest, ctx.speech)
             reply = run_reading(ctx, self.registry.keywords)
             if isinstance(reply, Reply) and command.reads and ctx.in_chat and not ctx.has_pages:
                 return show_in_parts(ctx, reply)

@@ -24,7 +24,7 @@ from bot.domain.spelling import read_number
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
-from bot.facts.groups import name_employer
+from bot.facts.people import name_organisation
 from bot.facts.votes import list_open_votes
 from bot.groups.cards import lifecycle, overview, updates
 from bot.groups.cards.joining import find_purpose
@@ -123,7 +123,7 @@ def _describe_update(tx: Transaction, update: Update, visit: Visit, *, runs: boo
     ]
     home = update.author_organisation_id
     about = (
-        name_employer(tx, home) if home else updates.name_source(tx, update, speech),
+        name_organisation(tx, home) if home else updates.name_source(tx, update, speech),
         _format_age(update.posted_at, tx.now, visit),
         speech.words("edited") if update.version > 1 else "",
     )
@@ -168,7 +168,7 @@ def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Spee
             (
                 tx.people.member(held.member_id).name,
                 speech.name("role", held.role.value).capitalize(),
-                name_employer(tx, held.organisation_id),
+                name_organisation(tx, held.organisation_id),
             )
             for held in in_charge
         ],

@@ -8,8 +8,9 @@ from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.mandates import sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.votes.endorsements import Subject
-from bot.facts.groups import list_last_representatives, name_employer
+from bot.facts.groups import list_last_representatives
 from bot.facts.organisations import has_organisations
+from bot.facts.people import name_organisation
 from bot.groups.cards.lifecycle import render_gaps
 from bot.groups.cards.mandates import build_progress_chart, choose_text, render_objective
 from bot.phrases import Speech
@@ -90,7 +91,7 @@ def render_summary(tx: Transaction, group: Group, speech: Speech, *, names: bool
 
 def _describe_officer(tx: Transaction, held: Membership, speech: Speech) -> str:
     name = tx.people.member(held.member_id).name
-    employer = name_employer(tx, held.organisation_id)
+    employer = name_organisation(tx, held.organisation_id)
     role = speech.name("role", held.role.value)
     return f"{name} ({employer}): {role}" if employer else f"{name}: {role}"
 
@@ -125,7 +126,7 @@ def _build_table(tx: Transaction, people: Iterable[Sequence[Membership]], speech
     rows = tuple(
         (
             tx.people.member(roles[0].member_id).name,
-            *([name_employer(tx, roles[0].organisation_id)] if employers else ()),
+            *([name_organisation(tx, roles[0].organisation_id)] if employers else ()),
             ", ".join(speech.name("role", held.role.value) for held in roles),
         )
         for roles in people

@@ -51,8 +51,7 @@ def show_profile(ctx: Context) -> Reply:
         if (unit := ctx.tx.organisations.get(d.organisation_id)).parent_id is None
         and ctx.tx.community.has_group_vote(unit)
     )
-    pairs: tuple[tuple[str, Cell], ...] = (
-        (ctx.speech.words("You"), Strong(member.name)),
+    belonging: tuple[tuple[str, Cell], ...] = (
         (
             ctx.speech.words("Organisation"),
             (own.name, " · ", name_voting_rights(ctx.tx, own, ctx.speech))
@@ -60,6 +59,12 @@ def show_profile(ctx: Context) -> Reply:
             else ctx.speech.words("not confirmed yet"),
         ),
         (ctx.speech.words("You vote for"), votes_for or "—"),
+    )
+    if ctx.tx.community.is_of_people:
+        belonging = () if own else belonging[:1]
+    pairs: tuple[tuple[str, Cell], ...] = (
+        (ctx.speech.words("You"), Strong(member.name)),
+        *belonging,
         (ctx.speech.words("Groups"), groups or "—"),
         (ctx.speech.words("Language"), ctx.speech.name("language", member.language)),
         (ctx.speech.words("Time zone"), member.zone),

@@ -87,7 +87,7 @@ def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -
     if silent := [group.name_in(speech.language) for group in without if group not in shared]:
         body.append(speech.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, speech)))
     title = speech.words("Updates for {meeting}", meeting=meeting)
-    return speech.card(title, *body, endorsements.render_not_endorsed(speech))
+    return speech.card(title, *body, *endorsements.render_shared(tx, speech))
 
 
 def _join_groups(names: Sequence[str], speech: Speech) -> str:

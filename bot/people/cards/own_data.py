@@ -8,6 +8,7 @@ from datetime import timedelta
 from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, Kept
 from bot.domain.prompts.prompts import Prompt
+from bot.facts.people import name_organisation
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
@@ -64,8 +65,7 @@ def write_period(period: timedelta, speech: Speech) -> str:
 def summarise_data(
     tx: Transaction, member: Member, stored: Mapping[Kept, Sequence[StoredRow]], speech: Speech
 ) -> Fields:
-    at = member.organisation_id
-    organisation = tx.organisations.get(at).name if at is not None else ""
+    organisation = name_organisation(tx, member.organisation_id)
     known = ", ".join(filter(None, (member.name, organisation, member.mail)))
     pairs = (
         (

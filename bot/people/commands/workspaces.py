@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.params import ORGANISATION
 from bot.commands.registry import Router
 from bot.domain.people.people import IdentityKey
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
+from bot.facts.organisations import has_organisations
 from bot.people.cards.workspaces import name_workspace
 from bot.people.workspaces import admit_workspace
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Strong, Style
+from bot.views import Form, Strong, Style
 
 router = Router()
 
@@ -53,6 +56,12 @@ def show_workspace(ctx: Context) -> Reply:
     )
 
 
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Asks for the workspace's organisation only if the members are organisations."""
+    params = ctx.command.params if has_organisations(ctx.tx) else ctx.command.params[:1]
+    return build_form(ctx, replace(ctx.command, params=params), values)
+
+
 @router.command(
     "admit",
     Action.ADMINISTER,
@@ -70,6 +79,7 @@ def show_workspace(ctx: Context) -> Reply:
         replace(ORGANISATION, label=marked("Its organisation"), optional=True, after="of"),
     ),
     title="Admit a workspace",
+    form=_build_form,
     submit="Admit",
 )
 def admit(ctx: Context) -> Reply:
