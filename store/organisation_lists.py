@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from typing import Any
 
 from sqlalchemy import bindparam, insert, select, update
 
@@ -54,22 +56,21 @@ def _listed_people(organisation: int, row: OrganisationRow) -> Iterator[Person]:
         (Rank.ALTERNATE, row.alternate, ""),
     ):
         if name:
-            fields = {"name": name, "mail": mail, "language": row.language}
-            yield organisation, rank, {field: word for field, word in fields.items() if word}
+            yield organisation, rank, {"name": name, "mail": mail, "language": row.language}
+
+
+def build_listed_row(
+    organisation: int | None, fields: Mapping[str, str], language: str, zone: str, at: datetime
+) -> dict[str, Any]:
+    """The row of a person on a list. No platform overwrites what the list says about them."""
+    row = build_member_row(fields["name"], fields["language"] or language, zone, at, fields["mail"])
+    own = ",".join(sorted(field for field, word in fields.items() if word))
+    return {**row, "organisation_id": organisation, "own": own}
 
 
 def _add_people(sql: Sql, people: Sequence[Person], language: str, zone: str) -> None:
-    """Adds the people and their mandates. No platform overwrites what the list says about them."""
-    values = [
-        {
-            **build_member_row(
-                fields["name"], fields.get("language", language), zone, sql.now, fields.get("mail", "")
-            ),
-            "organisation_id": organisation,
-            "own": ",".join(sorted(fields)),
-        }
-        for organisation, _, fields in people
-    ]
+    """Adds the people and their mandates."""
+    values = [build_listed_row(own, fields, language, zone, sql.now) for own, _, fields in people]
     sql.execute(insert(members), values)
     first = min(organisation for organisation, *_ in people)
     added = select(members.c.id, members.c.organisation_id, members.c.folded)
