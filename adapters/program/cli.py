@@ -31,6 +31,29 @@ class What(StrEnum):
 HostOption = Annotated[str, typer.Option(help="Address to listen on.")]
 FileArgument = Annotated[Path, typer.Argument(exists=True, dir_okay=False, readable=True)]
 PortOption = Annotated[int, typer.Option(help="Port to listen on.", min=1, max=65535)]
+ColumnsOption = Annotated[
+    list[str] | None,
+    typer.Option(
+        metavar="HEADING=MEANING",
+        help="What a column contains, such as person, organisation, class, group or none.",
+    ),
+]
+ClassesOption = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--class", metavar="WORD=CLASS", help="The class that a word means; =CLASS for empty cells."
+    ),
+]
+RolesOption = Annotated[
+    list[str] | None, typer.Option(metavar="WORD=ROLE", help="The role that a word means.")
+]
+SameOption = Annotated[
+    list[str] | None, typer.Option(metavar="NAME=OTHER", help="A name on the list means a known one.")
+]
+AllNewOption = Annotated[bool, typer.Option("--all-new", help="All other similar names are new.")]
+SkipOption = Annotated[bool, typer.Option("--skip-problems", help="Leave out the lines with problems.")]
+DryRunOption = Annotated[bool, typer.Option("--dry-run", help="Print what it would add, and load nothing.")]
+PeopleOption = Annotated[bool, typer.Option("--people", help="A list with one line per person.")]
 FilesArgument = Annotated[list[Path], typer.Argument(help="Ballots: a BLT file or a spreadsheet.")]
 MethodOption = Annotated[Method, typer.Option(help="How to count.")]
 SeatsOption = Annotated[int | None, typer.Option(help="Seats to fill; by default those in the file.", min=1)]
@@ -79,7 +102,8 @@ def build(program: Program) -> typer.Typer:
     setup_options.add_commands(app)
     _add_running(app, program)
     _add_data(app, program)
-    _add_people(app, program)
+    _add_lists(app, program)
+    _add_secretary(app, program)
     _add_database(app, program)
     _add_record(app, program)
     _add_platforms(app)
@@ -182,34 +206,57 @@ def _add_data(app: typer.Typer, program: Program) -> None:
         typer.echo(write_community(read_community(*find(file))), nl=False)
 
 
-def _add_people(app: typer.Typer, program: Program) -> None:
+def _add_lists(app: typer.Typer, program: Program) -> None:
     organisations = typer.Typer(no_args_is_help=True, help="The organisations on the list.")
     app.add_typer(organisations, name="organisations")
 
     @organisations.command("load")
-    def load_organisations(file: FileArgument) -> None:
-        """Load organisations from a spreadsheet or a CSV file."""
+    def load_organisations(
+        file: FileArgument,
+        column: ColumnsOption = None,
+        class_: ClassesOption = None,
+        role: RolesOption = None,
+        same: SameOption = None,
+        all_new: AllNewOption = False,
+        skip_problems: SkipOption = False,
+        dry_run: DryRunOption = False,
+    ) -> None:
+        """Load organisations, or people with their groups, from a spreadsheet or a CSV file."""
         from adapters.file_problems import place_problem
+        from adapters.program.organisation_lists import ListOptions, OptionsRefused, suggest_options
+        from bot.domain.people.organisation_import import ListUnclear
         from bot.domain.tables import ListRefused
 
+        options = ListOptions(
+            column or (), class_ or (), role or (), same or (), all_new, skip_problems, dry_run
+        )
         try:
-            typer.echo(program.load_organisations(file))
+            typer.echo(program.load_organisations(file, options))
+        except OptionsRefused as refused:
+            typer.echo(str(refused), err=True)
+            raise typer.Exit(2) from None
         except ListRefused as refused:
             for problem in refused.problems:
                 typer.echo(str(place_problem(file.name, problem)), err=True)
+            if isinstance(refused, ListUnclear):
+                typer.echo(suggest_options(refused), err=True)
             raise typer.Exit(2) from None
 
     @organisations.command("sample")
-    def sample() -> None:
+    def sample(people: PeopleOption = False) -> None:
         """Print a list to fill in. It has a line for each class of your community."""
         from adapters.community import find, read_community
         from adapters.program.settings import read_settings
-        from bot.domain.people import organisation_import
+        from bot.domain.people.organisation_import import write_people_sample, write_sample
 
+        community = read_community(*find(read_settings().community))
+        is_of_people = people or community.is_of_people
         typer.echo(
-            organisation_import.write_sample(read_community(*find(read_settings().community)).kinds), nl=False
+            write_people_sample(community) if is_of_people else write_sample(community.kinds), nl=False
         )
 
+
+def _add_secretary(app: typer.Typer, program: Program) -> None:
     @app.command("invite-secretary")
     def invite_secretary(name: str) -> None:
         """Print a code for a new secretary, valid for 24 hours."""

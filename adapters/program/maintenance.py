@@ -12,14 +12,14 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
+from adapters.program.organisation_lists import ListOptions, describe_plan, plan_list
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.record.files import Files, find_scope, sign_files, write_record
-from adapters.text.catalogues import load_speeches
 from adapters.text_files import read_table_text
 from bot.domain.community import Succession
+from bot.domain.people.list_plans import Plan
 from bot.domain.people.organisation_import import LARGEST, TOO_LARGE, OrganisationList
-from bot.domain.spelling import quote_text
 from bot.domain.tables import ListRefused
 from bot.people import founding, organisation_import
 from bot.people.erasure import ErasureForecast, forecast_erasures
@@ -59,17 +59,15 @@ class Maintenance:
             return []
         return [*_describe_changes("Groups", groups), *_describe_changes("Seats", seats)]
 
-    def load_organisations(self, file: Path) -> str:
+    def load_organisations(self, file: Path, options: ListOptions) -> str:
         settings = read_settings()
         with file.open("rb") as source:
             content = source.read(LARGEST + 1)
         if len(content) > LARGEST:
             raise ListRefused([TOO_LARGE])
         table = read_table_text(content)
-        organisations, (added, known) = run(_load_list(settings, table.text))
-        lines = [f"Added {added} organisations; {known} were on the list before and stay as they are."]
-        if organisations.unread:
-            lines.append(f"Columns left out: {', '.join(map(quote_text, organisations.unread))}.")
+        listed, plan = run(_load_list(settings, table.text, options))
+        lines = list(describe_plan(file.name, listed, plan, is_done=not options.is_dry_run))
         if table.note:
             lines.append(f"Check the list ({table.note}).")
         return "\n".join(lines)
@@ -170,16 +168,18 @@ def _describe_changes(what: str, changes: Succession) -> Iterator[str]:
             yield f"{what} {change}: {', '.join(slugs)}."
 
 
-async def _load_list(settings: Settings, text: str) -> tuple[OrganisationList, tuple[int, int]]:
+async def _load_list(settings: Settings, text: str, options: ListOptions) -> tuple[OrganisationList, Plan]:
     """Reads a list on a snapshot and then loads it, so that votes wait only for the loading."""
+
+    def load(tx: Transaction) -> tuple[OrganisationList, Plan]:
+        listed, plan = plan_list(tx, text, options)
+        organisation_import.load_plan(tx, plan, None)
+        return listed, plan
+
     async with open_checked_store(settings, Clock()) as store:
         await store.run(lambda tx: _require_community(tx, settings))
-        organisations = await store.read(
-            lambda tx: organisation_import.read_organisations(tx, text, load_speeches())
-        )
-        return organisations, await store.run(
-            lambda tx: organisation_import.load_organisations(tx, organisations.rows)
-        )
+        preview = await store.read(lambda tx: plan_list(tx, text, options))
+        return preview if options.is_dry_run else await store.run(load)
 
 
 async def _begin_epoch(settings: Settings) -> Restored:

@@ -29,6 +29,7 @@ from bot.domain.votes import stamps
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import UNOPENED_STATES
 from bot.facts import votes as facts
+from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
 from bot.phrases import Speech
 from bot.ports import Overloaded, Transaction
 from bot.requests import Args, Reply, Request
@@ -40,6 +41,8 @@ from bot.votes.cards import ballot_forms, remark_forms
 log = logging.getLogger("plenary.web")
 _BALLOT = re.compile(r"vote(\d{1,9})(?:#.*)?", re.DOTALL)
 _COMMANDS = all_commands(()).commands
+LARGEST_OF_SECRETARIES = 12 * LONGEST_ON_A_PAGE + forms.LARGEST
+"""Bytes of a secretary's form. The longest list fits, even if each character is encoded as twelve."""
 _LINK = "link/"
 """Begins the `at` of a form that a link has opened. Nothing is stored then, so the link is read again."""
 
@@ -52,9 +55,11 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     visit = await site.visit(request)
     if "fewer" in request.query_params:
         return await fewer_mails.answer_link(site, request, visit) or site.redirect("/sign-in")
-    if visit.session and forms.is_too_long(request):
+    if visit.session and forms.is_too_long(request) and not visit.runs:
         return await refuse_too_long(site, request, visit)
-    form = forms.drop_unused_inputs(await site.read_unchecked_form(request))
+    session.refuse_foreign(request.headers, site.url)
+    most = LARGEST_OF_SECRETARIES if visit.runs else forms.LARGEST
+    form = forms.drop_unused_inputs(await forms.read_fields(request, most))
     command, args = forms.parse_form(form)
     if visit.session is None:
         return unsent_forms.keep_form(site, form)

@@ -1,24 +1,33 @@
-"""Reads a list of organisations in the community's languages, and adds the new ones."""
+"""Reads a list of organisations or people in the community's languages, and adds what is new."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
-from bot.domain.community import OrganisationRow
+from bot.domain.community import GroupEntry, GroupKind, OrganisationRow
 from bot.domain.counting.motion import NO, YES
-from bot.domain.keys import Key
-from bot.domain.people.organisation_import import (
-    COLUMNS,
-    Chosen,
-    Names,
-    OrganisationList,
-    name_choice,
-    read_list,
-)
-from bot.domain.people.people import Platform
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import IN_CHARGE, Group, GroupState, Role
+from bot.domain.keys import Key, join_key
+from bot.domain.people.delegations import Rank
+from bot.domain.people.list_choices import Chosen, name_choice
+from bot.domain.people.list_lines import Names, find_kind
+from bot.domain.people.list_plans import Entry, Plan
+from bot.domain.people.organisation_import import COLUMNS, OrganisationList, read_list
+from bot.domain.people.people import Member, Platform
+from bot.domain.people.people_lists import fold_role
 from bot.domain.spelling import fold_text
 from bot.facts.organisations import select_new_rows
+from bot.facts.people import find_claim
+from bot.facts.prompts import list_secretary_ids, replan_prompts, tell
+from bot.groups.joining import join_group, represent_leads
+from bot.groups.lifecycle import plan_next_step
+from bot.groups.names import make_slug
+from bot.people.claims import end_waiting
+from bot.people.enrolment import enrol
+from bot.people.list_planning import index_organisations
 from bot.people.merging import ask_whether_same
+from bot.people.prompts import CONFIRMED
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 
@@ -26,27 +35,40 @@ from bot.ports import Transaction
 def read_organisations(
     tx: Transaction, text: str, speeches: Speeches, chosen: Chosen = ()
 ) -> OrganisationList:
-    """Reads a list of organisations. Its columns may be named in any language of the community.
+    """Reads a list. Its columns and roles may be named in English and in any language of the community.
 
-    `chosen` are the values that somebody chose for wrong ones; classes are remembered from earlier lists.
-    Raises ListRefused with all problems.
+    `chosen` says how the list is meant; classes are remembered from earlier lists. Raises ListRefused with
+    all problems.
     """
-    known = tuple(organisation.name for organisation in tx.organisations.all())
-    spoken = tuple(map(speeches, tx.community.languages))
+    community = tx.community
+    spoken = tuple(map(speeches, dict.fromkeys((*community.languages, "en"))))
     truths = tuple(
         (fold_text(speech.name("choice", key)), key == YES) for speech in spoken for key in (YES, NO)
     )
     languages = tuple(
         (name, code)
-        for code in tx.community.languages
+        for code in community.languages
         for speech in spoken
         for name in speech.names("language", code)
     )
-    columns = list_column_names(spoken)
+    remembered = tx.organisations.list_class_words().items()
     earlier = (
-        (name_choice("class", word), kind) for word, kind in tx.organisations.list_class_words().items()
+        (name_choice("class", word), kind)
+        for word, kind in remembered
+        if not find_kind(community.kinds, word)
     )
-    return read_list(text, tx.community.kinds, columns, known, truths, languages, (*earlier, *chosen))
+    return read_list(
+        text,
+        community.kinds,
+        list_column_names(spoken),
+        tuple(organisation.name for organisation in tx.organisations.all() if not organisation.is_person),
+        truths,
+        languages,
+        (*earlier, *chosen),
+        roles=list_role_names(spoken, is_of_people=community.is_of_people),
+        former=tuple(index_organisations(tx)),
+        is_of_people=community.is_of_people,
+    )
 
 
 def list_column_names(spoken: Iterable[Speech]) -> Names:
@@ -55,7 +77,84 @@ def list_column_names(spoken: Iterable[Speech]) -> Names:
         (fold_text(word), column)
         for column in COLUMNS
         for word in (column, *(word for speech in speeches for word in speech.names("column", column)))
+        if column == "name" or fold_text(word) != "organisation"
     )
+
+
+def list_role_names(spoken: Sequence[Speech], *, is_of_people: bool) -> Names:
+    """The words for ranks and roles. “Representative” is a role here, although it may head the delegates."""
+    ranks = () if is_of_people else tuple(Rank)
+    names = [(word, rank.value) for rank in ranks for s in spoken for word in s.names("column", rank.value)]
+    names += [(word, role.value) for role in Role for s in spoken for word in s.names("role", role.value)]
+    names += [(speech.words("member"), Role.REPRESENTATIVE.value) for speech in spoken]
+    names += [(role.value, role.value) for role in Role]
+    return tuple((fold_role(word), role) for word, role in names)
+
+
+def load_plan(tx: Transaction, plan: Plan, by: int | None) -> None:
+    """Carries out a plan. `by` is None on the command line. It sends no invitations."""
+    load_organisations(tx, plan.organisations)
+    if not plan.people:
+        return
+    homes = {organisation.name: organisation.id for organisation in tx.organisations.all()}
+    members = {entry: _load_person(tx, entry, homes, by) for entry in plan.people}
+    # A group needs a founder, and the operator may load a list before there is a secretary.
+    founder = by or (*list_secretary_ids(tx), *(member.id for member in members.values()))[0]
+    for name in plan.groups:
+        names = ((tx.community.languages[0], name),)
+        founded = tx.groups.found(GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, ()), founder)
+        tx.log.append("group-founded", Key.GROUP.of(founded.id), {"group": founded.slug}, by)
+    groups = {group.name_in(tx.community.languages[0]): group for group in tx.groups.all()}
+    for entry, member in members.items():
+        for name, role in entry.places:
+            _give_role(tx, groups[name], member, role, by)
+    joined = {groups[name].id for entry in members for name, _ in entry.places}
+    for group in (group for group in tx.groups.all() if group.id in joined):
+        represent_leads(tx, group)
+        plan_next_step(tx, group)
+        tx.slots.touch(Key.GROUP.of(group.id))
+    if any(entry.places or entry.rank for entry in members):
+        replan_prompts(tx)
+
+
+def _load_person(tx: Transaction, entry: Entry, homes: Mapping[str, int], by: int | None) -> Member:
+    home = None if tx.community.is_of_people else homes[entry.organisation]
+    member = entry.member
+    if member is None:
+        defaults = (tx.community.languages[0], tx.community.zone)
+        member = tx.people.member(
+            tx.people_lists.add_person(entry.name, entry.mail, entry.language, home, defaults)
+        )
+    elif entry.mail and not member.mail and not tx.accounts.of_member(member.id):
+        tx.people.correct(member.id, mail=entry.mail)
+    if member.organisation_id is None:
+        member = _confirm(tx, member, home, by)
+    if entry.rank:
+        tx.delegations.appoint(expect(home), member.id, entry.rank, None)
+    return member
+
+
+def _confirm(tx: Transaction, member: Member, home: int | None, by: int | None) -> Member:
+    """Confirms somebody for their organisation, or without one as a member in their own right."""
+    if (claim := find_claim(tx, member)) and not tx.join_wishes.of_member(
+        member.id
+    ):  # a wish is answered too
+        tell(tx, join_key("confirmed", claim.id), CONFIRMED, claim.id, [member.id])
+    if home is None:
+        return enrol(tx, member)
+    tx.people.set(member.id, organisation_id=home)
+    tx.log.append("claim-confirmed", Key.MEMBER.of(member.id), {"organisation": home}, by)
+    return end_waiting(tx, member.id)
+
+
+def _give_role(tx: Transaction, group: Group, member: Member, role: Role, by: int | None) -> None:
+    home = expect(member.organisation_id)
+    if role in IN_CHARGE or role is Role.GUEST:
+        tx.memberships.join(group.id, member.id, home, role)
+        tx.log.append("role-given", Key.GROUP.of(group.id), {"member": member.id, "role": role.value}, by)
+    else:  # an earlier line may have made an approved group active
+        now = tx.groups.get(group.id) if group.state is GroupState.APPROVED else group
+        join_group(tx, now, member.id, home, role)
 
 
 def load_organisations(tx: Transaction, rows: Sequence[OrganisationRow]) -> tuple[int, int]:

@@ -29,3 +29,41 @@ def test_a_list_is_loaded_into_a_database_that_has_never_been_served(forker: For
 
     with server:
         assert server.cli("report", "--weeks", "1") is not None
+
+
+def test_options_say_how_a_list_of_people_is_meant(forker: Forker, tmp_path: Path) -> None:
+    server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
+    lines = (
+        "Who,Where,Sort,Team,Job\nAda Alder,Harbour Aid,Trust,Drones,Chair\nBen Birch,Harbor Aid,,Drones,\n"
+    )
+    (tmp_path / "list.csv").write_text(lines, "utf-8")
+    load = ["organisations", "load", "list.csv"]
+
+    def refuse(*options: str) -> str:
+        code, words = server.run(*load, *options)
+        assert code == 2
+        return words
+
+    assert "`Whom`: the list has no such column; did you mean `Who`?" in refuse("--column", "Whom=person")
+    assert "did you mean `ngo`?" in refuse("--class", "Trust=ngoo")
+    for column in ("Who=person", "2=organisation", "Sort=class", "Job=role"):
+        load += ["--column", column]
+    assert '--class "WORD=CLASS", --role "WORD=ROLE"' in refuse()
+    load += ["--class", "Trust=NGO", "--class", "=ngo", "--role", "Chair=lead"]
+    assert "`Harbor Aid` is nearly `Harbour Aid`" in refuse()
+    assert "nothing is called `Haven`" in refuse("--same", "Harbor Aid=Haven", "--all-new")
+    assert "Would add 2 organisations" in server.cli(*load, "--all-new", "--dry-run")
+
+    said = server.cli(*load, "--same", "Harbor Aid=Harbour Aid")
+
+    assert "Added 1 organisations" in said
+    assert "Added 2 people" in said
+    assert "Added 1 groups and 2 roles" in said
+    assert "No delegate is named for: `Harbour Aid`" in said
+
+
+def test_the_list_of_people_to_fill_in_can_be_loaded_as_it_is(forker: Forker, tmp_path: Path) -> None:
+    server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
+    (tmp_path / "list.csv").write_text(server.cli("organisations", "sample", "--people"), "utf-8")
+
+    assert "Added 2 groups and 3 roles" in server.cli("organisations", "load", "list.csv")

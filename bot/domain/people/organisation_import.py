@@ -1,8 +1,7 @@
-"""Reads a list of organisations from CSV and reports all problems at once."""
+"""Reads a list of organisations or of people from CSV and reports all problems at once."""
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -10,56 +9,78 @@ from functools import lru_cache
 from itertools import takewhile
 
 from bot.domain import tables
-from bot.domain.community import OrganisationKind, OrganisationRow
-from bot.domain.people.mail import is_address, read_address, split_address
-from bot.domain.people.organisation_columns import find_columns, find_misspelt, name_columns
-from bot.domain.refusal import Phrase, phrase
-from bot.domain.spelling import (
-    LANGUAGE,
-    clean_text,
-    find_nearest,
-    fold_text,
-    hash_json,
-    is_printable,
-    quote_text,
+from bot.domain.community import Community, OrganisationKind, OrganisationRow
+from bot.domain.people.list_choices import SKIP, Chosen, name_choice
+from bot.domain.people.list_lines import LONGEST_CELL, Line, Names, Problems, Words, ask_if_meant
+from bot.domain.people.list_lines import find_kind as find_kind  # noqa: PLC0414
+from bot.domain.people.mail import split_address
+from bot.domain.people.organisation_columns import (
+    EMPLOYER,
+    NAME_PARTS,
+    ORGANISATION_COLUMNS,
+    Column,
+    Table,
+    find_columns,
+    find_misspelt,
+    list_meanings,
+    split_table,
 )
+from bot.domain.people.people_lists import Addresses, PersonLine, read_people
+from bot.domain.refusal import phrase
+from bot.domain.spelling import find_nearest, fold_text, quote_text
 from bot.domain.tables import ListRefused, Problem
-from bot.domain.typed_words import split_texts
 
 LARGEST = 5_000_000
 """Longest list, in characters."""
 MOST_ROWS, MOST_COLUMNS = 50_000, 1_000
 _MOST_LINES = 4 * MOST_ROWS
 """Spreadsheets also write their empty rows."""
+MOST_PEOPLE = 5_000
+"""Lines of a list of people. Everybody else waits while they are loaded."""
 _MOST_FAULTS = 500
-"""After so many, the rest of a list is not read."""
-COLUMNS = ("name", "class", "parent", "votes", "delegate", "alternate", "mail", "language")
-_HEADER = f"`{','.join(COLUMNS)}`"
-_ABOVE = 10
-"""Most lines above the header, such as a title."""
-_LONGEST = 200
-_ERROR = re.compile(r"#[¡¿]?[A-ZÁÉÍÓÚ0-9/]+[!?]|#N/[AD]|Err:\d+")
-"""What spreadsheets show for a formula with an error, in several languages."""
+"""After so many different ones, the rest of a list is not read."""
+COLUMNS = (*list_meanings(is_of_people=False), EMPLOYER)
+"""The columns whose headings are translated."""
+ORGANISATIONS_HEADER = ",".join(ORGANISATION_COLUMNS)
 _NEIGHBOURS = 8
 """How many names before and after a wrong one in the alphabet to compare with it."""
-_TRUTH = dict.fromkeys(("yes", "y", "oui", "true", "vrai", "1"), True) | dict.fromkeys(
-    ("no", "n", "non", "false", "faux", "0"), False
-)
 
 TOO_LARGE = Problem(0, phrase("larger than 5 MB"), phrase("split the list"))
 
-Names = tuple[tuple[str, str], ...]
-"""The possible names of columns, folded, and the column in COLUMNS that each means."""
 Truths = tuple[tuple[str, bool], ...]
 """More words for yes and no, folded."""
-Chosen = tuple[tuple[str, str], ...]
-"""The names of choices (see `name_choice`), and the value that was chosen."""
 
 
 @dataclass(frozen=True, slots=True)
 class OrganisationList:
     rows: tuple[OrganisationRow, ...]
-    unread: tuple[str, ...]
+    """one for each organisation. In a list of people, a registered organisation may have no class"""
+    lines: tuple[int, ...]
+    """the first line of each row"""
+    columns: tuple[Column, ...]
+    people: tuple[PersonLine, ...]
+    meanings: tuple[tuple[str, str, str], ...]
+    """each word for a class or a role: its column, the word, and what it means"""
+    notes: tuple[Problem, ...]
+    """what is not read, and why"""
+
+    @property
+    def unread(self) -> tuple[str, ...]:
+        return tuple(c.label for c in self.columns if not c.meaning and (c.heading or c.sample))
+
+    @property
+    def has_people(self) -> bool:
+        return _has_people(self.columns)
+
+
+class ListUnclear(ListRefused):
+    """A list has problems, which other meanings of its `columns` may solve."""
+
+    def __init__(self, problems: Iterable[Problem], columns: Sequence[Column], *, can_skip: bool) -> None:
+        super().__init__(problems)
+        self.columns = columns
+        self.can_skip = can_skip
+        """whether it helps to leave out the lines with problems"""
 
 
 @lru_cache(maxsize=1)
@@ -71,32 +92,47 @@ def read_list(
     truths: Truths = (),
     languages: Names = (),
     chosen: Chosen = (),
+    *,
+    roles: Names = (),
+    former: tuple[str, ...] = (),
+    is_of_people: bool = False,
 ) -> OrganisationList:
-    """The organisations of a list, in order. Raises ListRefused with all problems.
+    """The organisations and people of a list, in order. Raises ListRefused with all problems.
 
-    `known` are the names of registered organisations, which may be parents. `languages` are names with their
-    codes, and `chosen` the values that somebody chose for wrong ones. The last list is cached: it is
-    read on a snapshot first, because everybody waits for the one writer that loads it.
+    `known` are the names of registered organisations, which may be parents. `former` are their old names and
+    those whose membership has ended. `names`, `languages` and `roles` are words with their meanings. The last
+    list is cached: it is read on a snapshot first, because everybody waits for the one writer that loads it.
     """
-    table = _read_table(text)
+    header = f"`{write_people_header(is_of_people=True) if is_of_people else ORGANISATIONS_HEADER}`"
     called = dict(names)
-    header = max(
-        range(min(len(table), _ABOVE)), key=lambda at: (len(find_columns(table[at][1], called)), -at)
-    )
-    reading = _Reading(kinds, _TRUTH | dict(truths), languages, dict(chosen))
-    body = table[header + 1 :]
-    columns = reading.columns(*table[header], called, body)
-    if not reading.problems:
-        for line, cells in takewhile(lambda _: reading.faults < _MOST_FAULTS, body):
-            reading.take(line, columns, cells)
-        if reading.faults < _MOST_FAULTS:
-            reading.settle_parents(known)
+    table = split_table(_read_table(text, header), called)
+    words = Words(kinds, dict(truths), languages, dict(roles), dict(chosen))
+    columns = find_columns(table, called, words.chosen, is_of_people=is_of_people)
+    problems = [
+        *_check_headings(table.header[0], columns, called, is_of_people=is_of_people),
+        *_find_missing(table, columns, words, header, is_of_people=is_of_people),
+    ]
+    if problems:
+        raise ListUnclear(problems, columns, can_skip=False)
+    reading = _Reading(words, columns)
+    for line in table.above:
+        reading.notes.add(Problem(line, phrase("above the headings"), phrase("not read")))
+    for line, cells in takewhile(lambda _: reading.goes_on, table.body):
+        reading.take(line, cells)
+    can_skip = bool(reading.problems)
+    if reading.goes_on:
+        reading.settle_classes({fold_text(name) for name in (*known, *former)})
+        reading.settle_parents(known)
     if reading.problems:
-        raise ListRefused(reading.problems.values())
-    return OrganisationList(tuple(row for _, row in reading.rows), tuple(reading.unread))
+        raise ListUnclear(reading.problems.collect(), columns, can_skip=can_skip)
+    return reading.finish()
 
 
-def _read_table(text: str) -> list[tables.Row]:
+def _has_people(columns: Iterable[Column]) -> bool:
+    return any(column.meaning in NAME_PARTS for column in columns)
+
+
+def _read_table(text: str, header: str) -> list[tables.Row]:
     """The rows that are not empty. Refuses too many before it looks at any cell."""
     if len(text) > LARGEST:
         raise ListRefused([TOO_LARGE])
@@ -107,179 +143,206 @@ def _read_table(text: str) -> list[tables.Row]:
     if len(table) > MOST_ROWS:
         raise ListRefused([too_long])
     if not table:
-        raise ListRefused(
-            [Problem(1, phrase("an empty list"), phrase("begin with {header}", header=_HEADER))]
-        )
+        raise ListRefused([Problem(1, phrase("an empty list"), phrase("begin with {header}", header=header))])
     for line, cells in table:
         if any(cells[MOST_COLUMNS:]):
             what = phrase("more than {limit} columns", limit=MOST_COLUMNS)
-            raise ListRefused([Problem(line, what, phrase("the first line is {header}", header=_HEADER))])
+            raise ListRefused([Problem(line, what, phrase("the first line is {header}", header=header))])
         del cells[MOST_COLUMNS:]
     return table
+
+
+def write_people_header(*, is_of_people: bool) -> str:
+    """The usual first line of a list of people, in a community of people or of organisations."""
+    return "name,mail,group,role" if is_of_people else "name,organisation,class,mail,group,role"
+
+
+def write_people_sample(community: Community) -> str:
+    """A list of people to fill in."""
+    own = "" if community.is_of_people else f"Organisation 1,{community.kinds[0].slug},"
+    rows = [
+        write_people_header(is_of_people=community.is_of_people),
+        *([f"Ana Reyes,{own}ana@example.org,,delegate"] if own else ()),
+        f"Ana Reyes,{own}ana@example.org,Group 1,lead",
+        f"Tom Weber,{own}tom@example.org,Group 1; Group 2,member",
+    ]
+    return tables.MARK + "".join(f"{row}\n" for row in rows)
 
 
 def write_sample(kinds: Sequence[OrganisationKind]) -> str:
     """A list to fill in, with an organisation of each class. The first one uses all columns."""
     rows = [f"Organisation {at},{kind.slug},,,,,,\n" for at, kind in enumerate(kinds[1:], 2)]
     first = "Organisation 1,{},,,Ana Reyes,Tom Weber,ana@example.org,en\n"
-    return f"{tables.MARK}{','.join(COLUMNS)}\n{first.format(kinds[0].slug)}{''.join(rows)}"
+    return f"{tables.MARK}{ORGANISATIONS_HEADER}\n{first.format(kinds[0].slug)}{''.join(rows)}"
 
 
-def name_choice(column: str, value: str) -> str:
-    """The name of the choice of another value for a wrong one, the same wherever the value is written."""
-    return f"{column}_{hash_json(fold_text(value))[:12]}"
+def _check_headings(
+    line: int, columns: Sequence[Column], called: Mapping[str, str], *, is_of_people: bool
+) -> Iterator[Problem]:
+    """Finds two columns with one meaning, and headings with a slip."""
+    meanings = [column.meaning for column in columns]
+    checked = set(ORGANISATION_COLUMNS) & set(list_meanings(is_of_people=is_of_people)) - set(meanings)
+    missing = {word: meaning for word, meaning in called.items() if meaning in checked}
+    for column in columns:
+        word = quote_text(column.label)
+        if column.meaning and meanings.count(column.meaning) > 1:
+            what = phrase("{word} is one of two columns for {column}", word=word, column=column.meaning)
+            yield Problem(line, what, phrase("keep one"))
+        elif not (column.meaning or column.is_chosen) and (near := find_misspelt(column.heading, missing)):
+            yield Problem(line, phrase("an unknown column {word}", word=word), ask_if_meant(near))
 
 
-def _read_cell(cell: str) -> str:
-    """The text of a cell. A dash stands for nothing."""
-    text = cell and tables.clean_cell(cell)
-    return "" if tables.DASH.fullmatch(text) else text
-
-
-def _suggest_word(word: str, among: Iterable[str]) -> Phrase:
-    """Suggests the nearest known word, or lists all of them."""
-    words = tuple(among)
-    near = find_nearest(word, words)
-    return _ask_if_meant(near) if near else phrase("known here: {words}", words=", ".join(words))
-
-
-def _ask_if_meant(near: str) -> Phrase:
-    return phrase("did you mean {word}?", word=quote_text(near))
+def _find_missing(
+    table: Table, columns: Sequence[Column], words: Words, header: str, *, is_of_people: bool
+) -> Iterator[Problem]:
+    """Finds the columns that the list needs and lacks, and refuses too many people."""
+    line = table.header[0]
+    meanings = {column.meaning for column in columns}
+    begin = phrase("the first line is {header}", header=header)
+    if _has_people(columns):
+        if len(table.body) > MOST_PEOPLE:
+            yield Problem(0, phrase("more than {limit} lines", limit=MOST_PEOPLE), TOO_LARGE.remedy)
+        return
+    if "name" not in meanings:
+        yield Problem(line, phrase("no column {word}", word="`name`"), begin)
+    elif meanings & {"group", "role"}:
+        what = phrase("no column {word}", word="`person`")
+        yield Problem(line, what, phrase("groups and roles belong to a person"))
+    has_class = "class" in meanings or name_choice("class", "") in words.chosen
+    if not (has_class or is_of_people) and len(words.kinds) > 1:
+        remedy = phrase("add it; known here: {words}", words=", ".join(kind.slug for kind in words.kinds))
+        yield Problem(line, phrase("no column {word}", word="`class`"), remedy, column="class")
 
 
 @dataclass
 class _Reading:
     """Reads line after line, and collects all problems."""
 
-    kinds: tuple[OrganisationKind, ...]
-    truth: Mapping[str, bool]
-    languages: Names = ()
-    chosen: Mapping[str, str] = field(default_factory=dict)
-    problems: dict[str, Problem] = field(default_factory=dict)
-    """by what they say, so that a wrong value is reported once"""
+    words: Words
+    columns: tuple[Column, ...]
+    problems: Problems = field(default_factory=Problems)
+    notes: Problems = field(default_factory=Problems)
     rows: list[tuple[int, OrganisationRow]] = field(default_factory=list)
-    lines: dict[str, int] = field(default_factory=dict)
-    """line numbers by folded name; the first if a name appears more than once"""
-    first_rows: dict[str, OrganisationRow] = field(default_factory=dict)
-    """the first row of each organisation, by folded name"""
-    unread: list[str] = field(default_factory=list)
-    faults: int = 0
+    places: dict[str, int] = field(default_factory=dict)
+    """the index of each organisation's first row, by folded name"""
+    said: dict[str, dict[str, tuple[int, object]]] = field(default_factory=dict)
+    """what a list of people has said about each organisation, by column: the line and the value"""
+    people: list[PersonLine] = field(default_factory=list)
+    addresses: Addresses = field(default_factory=Addresses)
 
-    def note(
-        self,
-        line: int,
-        what: Phrase,
-        remedy: Phrase,
-        column: str = "",
-        value: str = "",
-        choices: tuple[str, ...] = (),
-    ) -> None:
-        """Adds a problem, or a line to the same one. Another value can be chosen for a `value`."""
-        self.faults += 1
-        new = Problem(line, what, remedy, (), column, value, choices)
-        before = self.problems.setdefault(repr((what, remedy)), new)
-        if line not in (before.line, *before.also[-1:]):
-            self.problems[repr((what, remedy))] = replace(before, also=(*before.also, line))
+    def __post_init__(self) -> None:
+        self._read = [(column.number - 1, column.meaning) for column in self.columns if column.meaning]
+        self._has_people = _has_people(self.columns)
+        is_classed = any(column.meaning == "class" for column in self.columns)
+        self._only_kind = self.words.kinds[0] if len(self.words.kinds) == 1 and not is_classed else None
 
-    def columns(
-        self, line: int, header: Sequence[str], called: Mapping[str, str], body: Sequence[tables.Row]
-    ) -> list[str]:
-        """The columns in the order of the file, "" for each that is ignored."""
-        columns = name_columns(header, called, body)
-        while columns and not clean_text(header[len(columns) - 1]):
-            columns.pop()
-        missing = {word: column for word, column in called.items() if column not in columns}
-        for column, cell in zip(columns, map(clean_text, header), strict=False):
-            if column and columns.count(column) > 1:
-                what = phrase(
-                    "{word} is one of two columns for {column}", word=quote_text(cell), column=column
-                )
-                self.note(line, what, phrase("keep one"))
-            elif cell and not column and (near := find_misspelt(cell, missing)):
-                self.note(
-                    line, phrase("an unknown column {word}", word=quote_text(cell)), _ask_if_meant(near)
-                )
-            elif cell and not column:
-                self.unread.append(cell)
-        if "name" not in columns:
-            what = phrase("no column {word}", word="`name`")
-            self.note(line, what, phrase("the first line is {header}", header=_HEADER))
-        if "class" not in columns and len(self.kinds) > 1 and name_choice("class", "") not in self.chosen:
-            what = phrase("no column {word}", word="`class`")
-            self.note(line, what, phrase("add it; known here: {words}", words=self._slugs()), "class")
-        return columns
+    @property
+    def goes_on(self) -> bool:
+        return len(self.problems) < _MOST_FAULTS
 
-    def _slugs(self) -> str:
-        return ", ".join(kind.slug for kind in self.kinds)
-
-    def take(self, line: int, columns: Sequence[str], cells: Sequence[str]) -> None:
-        if any(cell.strip() for cell in cells[len(columns) :]):
-            what = phrase("{cells} cells under {columns} columns", cells=len(cells), columns=len(columns))
-            self.note(line, what, phrase("put a cell that holds the delimiter in quotes"))
-        pairs = zip(columns, cells, strict=False)
-        written = {column: cell[: _LONGEST + 1] for column, cell in pairs if column and cell}
-        given = {column: self._clean(column, written.get(column, "")) for column in COLUMNS}
-        class_word = _read_cell(written.get("class", ""))
-        delegate, address = split_address(given["delegate"]) if given["delegate"] else ("", "")
-        row = OrganisationRow(
-            given["name"],
-            *self._kind(line, given["class"], given["votes"], alone="class" not in columns),
-            given["parent"],
-            delegate or given["delegate"],
-            given["alternate"] and (split_address(given["alternate"])[0] or given["alternate"]),
-            (read_address(given["mail"]) or given["mail"]) if given["mail"] else address,
-            self._language(line, given["language"]),
-            class_word if class_word != given["class"] else "",
+    def finish(self) -> OrganisationList:
+        return OrganisationList(
+            tuple(row for _, row in self.rows),
+            tuple(line for line, _ in self.rows),
+            self.columns,
+            tuple(self.people),
+            tuple((column, *use) for (column, _), use in self.words.used.items()),
+            self.notes.collect(),
         )
-        for what, remedy in (*_find_unsafe(written), *_find_faults(row)):
-            self.note(line, what, remedy)
+
+    def take(self, number: int, cells: Sequence[str]) -> None:
+        width = len(self.columns)
+        filled = ((meaning, cells[at]) for at, meaning in self._read if at < len(cells) and cells[at])
+        line = Line(number, {meaning: cell[: LONGEST_CELL + 1] for meaning, cell in filled}, self.words)
+        if any(cell.strip() for cell in cells[width:]):
+            what = phrase("{cells} cells under {columns} columns", cells=len(cells), columns=width)
+            line.refuse(what, phrase("put a cell that holds the delimiter in quotes"))
+        line.check_cells()
+        if self._has_people:
+            self._take_people(line)
+        else:
+            self._take_organisation(line)
+        for fault in line.faults:
+            if self._is_skipped(line):
+                self.notes.add(Problem(number, fault.what, phrase("left out")))
+            else:
+                self.problems.add(fault)
+
+    def _is_skipped(self, line: Line) -> bool:
+        return bool(line.faults) and SKIP in self.words.chosen
+
+    def _take_organisation(self, line: Line) -> None:
+        row = _read_organisation(line, self._only_kind or line.read_kind())
         name = fold_text(row.name)
-        if self.first_rows.setdefault(name, row) == row and name in self.lines:
-            return  # the same line again
-        self.rows.append((line, row))
-        first = self.lines.setdefault(name, line)
-        if first != line and name:
+        if name in self.places:
+            first, earlier = self.rows[self.places[name]]
+            if replace(earlier, class_word=row.class_word) == row:
+                return
             what = phrase("{word} is on line {line} already", word=quote_text(row.name), line=first)
-            self.note(line, what, phrase("keep one line for each organisation"))
+            line.refuse(what, phrase("keep one line for each organisation"))
+        if self._is_skipped(line):
+            return
+        if name:
+            self.places.setdefault(name, len(self.rows))
+        self.rows.append((line.number, row))
+        if row.mail and not row.delegate:
+            what = phrase("an address without a delegate’s name")
+            self.notes.add(Problem(line.number, what, phrase("the address is left out")))
 
-    def _clean(self, column: str, cell: str) -> str:
-        """The text of a cell, or what was chosen instead. A class of the community is never replaced."""
-        text = _read_cell(cell)
-        if not self.chosen or (column == "class" and find_kind(self.kinds, text)):
-            return text
-        return self.chosen.get(name_choice(column, text), text)
+    def _take_people(self, line: Line) -> None:
+        people = read_people(line)
+        for person in people:
+            self.addresses.check(line, person)
+        if line.read("name"):
+            self._take_employer(line)
+        if not self._is_skipped(line):
+            self.people += people
+            for person in people:
+                self.addresses.keep(person)
 
-    def _language(self, line: int, cell: str) -> str:
-        """The code of a language that is given by its code or its name: “fr-FR”, “French”."""
-        code = cell.lower().replace("_", "-")
-        if not cell or LANGUAGE.fullmatch(code):
-            return code
-        words = split_texts(cell)
-        named = {code for name, code in self.languages if _is_part(split_texts(name), words)}
-        if len(named) == 1:
-            return named.pop()
-        what = phrase("{word} is no language", word=quote_text(cell))
-        remedy = phrase("write its code, such as {example}", example="`en`, `fr`")
-        self.note(line, what, remedy, "language", cell)
-        return cell
+    def _take_employer(self, line: Line) -> None:
+        """Adds what a line says about a person's organisation. One of its lines is enough for each column."""
+        name = line.read("name")
+        key = fold_text(name)
+        if not key:
+            line.refuse(phrase("no name"), phrase("write the organisation’s name"))
+        kind = line.read_kind() if line.read("class") else None
+        parent = line.read_corrected("parent")
+        votes = line.read_votes()
+        values = {"class": kind, "parent": fold_text(parent) or None, "votes": votes}
+        given = {column: (line.number, value) for column, value in values.items() if value is not None}
+        said = given | self.said.get(key, {})
+        for column, (first, value) in said.items():
+            if values[column] not in (None, value):
+                what = phrase(
+                    "{word} is described differently on line {line}", word=quote_text(name), line=first
+                )
+                line.refuse(what, phrase("write the same in the column {column}", column=f"`{column}`"))
+        if self._is_skipped(line):
+            return
+        self.said[key] = said
+        if self.places.setdefault(key, len(self.rows)) == len(self.rows):
+            self.rows.append((line.number, OrganisationRow(name, "", votes=False)))
+        first, row = self.rows[self.places[key]]
+        if kind and not row.kind:
+            row = self._classify(row, kind, line.read_class_word(kind))
+        row = replace(row, parent=row.parent or parent, votes=row.votes if votes is None else votes)
+        self.rows[self.places[key]] = (first, row)
 
-    def _kind(self, line: int, name: str, votes: str, *, alone: bool) -> tuple[str, bool]:
-        """The class called `name` in any language, or the only class, and whether the organisation votes."""
-        kind = self.kinds[0] if alone and not name else find_kind(self.kinds, name)
-        if kind is None:
-            what = phrase("{word} is no class of organisations", word=quote_text(name))
-            self.note(
-                line,
-                what if name else phrase("no class"),
-                _suggest_word(name, (k.slug for k in self.kinds)),
-                "class",
-                name,
-            )
-        if votes and fold_text(votes) not in self.truth:
-            what = phrase("votes: {word} is neither yes nor no", word=quote_text(votes))
-            self.note(line, what, phrase("write yes, no or nothing"), "votes", votes)
-        default = kind is not None and kind.votes
-        return (kind.slug if kind else "", self.truth.get(fold_text(votes), default))
+    def _classify(self, row: OrganisationRow, kind: OrganisationKind, word: str = "") -> OrganisationRow:
+        has_own_votes = "votes" in self.said[fold_text(row.name)]
+        return replace(row, kind=kind.slug, votes=row.votes if has_own_votes else kind.votes, class_word=word)
+
+    def settle_classes(self, registered: set[str]) -> None:
+        """Gives a class to the organisations of a list of people that have none. Only new ones need it."""
+        for index, (number, row) in enumerate(self.rows if self._has_people else ()):
+            if row.kind:
+                continue
+            line = Line(number, {}, self.words)
+            if kind := self._only_kind or line.read_kind(is_needed=fold_text(row.name) not in registered):
+                self.rows[index] = (number, self._classify(row, kind))
+            for fault in line.faults:
+                self.problems.add(fault)
 
     def settle_parents(self, known: Iterable[str]) -> None:
         """Replaces each parent's name by its exact spelling. Reports unknown parents and cycles."""
@@ -287,7 +350,7 @@ class _Reading:
             fold_text(row.name): row.name for _, row in self.rows
         }
         alphabet = sorted(names)
-        for index, (line, row) in enumerate(takewhile(lambda _: self.faults < _MOST_FAULTS, self.rows)):
+        for index, (line, row) in enumerate(takewhile(lambda _: self.goes_on, self.rows)):
             parent = names.get(fold_text(row.parent))
             if parent and row.parent:
                 self.rows[index] = line, replace(row, parent=parent)
@@ -295,41 +358,44 @@ class _Reading:
                 place = bisect_left(alphabet, fold_text(row.parent))
                 around = alphabet[max(place - _NEIGHBOURS, 0) : place + _NEIGHBOURS]
                 near = find_nearest(row.parent, (names[key] for key in around))
-                remedy = _ask_if_meant(near) if near else phrase("give it a line of its own")
+                remedy = ask_if_meant(near) if near else phrase("give it a line of its own")
                 what = phrase("no organisation is called {word}", word=quote_text(row.parent))
-                self.note(line, what, remedy, "parent", row.parent if near else "", (near,) if near else ())
+                problem = Problem(line, what, remedy)
+                choosable = replace(problem, column="parent", value=row.parent, choices=(near or "",))
+                self.problems.add(choosable if near else problem)
         parents = {fold_text(row.name): fold_text(row.parent) for _, row in self.rows if row.parent}
-        for circle in takewhile(lambda _: self.faults < _MOST_FAULTS, _find_circles(parents)):
+        for circle in takewhile(lambda _: self.goes_on, _find_circles(parents)):
             word = quote_text(names[circle[0]])
             what = phrase("{word} is its own parent", word=word)
             if through := ", ".join(quote_text(names[key]) for key in circle[1:]):
                 what = phrase("{word} is its own parent, through {words}", word=word, words=through)
-            self.note(self.lines[circle[0]], what, phrase("the topmost organisation has no parent"))
+            line, _ = self.rows[self.places[circle[0]]]
+            self.problems.add(Problem(line, what, phrase("the topmost organisation has no parent")))
 
 
-@lru_cache
-def _list_kind_names(kind: OrganisationKind) -> set[str]:
-    return {fold_text(word) for word in (kind.slug, *dict(kind.names).values())}
-
-
-@lru_cache
-def find_kind(kinds: tuple[OrganisationKind, ...], name: str) -> OrganisationKind | None:
-    """The class with this name, or the only one that begins or ends so, as with “Red Crescent”."""
-    if named := next((kind for kind in kinds if fold_text(name) in _list_kind_names(kind)), None):
-        return named
-    words = split_texts(name)
-
-    def fits(called: Sequence[str]) -> bool:
-        return words == called[: len(words)] or (len(words) > 1 and words == called[-len(words) :])
-
-    fitting = [kind for kind in kinds if words and any(map(fits, map(split_texts, _list_kind_names(kind))))]
-    return fitting[0] if len(fitting) == 1 else None
-
-
-def _is_part(words: Sequence[str], line: Sequence[str]) -> bool:
-    """Whether a line has these words, one after the other."""
-    starts = range(len(line) - len(words) + 1)
-    return bool(words) and any(tuple(line[at : at + len(words)]) == tuple(words) for at in starts)
+def _read_organisation(line: Line, kind: OrganisationKind | None) -> OrganisationRow:
+    """Reads a line of a list of organisations."""
+    written = line.read("delegate")
+    delegate, address = split_address(written) if written else ("", "")
+    alternate = line.read("alternate")
+    votes = line.read_votes()
+    row = OrganisationRow(
+        line.read("name"),
+        kind.slug if kind else "",
+        bool(kind and kind.votes) if votes is None else votes,
+        line.read_corrected("parent"),
+        delegate or written,
+        alternate and (split_address(alternate)[0] or alternate),
+        line.read_mail() or address,
+        line.read_language(),
+        line.read_class_word(kind),
+    )
+    if not fold_text(row.name):
+        line.refuse(phrase("no name"), phrase("write the organisation’s name"))
+    if row.delegate and fold_text(row.delegate) == fold_text(row.alternate):
+        what = phrase("{word} is both delegate and alternate", word=quote_text(row.delegate))
+        line.refuse(what, phrase("name two people, or one"))
+    return row
 
 
 def _find_circles(parents: Mapping[str, str]) -> Iterator[list[str]]:
@@ -345,40 +411,3 @@ def _find_circles(parents: Mapping[str, str]) -> Iterator[list[str]]:
             walked = list(path)
             yield walked[walked.index(node) :]
         done.update(path)
-
-
-def _find_unsafe(written: Mapping[str, str]) -> Iterator[tuple[Phrase, Phrase]]:
-    """Content that is not allowed in any cell."""
-    for column, cell in written.items():
-        text = tables.clean_cell(cell)
-        if text.startswith(tables.FORMULA) and not tables.DASH.fullmatch(text):
-            what = phrase("{column}: {word} begins like a formula", column=column, word=quote_text(cell))
-            first = quote_text(text[0])
-            yield what, phrase("remove its first character, {character}", character=first)
-        elif _ERROR.fullmatch(cell.strip()):
-            what = phrase("{column}: {word} is the error of a formula", column=column, word=quote_text(cell))
-            yield what, phrase("write what belongs there")
-        elif not is_printable(text):
-            what = phrase("{column}: a line break or control character", column=column)
-            yield what, phrase("write it on one line")
-        if len(cell) > _LONGEST:
-            what = phrase(
-                "{column}: {word} is longer than {limit} characters",
-                column=column,
-                word=quote_text(cell),
-                limit=_LONGEST,
-            )
-            yield what, phrase("shorten it")
-
-
-def _find_faults(row: OrganisationRow) -> Iterator[tuple[Phrase, Phrase]]:
-    if not fold_text(row.name):
-        yield phrase("no name"), phrase("write the organisation’s name")
-    if row.mail and not is_address(row.mail):
-        yield (
-            phrase("{word} is no mail address", word=quote_text(row.mail)),
-            phrase("write one, such as {example}", example="`name@example.org`"),
-        )
-    if row.delegate and fold_text(row.delegate) == fold_text(row.alternate):
-        what = phrase("{word} is both delegate and alternate", word=quote_text(row.delegate))
-        yield what, phrase("name two people, or one")

@@ -9,6 +9,7 @@ from zipfile import ZipFile
 import pytest
 
 from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
+from bot.ports import Transaction
 from tests.adapters.spreadsheets.writers import xlsx
 from tests.adapters.web.rig import Browser, Page, Website
 
@@ -98,14 +99,52 @@ def test_a_file_that_is_no_list_is_refused_in_words(
     assert names(site) == before
 
 
+@pytest.mark.slow
 def test_the_longest_list_that_is_shown_can_be_loaded(site: Website, secretary: Browser) -> None:
-    lines = [f"Étoile №{n} à l’œuvre,ngo" for n in range(1800)]
+    lines = [f"Étoile №{n} à l’œuvre,ngo" for n in range(LONGEST_ON_A_PAGE // 20)]
     content = "\n".join(["name,class", *lines])[:LONGEST_ON_A_PAGE]
 
     loaded = secretary.press(uploads(secretary, content.rpartition("\n")[0].encode()), "Load them")
 
     assert "organisations are added" in loaded.text
-    assert "Étoile №1500 à l’œuvre" in names(site)
+    assert "Étoile №15000 à l’œuvre" in names(site)
+
+
+def test_a_large_community_is_loaded_with_its_roles_in_four_presses(
+    site: Website, secretary: Browser
+) -> None:
+    """The presses: open the lists, choose the file, *Look at it*, and *Load them*."""
+    wanted = {
+        (f"Person {n}", f"Circle {n % 35}", ("lead", "co-lead", "focal-point", "representative")[n // 35])
+        for n in range(130)
+    }
+    lines = [f"Person {n},Agency {n % 40},NGO,p{n}@example.org,,delegate" for n in range(40)]
+    for name, group, role in sorted(wanted):
+        n = int(name.split()[1])
+        lines.append(f"{name},Agency {n % 40},NGO,p{n}@example.org,{group},{role}")
+    before = names(site)
+
+    shown = uploads(
+        secretary, "\n".join(["Name,Organisation,Type,E-mail,Working group,Role", *lines]).encode()
+    )
+    loaded = secretary.press(shown, "Load them")
+
+    assert "130 people would be new. 40 organisations would be new. 35 groups would be new" in shown.text
+    assert "130 people are added" in loaded.text
+    assert len(names(site) - before) == 40
+    assert wanted <= site.run(list_roles)
+    unrepresented = site.run(
+        lambda tx: {o.name for o in tx.organisations.all() if o.id not in tx.delegations.list_represented()}
+    )
+    assert unrepresented <= before
+
+
+def list_roles(tx: Transaction) -> set[tuple[str, str, str]]:
+    return {
+        (tx.people.member(held.member_id).name, group.name_in("en"), held.role.value)
+        for group in tx.groups.all()
+        for held in tx.memberships.of_group(group.id)
+    }
 
 
 def test_an_old_spreadsheet_is_refused_with_what_helps(secretary: Browser) -> None:
@@ -124,7 +163,7 @@ def test_a_spreadsheet_may_hold_pictures(secretary: Browser) -> None:
 
 
 def test_a_file_larger_than_a_list_is_refused_with_what_helps(secretary: Browser) -> None:
-    assert "Load it in parts" in uploads(secretary, b"x" * 300_000).text
+    assert "Load it in parts" in uploads(secretary, b"x" * 600_000).text
     assert "larger than 5 MB; split the list" in uploads(secretary, b"x" * 5_000_000).text
 
 

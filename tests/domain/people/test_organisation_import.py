@@ -14,7 +14,7 @@ from adapters.text_files import read_table_text
 from bot.domain import spelling
 from bot.domain.community import OrganisationRow
 from bot.domain.people import organisation_import
-from bot.domain.people.organisation_import import COLUMNS, LARGEST
+from bot.domain.people.organisation_import import LARGEST, ORGANISATIONS_HEADER
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.tables import ListRefused, Problem
 from bot.people.organisation_import import list_column_names
@@ -401,7 +401,7 @@ def test_what_is_no_table_is_refused_at_once(source: bytes, line: int, what: str
 
 
 def test_the_columns_are_those_of_the_command_line() -> None:
-    assert ",".join(COLUMNS) == HEADER
+    assert ORGANISATIONS_HEADER == HEADER
 
 
 @given(st.binary(max_size=200) | st.text(max_size=200).map(lambda text: f"name,class\n{text}".encode()))
@@ -468,17 +468,65 @@ def test_the_type_of_an_organisation_is_its_class(column: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "unread"),
+    "text",
     [
-        ("Name,Organisation,class\nAna Reyes,Heron,ngo", "Name"),
-        ("Organization name,class,name\nHeron,ngo,Ana Reyes", "name"),
-        ("Nom,Nom de l’organisation,class\nAna Reyes,Heron,ngo", "Nom"),
+        "Name,Organisation,class\nAna Reyes,Heron,ngo",
+        "Organization name,class,name\nHeron,ngo,Ana Reyes",
+        "Nom,Nom de l’organisation,class\nAna Reyes,Heron,ngo",
+        "Prénom,Nom,Employeur,Catégorie\nAna,Reyes,Heron,ngo",
+        "Surname,First name,Company,Type\nReyes,Ana,Heron,ngo",
+        "Full name,First name,Last name,Org,class\nAna Reyes,Ana,Reyes,Heron,ngo",
+        "#contact+name,#org+acronym,#org +name,#org+type\nAna Reyes,H,Heron,ngo",
     ],
 )
-def test_a_name_next_to_an_organisation_is_left_out_and_named(text: str, unread: str) -> None:
+def test_a_name_next_to_an_organisation_is_a_person(text: str) -> None:
     listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
 
-    assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), (unread,))
+    assert listed.rows == (OrganisationRow("Heron", "ngo", votes=True),)
+    assert [(person.name, person.organisation) for person in listed.people] == [("Ana Reyes", "Heron")]
+
+
+@pytest.mark.parametrize(
+    ("text", "unread"),
+    [
+        ("Name,Organisation,class,Delegate\nTom Weber,Heron,ngo,Ana", ("Name",)),
+        (
+            "name,class,delegate,Company,Contact name\nHeron,ngo,Ana,Ltd,Tom Weber",
+            ("Company", "Contact name"),
+        ),
+        ("name,class,delegate,Group,Role\nHeron,ngo,Ana,Training,lead", ("Group", "Role")),
+        ("name,,class,delegate\nHeron,Sahel,ngo,Ana", ("2",)),
+    ],
+)
+def test_a_list_that_names_delegates_is_one_of_organisations(text: str, unread: tuple[str, ...]) -> None:
+    listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
+
+    assert listed.rows == (OrganisationRow("Heron", "ngo", votes=True, delegate="Ana"),)
+    assert (listed.people, listed.unread) == ((), unread)
+
+
+def test_a_persons_name_keeps_its_joiners_and_gives_up_an_address() -> None:
+    persian = "علی\u200cرضا"
+    text = f"Name,Organisation,class\n{persian},Heron,ngo\nAna Reyes <ana@example.org>,Heron,ngo"
+
+    people = organisation_import.read_list(text, COMMUNITY.kinds, NAMES).people
+
+    assert [(one.name, one.mail) for one in people] == [(persian, ""), ("Ana Reyes", "ana@example.org")]
+
+
+def test_a_row_of_tags_explains_unknown_headings_and_is_no_organisation() -> None:
+    text = "Partners\nShort,Long,Code,Sort\n#org+acronym,#org+name,#org+type+code,#org+type\nH,Heron,441,ngo"
+
+    listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
+
+    assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), ("Short", "Code"))
+    assert [(note.line, said(note.what)) for note in listed.notes] == [(1, "above the headings")]
+
+
+def test_one_wrong_class_on_many_lines_hides_no_other() -> None:
+    found = problems(*(f"Heron {number},Trust" for number in range(600)), "Otter,Club")
+
+    assert [problem.value for problem in found] == ["Trust", "Club"]
 
 
 def test_a_long_list_of_wrong_lines_is_not_read_to_its_end() -> None:

@@ -1,0 +1,152 @@
+"""The options of `plenary organisations load`, and what it prints."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from adapters.file_problems import place_problem, suggest_word
+from adapters.text.catalogues import load_speeches
+from bot.domain.people.list_choices import ALL_NEW, COLUMN, LEFT_OUT, SAME, SKIP, Chosen, name_choice
+from bot.domain.people.list_lines import find_kind
+from bot.domain.people.list_plans import Plan
+from bot.domain.people.organisation_columns import EMPLOYER, Column, list_meanings
+from bot.domain.people.organisation_import import ListUnclear, OrganisationList
+from bot.domain.spelling import fold_text, quote_text
+from bot.people.list_planning import plan_loading
+from bot.people.organisation_import import list_role_names, read_organisations
+from bot.ports import Transaction
+
+_MOST_NAMES = 20
+_ANSWER_THEM = 'Nothing was changed. Give --same "NAME=OTHER" for the same ones, and --all-new for the rest.'
+
+
+class OptionsRefused(Exception):
+    """An option does not fit the list, or one is missing. It has one line for each."""
+
+    def __init__(self, lines: Sequence[str]) -> None:
+        super().__init__("\n".join(lines))
+
+
+@dataclass(frozen=True, slots=True)
+class ListOptions:
+    """How a list is meant. Each text has the form WORD=MEANING."""
+
+    columns: Sequence[str] = ()
+    classes: Sequence[str] = ()
+    roles: Sequence[str] = ()
+    same: Sequence[str] = ()
+    are_all_new: bool = False
+    skips_problems: bool = False
+    is_dry_run: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class _Answer:
+    """One option that says what a word means."""
+
+    subject: str
+    word: str
+    meaning: str
+
+    @property
+    def choice(self) -> str:
+        return name_choice(self.subject, self.word)
+
+    def refuse(self, why: str) -> OptionsRefused:
+        return OptionsRefused([f"--{self.subject} {quote_text(self.word)}: {why}"])
+
+
+def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[OrganisationList, Plan]:
+    """Reads a list and plans its loading. Raises ListRefused or OptionsRefused."""
+    answers = [_check_meaning(tx, answer) for answer in _split_options(options)]
+    flags = ((ALL_NEW, options.are_all_new), (SKIP, options.skips_problems))
+    chosen: Chosen = (*((a.choice, a.meaning) for a in answers), *((name, "yes") for name, on in flags if on))
+    try:
+        listed = read_organisations(tx, text, load_speeches(), chosen)
+    except ListUnclear as unclear:
+        _check_columns(answers, unclear.columns)
+        raise
+    _check_columns(answers, listed.columns)
+    plan = plan_loading(tx, listed, chosen)
+    merged = {name_choice(SAME, one.name) for one in plan.similar if one.answer == one.other}
+    known = {name_choice(SAME, row.name) for row in plan.organisations} | {
+        name_choice(SAME, name) for name in (*plan.groups, *(entry.name for entry in plan.new_people))
+    }
+    for answer in answers:
+        if answer.choice in known - merged:
+            raise answer.refuse(f"nothing is called {quote_text(answer.meaning)}")
+    if plan.open_questions:
+        asked = (f"{quote_text(one.name)} is nearly {quote_text(one.other)}." for one in plan.open_questions)
+        raise OptionsRefused([*asked, _ANSWER_THEM])
+    return listed, plan
+
+
+def _split_options(options: ListOptions) -> Iterator[_Answer]:
+    given = {COLUMN: options.columns, "class": options.classes, "role": options.roles, SAME: options.same}
+    for subject, texts in given.items():
+        for text in texts:
+            word, equals, meaning = (part.strip() for part in text.rpartition("="))
+            if not (equals and meaning):
+                raise _Answer(subject, text, "").refuse("write it as WORD=MEANING")
+            yield _Answer(subject, word, meaning)
+
+
+def _check_meaning(tx: Transaction, answer: _Answer) -> _Answer:
+    """The answer with the meaning as it is stored. Refuses an unknown one."""
+    community = tx.community
+    meaning = fold_text(answer.meaning)
+    if answer.subject == COLUMN:
+        meanings = list_meanings(is_of_people=community.is_of_people)
+        known = {EMPLOYER if one == "name" else one: one for one in (*meanings, LEFT_OUT)}
+    elif answer.subject == "class":
+        known = {kind.slug: kind.slug for kind in community.kinds}
+        meaning = kind.slug if (kind := find_kind(community.kinds, meaning)) else meaning
+    elif answer.subject == "role":
+        roles = list_role_names([load_speeches()("en")], is_of_people=community.is_of_people)
+        known = {role: role for _, role in roles} | {"member": "representative"}
+    else:
+        return answer
+    if meaning not in known:
+        raise answer.refuse(f"{quote_text(answer.meaning)} is unknown; {suggest_word(meaning, known)}")
+    return _Answer(answer.subject, answer.word, known[meaning])
+
+
+def _check_columns(answers: Sequence[_Answer], columns: Sequence[Column]) -> None:
+    choices = {choice for column in columns for choice in column.list_choices()}
+    for answer in answers:
+        if answer.subject == COLUMN and answer.choice not in choices:
+            remedy = suggest_word(answer.word, (column.label for column in columns))
+            raise answer.refuse(f"the list has no such column; {remedy}")
+
+
+def suggest_options(unclear: ListUnclear) -> str:
+    """The options that may solve the problems of a list."""
+    wrong = {problem.column for problem in unclear.problems}
+    options = [f'--{subject} "WORD={subject.upper()}"' for subject in ("class", "role") if subject in wrong]
+    options += ['--column "HEADING=MEANING"', *(["--skip-problems"] if unclear.can_skip else ())]
+    headings = ", ".join(quote_text(column.label) for column in unclear.columns)
+    return f"Nothing was changed. These options may help: {', '.join(options)}. The headings: {headings}."
+
+
+def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: bool) -> Iterator[str]:
+    verb = "Added" if is_done else "Would add"
+    if listed.rows or not listed.has_people:
+        added = len(plan.organisations)
+        yield f"{verb} {added} organisations; {plan.known} were on the list before and stay as they are."
+    if listed.has_people:
+        new = len(plan.new_people)
+        yield f"{verb} {new} people; {len(plan.people) - new} were known before."
+        yield f"{verb} {len(plan.groups)} groups and {plan.count_places()} roles in groups."
+    for label, names in (
+        ("New groups", list(plan.groups)),
+        ("Confirmed by the list", [entry.label for entry in plan.people if entry.is_unconfirmed]),
+        ("Left out, because their membership has ended", plan.ended),
+        ("No delegate is named for", plan.without_delegate),
+    ):
+        more = f" and {len(names) - _MOST_NAMES} more" if len(names) > _MOST_NAMES else ""
+        if names:
+            yield f"{label}: {', '.join(map(quote_text, names[:_MOST_NAMES]))}{more}."
+    if listed.unread:
+        yield f"Columns left out: {', '.join(map(quote_text, listed.unread))}."
+    yield from (str(place_problem(file, note)) for note in plan.notes.collect())

@@ -1,0 +1,272 @@
+"""Compares a list with the stored organisations, people and groups. A list only adds; it undoes nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, Role
+from bot.domain.people.delegations import Rank
+from bot.domain.people.list_choices import ALL_NEW, NEW, SAME, Chosen, name_choice
+from bot.domain.people.list_plans import Entry, Plan, SimilarName
+from bot.domain.people.organisation_import import OrganisationList
+from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.people_lists import PersonLine
+from bot.domain.people.similar_names import find_similar
+from bot.domain.refusal import Phrase, Refusal, phrase
+from bot.domain.spelling import fold_text, quote_text
+from bot.domain.tables import Problem
+from bot.facts.people import find_account_owner
+from bot.groups.names import check_names
+from bot.people.listed_people import Register
+from bot.ports import Transaction
+
+MOST_GROUPS = 300
+"""New groups in one list. More of them mean that the column holds something else."""
+_LEFT_OUT = phrase("left out")
+_RANKS = {rank.value: rank for rank in Rank}
+
+
+def plan_loading(tx: Transaction, listed: OrganisationList, chosen: Chosen) -> Plan:
+    planning = _Planning(tx, dict(chosen))
+    for note in listed.notes:
+        for line in (note.line, *note.also):
+            planning.note(line, note.what, note.remedy)
+    planning.add_organisations(listed)
+    if listed.people:
+        planning.add_people(listed.people)
+    planning.find_unrepresented(with_known=listed.has_people)
+    return planning.plan
+
+
+def index_organisations(tx: Transaction) -> dict[str, Organisation]:
+    """The listed and the ended organisations, by their folded names and former names."""
+    every = (o for o in tx.organisations.by_id().values() if o.unlisted is not Unlisted.NAMED)
+    ended_first = sorted((o for o in every if not o.is_person), key=lambda o: not o.unlisted)
+    former = {fold_text(name): o for o in ended_first for name in o.former_names}
+    return former | {fold_text(o.name): o for o in ended_first}
+
+
+class _Planning:
+    def __init__(self, tx: Transaction, chosen: Mapping[str, str]) -> None:
+        self.plan = Plan()
+        self._tx = tx
+        self._chosen = chosen
+        self._stored = index_organisations(tx)
+        self._meant: dict[str, str] = {}
+        """the organisation that each folded name on the list means"""
+        self._known: dict[str, Organisation] = {}
+        self._holders: dict[str, dict[Rank, Entry]] = {}
+        self._answered: set[tuple[str, Entry]] = set()
+
+    def note(self, line: int, what: Phrase, outcome: Phrase = _LEFT_OUT) -> None:
+        self.plan.notes.add(Problem(line, what, outcome))
+
+    def _read_answer(self, name: str) -> str:
+        return self._chosen.get(name_choice(SAME, name), "") if self._chosen else ""
+
+    def _ask(self, name: str, other: str, labels: tuple[str, str], *, is_same: bool) -> None:
+        is_new = self._read_answer(name) == NEW or ALL_NEW in self._chosen
+        self.plan.similar.append(
+            SimilarName(name, other, other if is_same else NEW if is_new else "", labels)
+        )
+
+    def _resolve(self, names: Iterable[str], known: Mapping[str, str], *, among_new: bool) -> dict[str, str]:
+        """The name that each folded name means. It asks about those that are nearly another one."""
+        new: dict[str, str] = {}
+        for name in (name for name in names if fold_text(name) not in known):
+            new.setdefault(fold_text(name), name)
+        similar = find_similar(list(new.values()), known, among_new=among_new)
+        meant = dict(known)
+        for key, name in new.items():
+            same = meant.get(fold_text(self._read_answer(name)), "")
+            if other := same or meant.get(fold_text(similar.get(name, "")), ""):
+                self._ask(name, other, (name, other), is_same=bool(same))
+            meant[key] = same or name
+        return meant
+
+    def add_organisations(self, listed: OrganisationList) -> None:
+        known = {key: organisation.name for key, organisation in self._stored.items()}
+        self._meant = self._resolve((row.name for row in listed.rows), known, among_new=listed.has_people)
+        for line, row in zip(listed.lines, listed.rows, strict=True):
+            name = self._meant[fold_text(row.name)]
+            if stored := self._stored.get(fold_text(name)):
+                self._known[name] = stored
+            elif name == row.name:
+                self.plan.organisations.append(replace(row, parent=self._find_parent(line, row.parent, name)))
+        self.plan.ended = [name for name, stored in self._known.items() if stored.unlisted]
+        self.plan.known = len(self._known) - len(self.plan.ended)
+
+    def _find_parent(self, line: int, written: str, child: str) -> str:
+        parent = self._meant[fold_text(written)] if written else ""
+        if self._has_ended(parent):
+            what = phrase("the membership of {word} has ended", word=quote_text(parent))
+            self.note(line, what, phrase("its part is added without a parent"))
+            return ""
+        return "" if parent == child else parent
+
+    def _has_ended(self, name: str) -> bool:
+        stored = self._stored.get(fold_text(name))
+        return stored is not None and stored.unlisted is not None
+
+    def find_unrepresented(self, *, with_known: bool) -> None:
+        """Finds the organisations that have a vote, and nobody to cast it."""
+        community = self._tx.community
+        names = [
+            row.name
+            for row in self.plan.organisations
+            if not (row.parent or row.delegate) and community.has_group_vote(row)
+        ]
+        known = (o for o in self._known.values() if with_known and not o.unlisted and o.parent_id is None)
+        names += [o.name for o in known if community.has_group_vote(o)]
+        self.plan.without_delegate = [name for name in names if Rank.DELEGATE not in self._list_holders(name)]
+
+    @cached_property
+    def _register(self) -> Register:
+        return Register(self._tx)
+
+    def add_people(self, lines: Sequence[PersonLine]) -> None:
+        """Lines with an organisation and an address come first, because the others rely on them."""
+        entries: dict[int, Entry | None] = {}
+        for at in sorted(range(len(lines)), key=lambda at: (not lines[at].organisation, not lines[at].mail)):
+            entries[at] = self._find_entry(lines[at])
+        taken = [(line, entry) for at, line in enumerate(lines) if (entry := entries[at])]
+        self.plan.people = dict.fromkeys(entry for _, entry in taken)
+        for entry, other in self._register.find_similar(self.plan.people):
+            self._ask(entry.name, other.name, (entry.label, other.label), is_same=False)
+        written = (name for line, _ in taken for name in self._split_groups(line))
+        known = {key: group.name_in(self._tx.community.languages[0]) for key, group in self._groups.items()}
+        meant = self._resolve(written, known, among_new=True)
+        for line, entry in taken:
+            self._add_roles(line, entry, [meant[fold_text(name)] for name in self._split_groups(line)])
+
+    def _find_entry(self, line: PersonLine) -> Entry | None:
+        """The person whom a line means; None if it is left out."""
+        organisation = self._meant[fold_text(line.organisation)] if line.organisation else ""
+        if self._has_ended(organisation):
+            self.note(line.line, phrase("the membership of {word} has ended", word=quote_text(organisation)))
+            return None
+        if not line.name:
+            self.note(line.line, phrase("a group or role without a person"))
+            return None
+        found = self._register.find(line.name, line.mail, organisation) or self._find_chosen(
+            line, organisation
+        )
+        entry = found[0] if found else None
+        if len(found) > 1:
+            what = phrase("several people are called {word}", word=quote_text(line.name))
+            self.note(line.line, what, phrase("left out until the line has an address"))
+            return None
+        if obstacle := self._find_obstacle(entry, organisation):
+            self.note(line.line, obstacle)
+            return None
+        return self._register.keep(entry, line, organisation)
+
+    def _find_chosen(self, line: PersonLine, organisation: str) -> list[Entry]:
+        """The known person whom the secretariat has chosen for a similar name."""
+        found = self._register.find_named(self._read_answer(line.name), organisation)
+        if len(found) == 1 and (line.name, found[0]) not in self._answered:
+            self._answered.add((line.name, found[0]))
+            self._ask(line.name, found[0].name, (line.name, found[0].label), is_same=True)
+        return found
+
+    def _find_obstacle(self, entry: Entry | None, organisation: str) -> Phrase | None:
+        """Why somebody cannot be on the list for this organisation."""
+        own = entry.organisation if entry else ""
+        if not (organisation or own or self._tx.community.is_of_people):
+            return phrase("a person without an organisation")
+        if entry is None:
+            return None
+        word = quote_text(entry.name)
+        if own and organisation and own != organisation:
+            return phrase("{word} belongs to {other}", word=word, other=quote_text(own))
+        if entry.member is None or not entry.is_unconfirmed:
+            return None
+        if self._register.has_left(entry, organisation or own):
+            return phrase("{word} has left", word=word)
+        stored = self._stored.get(fold_text(organisation or own))
+        owners = {find_account_owner(self._tx, one) for one in self._tx.accounts.of_member(entry.member.id)}
+        if owners - {None, stored.id if stored else None}:
+            return phrase("{word} writes from another organisation’s workspace", word=word)
+        return None
+
+    @cached_property
+    def _groups(self) -> dict[str, Group]:
+        """The groups by each of their folded names."""
+        return {fold_text(name): g for g in self._tx.groups.all() for name in g.entry.list_names()}
+
+    def _split_groups(self, line: PersonLine) -> list[str]:
+        """The groups of a line. A comma only parts known names, because a name may contain one."""
+        names = []
+        for written in line.groups:
+            parts = [part.strip() for part in written.split(",")]
+            are_known = all(fold_text(part) in self._groups for part in parts)
+            names += parts if are_known and fold_text(written) not in self._groups else [written]
+        return names
+
+    def _add_roles(self, line: PersonLine, entry: Entry, groups: Sequence[str]) -> None:
+        roles = [Role(role) for role in line.roles if role not in _RANKS]
+        for rank in (_RANKS[role] for role in line.roles if role in _RANKS):
+            self._add_rank(line.line, entry, rank)
+        if not groups and set(roles) - {Role.REPRESENTATIVE}:
+            self.note(line.line, phrase("a role without a group"), phrase("the role is left out"))
+        for name in groups:
+            for role in roles or [Role.REPRESENTATIVE]:
+                self._add_place(line.line, entry, name, role)
+
+    def _list_holders(self, organisation: str) -> dict[Rank, Entry]:
+        if organisation not in self._holders:
+            stored = self._stored.get(fold_text(organisation))
+            self._holders[organisation] = self._register.list_holders(stored.id) if stored else {}
+        return self._holders[organisation]
+
+    def _add_rank(self, line: int, entry: Entry, rank: Rank) -> None:
+        holders = self._list_holders(entry.organisation)
+        holder = holders.get(rank)
+        if holder is entry:
+            return
+        if holder:
+            what = phrase("{word} has this role already", word=quote_text(holder.name))
+            self.note(line, what, phrase("the role is left out"))
+        elif entry in holders.values():
+            what = phrase("{word} is both delegate and alternate", word=quote_text(entry.name))
+            self.note(line, what, phrase("the role is left out"))
+        else:
+            holders[rank] = entry
+            entry.rank = rank
+
+    def _add_place(self, line: int, entry: Entry, name: str, role: Role) -> None:
+        group = self._groups.get(fold_text(name))
+        held = self._register.find_membership(entry, group.id, role) if group else None
+        if held and held.until is None:
+            return
+        obstacle = _find_closed(group, name, role) if group else self._add_group(name)
+        if held:
+            obstacle = phrase("{word} has left {other}", word=quote_text(entry.name), other=quote_text(name))
+        if obstacle:
+            self.note(line, obstacle, phrase("the role is left out"))
+        else:
+            entry.places[name, role] = None
+
+    def _add_group(self, name: str) -> Phrase | None:
+        """Plans a new group, or returns why there can be none."""
+        if name in self.plan.groups:
+            return None
+        if len(self.plan.groups) >= MOST_GROUPS:
+            return phrase("more than {limit} new groups", limit=MOST_GROUPS)
+        try:
+            check_names(self._tx, ((self._tx.community.languages[0], name),))
+        except Refusal:
+            return phrase("{word} is too long or too odd for a group’s name", word=quote_text(name))
+        self.plan.groups[name] = None
+        return None
+
+
+def _find_closed(group: Group, name: str, role: Role) -> Phrase | None:
+    """Why nobody can get this role in a group."""
+    if group.state not in ACTIVE_STATES:
+        return phrase("{word} is not active", word=quote_text(name))
+    if role is Role.REPRESENTATIVE and group.kind not in JOINABLE:
+        return phrase("nobody can join {word}", word=quote_text(name))
+    return None
