@@ -9,7 +9,7 @@ import pytest
 
 from bot.requests import Args, split_command
 from bot.views import Card, Form
-from tests.rigs.office import HOME, add_person, as_card
+from tests.rigs.office import HOME, Office, add_person, as_card
 from tests.rigs.timely import Timely
 from tests.store.scene import branch
 

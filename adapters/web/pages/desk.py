@@ -21,7 +21,7 @@ from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
 from adapters.web.submissions import carry_out
 from adapters.web.visits import Visit
-from bot.domain.people.organisation_import import COLUMNS, LARGEST, TOO_LARGE
+from bot.domain.people.organisation_import import LARGEST, ORGANISATIONS_HEADER, TOO_LARGE
 from bot.domain.tables import ListRefused
 from bot.people.cards import organisation_import
 from bot.people.commands.organisation_import import PAGE
@@ -39,7 +39,7 @@ def routes(site: Site) -> list[Route]:
         )
         return await site.page(
             visit, "desk.html", desk=content, cards=cards,
-            ends=lambda at: _describe_deadline(at, now, visit), header=",".join(COLUMNS),
+            ends=lambda at: _describe_deadline(at, now, visit), header=ORGANISATIONS_HEADER,
         )  # fmt: skip
 
     async def upload(request: HttpRequest) -> Response:

@@ -12,7 +12,6 @@ from bot.domain import tables
 from bot.domain.community import Community, OrganisationKind, OrganisationRow
 from bot.domain.people.list_choices import SKIP, Chosen, name_choice
 from bot.domain.people.list_lines import LONGEST_CELL, Line, Names, Problems, Words, ask_if_meant
-from bot.domain.people.list_lines import find_kind as find_kind  # noqa: PLC0414
 from bot.domain.people.mail import split_address
 from bot.domain.people.organisation_columns import (
     EMPLOYER,
