@@ -1,4 +1,4 @@
-"""Makes members of the people whom a secretary picks in a form, if they have never written to Plenary."""
+"""Makes members of the people whom a secretary picks in a form, if they have not become members by writing."""
 
 from __future__ import annotations
 
@@ -21,5 +21,7 @@ def introduce_picked(tx: Transaction, request: Request, speeches: Speeches) -> N
     here = replace(request.conversation, personal=False)  # it must not become their private conversation
     for user, hints in request.picked.items():
         key = IdentityKey(here.platform, here.tenant, user)
-        if not hints.may_be_guest and tx.accounts.get(key) is None:
+        account = tx.accounts.get(key)
+        is_member = account is not None and tx.people.member(account.member_id).organisation_id is not None
+        if not (hints.may_be_guest or is_member):
             identify_sender(tx, replace(request, identity=key, conversation=here, hints=hints), speeches)
