@@ -1,4 +1,4 @@
-"""Makes members of the people whom a secretary picks in a form, if they have not become members by writing."""
+"""Makes members of the people whom a secretary picks in a form, if they are none yet."""
 
 from __future__ import annotations
 
