@@ -16,7 +16,7 @@ from bot.domain.community import (
     Succession,
     compare_entries,
 )
-from bot.domain.groups.groups import GroupState
+from bot.domain.groups.groups import OVER
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.spelling import fold_text
 from bot.ports.timers import TimerKind
@@ -40,7 +40,6 @@ from store.schema.votes import votes
 from store.statements.sql import Sql
 from store.vote_rules import store_chosen_closes
 
-OVER = (GroupState.CLOSED, GroupState.COMPLETED)
 _IS_ORGANISATION = organisations.c.person_id.is_(None)
 _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
     "mandates": mandates.c.version > 1,

@@ -126,8 +126,10 @@ def describe_member(tx: Transaction, member: Member) -> str:
 
 
 def _add_organisation(tx: Transaction, name: str, organisation_id: int | None) -> str:
-    organisation = name_organisation(tx, organisation_id)
-    return f"{name} ({organisation})" if organisation else name
+    if organisation_id is None:
+        return name
+    organisation = tx.organisations.get(organisation_id)
+    return organisation.name if organisation.is_person else f"{name} ({organisation.name})"
 
 
 def mention(tx: Transaction, member_id: int) -> Person:

@@ -53,9 +53,13 @@ def read_translated(ctx: Context, name: str, values: Mapping[str, str]) -> Names
 
 
 def find_namesake(tx: Transaction, name: str) -> Group | None:
-    """The group that has this name or alias, in any language."""
-    folded = fold_text(name)
-    return next((g for g in tx.groups.all() if folded in map(fold_text, g.entry.list_names())), None)
+    """The group that has this name or alias, in any language. People type names with or without blanks."""
+    squeezed = _squeeze(name)
+    return next((g for g in tx.groups.all() if squeezed in map(_squeeze, g.entry.list_names())), None)
+
+
+def _squeeze(name: str) -> str:
+    return fold_text(name).replace(" ", "")
 
 
 @name_parameter("name")

@@ -50,9 +50,9 @@ def identify_sender(tx: Transaction, request: Request, speeches: Speeches) -> Kn
 
 
 def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
-    """In a community of people, the secretariat and everybody who belongs to a workspace are members."""
+    """In a community of people, everybody with an office, a seat or an own workspace is a member."""
     belongs = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
-    if not ((belongs or sender.member.community_roles) and may_enrol_at_once(tx, sender.member)):
+    if not ((belongs or sender.member.is_in_community) and may_enrol_at_once(tx, sender.member)):
         return sender
     if tx.is_snapshot:
         raise NotIntroduced

@@ -102,9 +102,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         leaving, absences, mail, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, session_changes, sites,
-        backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews,
-        persons,
-        groups,
-        trial,
+        backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews, persons, groups, trial,
     )  # fmt: skip
-    return Registry((subject.router for subject in subjects), speeches)
+    return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

@@ -16,9 +16,9 @@ from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import load_community
 from bot.people.merging import join_members
 from bot.ports import Transaction
-from bot.requests import ConversationKey, Hints, Request, split_command
+from bot.requests import Args, ConversationKey, Hints, Request, split_command
 from tests.rigs.club import CLUB, Club
-from tests.rigs.office import Office, find_group
+from tests.rigs.office import Office, as_form, find_group, read_untouched
 
 SOURCE = Path(CLUB).read_text("utf-8")
 OF_ORGANISATIONS = SOURCE.replace("members: people\n", "")
@@ -74,12 +74,16 @@ def test_colleagues_join_and_vote_at_once_and_each_has_one_vote(club: Club) -> N
     assert count_ballots(club, number) == 2
 
 
-def test_two_people_may_have_the_same_name(club: Club) -> None:
+def test_two_people_with_the_same_name_are_told_apart(club: Club) -> None:
     for user in ("U1", "U2"):
         club.writes(user, "join woodwork", name="Ana Ruiz")
     number = open_vote(club)
 
-    assert [unit.name for unit in club.do(lambda tx: tx.rolls.of_vote(number))] == ["Ana Ruiz"] * 2
+    names = ["Ana Ruiz (#2)", "Ana Ruiz (#3)"]
+    assert [unit.name for unit in club.do(lambda tx: tx.rolls.of_vote(number))] == names
+    assert all(name in club.says("clerk", "role woodwork Ana Ruiz as lead") for name in names)
+    assert club.do(lambda tx: tx.organisations.find_by_name("Ana Ruiz")) is None
+    assert club.do(lambda tx: tx.organisations.find_by_name(names[1])).person_id == 3
 
 
 def test_a_guest_joins_once_the_secretary_has_confirmed_them(club: Club) -> None:
@@ -256,3 +260,26 @@ def test_an_exported_file_means_the_same() -> None:
 def test_a_file_of_people_has_no_classes_of_organisations() -> None:
     with pytest.raises(CommunityErrors, match=re.escape("`standing` has no meaning")):
         read_community(f"{SOURCE}standing: {{acts: 2}}\n", "file")
+
+
+def test_a_guest_who_is_given_a_seat_is_a_member(club: Club) -> None:
+    write_as_guest(club, "me")
+    club.does("clerk", "seat trustee-1 Gus")
+
+    write_as_guest(club, "join woodwork")
+
+    assert list_woodworkers(club) == ["Gus"]
+
+
+def test_a_name_that_differs_only_in_a_blank_is_taken(club: Club) -> None:
+    assert "another group already" in club.says("clerk", "new group “Wood work” with clerk")
+
+
+def test_a_group_is_renamed_and_closed_in_the_obvious_words_and_then_takes_no_update(club: Club) -> None:
+    join(club, "Ana")
+    assert "Joinery" in club.does("clerk", "rename woodwork to Joinery")
+
+    form = as_form(club.asks("clerk", *split_command("close group joinery")).view)
+    club.agrees("clerk", club.asks("clerk", form.command, Args.from_form(read_untouched(form))))
+
+    assert "Joinery is closed" in club.writes("Ana", "update woodwork: Last words", name="Ana")

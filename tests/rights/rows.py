@@ -416,6 +416,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "confirm all": {
             "own": Row((), frozenset({"delegate", "other-delegate", "child-delegate", "secretary"}))
         },
+        "close group": {g: Row((g,), frozenset({"secretary"})) for g in GROUPS},
         "refuse": {
             "own": Row((f"#{world.claimants['own']}",), frozenset({"delegate", "secretary"})),
             "other": Row((f"#{world.claimants['other']}",), frozenset({"other-delegate", "secretary"})),

@@ -48,7 +48,8 @@ ACTIVE_STATES = frozenset(
     {GroupState.APPROVED, GroupState.ACTIVE, GroupState.UNDER_REVIEW, GroupState.EXTENDED}
 )
 WINDING_UP = frozenset({GroupState.CLOSING, GroupState.COMPLETING})
-ENDED_STATES = WINDING_UP | {GroupState.COMPLETED, GroupState.CLOSED}
+OVER = frozenset({GroupState.COMPLETED, GroupState.CLOSED})
+ENDED_STATES = WINDING_UP | OVER
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,10 +151,8 @@ class Match:
 
 def find_group(words: Sequence[str], groups: Iterable[Group]) -> Match:
     """Finds the group whose slug, name, alias or abbreviation the `words` begin with."""
-    by_name: dict[str, Group] = {}
-    for group in groups:
-        names = map(fold_text, group.entry.list_names())
-        by_name.update((written, group) for name in names for written in (name, name.replace(" ", "")))
+    spelled = {fold_text(name): group for group in groups for name in group.entry.list_names()}
+    by_name = {name.replace(" ", ""): group for name, group in spelled.items()} | spelled
     folded_words = [fold_text(word) for word in words]
     for length in range(min(len(words), MOST_NAME_WORDS), 0, -1):
         named = by_name.get(fold_text(" ".join(words[:length])))

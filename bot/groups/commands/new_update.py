@@ -12,7 +12,7 @@ from bot.commands.params import OWN_GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.commands.rich_text import refuse_edit
 from bot.domain.community import GroupKind, choose_name
-from bot.domain.groups.groups import MOST_NAME_WORDS, Group, find_group
+from bot.domain.groups.groups import MOST_NAME_WORDS, OVER, Group, find_group
 from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
@@ -91,7 +91,8 @@ def write_update(ctx: Context) -> Reply:
 
 def list_postable(ctx: Context) -> list[Group]:
     own = list_own_groups(ctx)
-    return [group for group in ctx.tx.groups.all() if group.id in own and group.kind is not GroupKind.PLENARY]
+    groups = (group for group in ctx.tx.groups.all() if group.id in own and group.state not in OVER)
+    return [group for group in groups if group.kind is not GroupKind.PLENARY]
 
 
 def _find_usual_group(ctx: Context) -> Group | None:
@@ -121,6 +122,8 @@ def _require_group(ctx: Context, group: Group | None) -> None:
         raise Refusal("You are in no group yet.", remedy="Join one first.").offer("See groups", "groups")
     if group and group.kind is GroupKind.PLENARY:
         raise Refusal("Updates belong to a group.").offer("See groups", "groups")
+    if group and group.state in OVER:
+        raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if group and group.id not in list_own_groups(ctx):
         raise Refusal(
             "You are not in {group}, so you cannot write its updates.", group=group, remedy="Join it first."

@@ -7,7 +7,7 @@ from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
+from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, OVER, Group, can_be_joined
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
 from bot.facts.groups import list_held_roles, uses_mandates
@@ -46,7 +46,7 @@ def show_group(ctx: Context) -> Reply:
     active = group.state in ACTIVE_STATES
     if can_be_joined(group) and not mine:
         buttons.append(ctx.button("Join", "join", group.slug, style=Style.PRIMARY))
-    if mine:
+    if mine and group.state not in OVER:
         buttons.append(ctx.button("Write an update", "update", group.slug))
     if active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         buttons.append(ctx.button("Prepare a vote", "motion", group.slug))

@@ -8,7 +8,8 @@ from bot.domain.groups.groups import Group, Role
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.directory import Entry
-from bot.facts.organisations import describe_class, list_mandates_held
+from bot.facts.organisations import describe_class, has_organisations, list_mandates_held
+from bot.facts.people import describe_member
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Element, Strong, Style, Text, join_sentences
@@ -70,7 +71,8 @@ def render_people(
 ) -> Iterator[Text]:
     for member in people[:MOST_PEOPLE]:
         about = describe_person(tx, member, speech, with_address=with_address)
-        yield speech.paragraph(member.name, *((" · ", about) if about else ()))
+        name = member.name if has_organisations(tx) else describe_member(tx, member)
+        yield speech.paragraph(name, *((" · ", about) if about else ()))
     yield from speech.count_more(len(people) - MOST_PEOPLE)
 
 
