@@ -10,7 +10,7 @@ from adapters.text.catalogues import load_speeches
 from bot.domain.people.list_choices import ALL_NEW, COLUMN, LEFT_OUT, SAME, SKIP, Chosen, name_choice
 from bot.domain.people.list_lines import find_kind
 from bot.domain.people.list_plans import Plan
-from bot.domain.people.organisation_columns import EMPLOYER, Column, list_meanings
+from bot.domain.people.organisation_columns import Column, list_meanings
 from bot.domain.people.organisation_import import ListUnclear, OrganisationList
 from bot.domain.spelling import fold_text, quote_text
 from bot.people.list_planning import plan_loading
@@ -98,7 +98,7 @@ def _check_meaning(tx: Transaction, answer: _Answer) -> _Answer:
     meaning = fold_text(answer.meaning)
     if answer.subject == COLUMN:
         meanings = list_meanings(is_of_people=community.is_of_people)
-        known = {EMPLOYER if one == "name" else one: one for one in (*meanings, LEFT_OUT)}
+        known = {"organisation" if one == "name" else one: one for one in (*meanings, LEFT_OUT)}
     elif answer.subject == "class":
         known = {kind.slug: kind.slug for kind in community.kinds}
         meaning = kind.slug if (kind := find_kind(community.kinds, meaning)) else meaning

@@ -34,6 +34,7 @@ C = TypeVar("C")
 
 _CHATS = {chat.platform.value: chat for chat in PLATFORMS}
 USUAL_FILE = "plenary.toml"
+_DESCRIBING = ("PLENARY_COMMUNITY", "PLENARY_SECRETARIES")
 LAST_PORT = 65535
 _HOST = re.compile(r"([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?")
 _VARIABLE = re.compile(r"(?:export\s+)?([A-Z][A-Z0-9_]*)\s*=\s*(.*)")
@@ -196,9 +197,11 @@ _WHOLE = create_model("Settings", __base__=Settings, **_SECTIONS)
 def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
     """Reads the settings; raises SettingsErrors with all errors. The environment overrides the file.
 
-    By default it reads the program's environment, and `plenary.toml` in its folder unless that names a file.
+    By default it reads the program's environment. If that names no file and no community, it also reads
+    `plenary.toml` in the current folder.
     """
-    usual = USUAL_FILE if environ is None and os.access(USUAL_FILE, os.F_OK) else ""
+    is_described = environ is not None or any(map(os.environ.get, _DESCRIBING))
+    usual = USUAL_FILE if not is_described and os.access(USUAL_FILE, os.F_OK) else ""
     # A byte order mark at the start of an environment file ends up in the first variable's name.
     given = os.environ if environ is None else environ
     environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in given.items()}

@@ -32,6 +32,7 @@ from adapters.program.setup_dialogue import Dialogue
 from adapters.program.setup_founding import StartCode
 from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Answers, has_any
 from adapters.program.setup_terminal import confirm_or_stop, say
+from adapters.slack.platform import NO_WAY_IN
 from bot.service.diagnosis import Diagnosis
 from manifest import list_communities
 
@@ -180,10 +181,15 @@ def _write_files(files: Mapping[Path, bytes], file: Path, answers: Answers) -> I
 
 
 def _diagnose(settings: Settings, *, is_awaited: bool) -> Diagnosis:
-    """A missing secretary is no problem while the start code is still to be typed."""
+    """A missing secretary is no problem while the start code is still to be typed.
+
+    Slack's way to Plenary is only a note here, because a trial may get its address later.
+    """
     diagnosis = run(diagnose(settings))
-    problems = (problem for problem in diagnosis.problems if not (is_awaited and problem.code == "secretary"))
-    return replace(diagnosis, problems=tuple(problems))
+    known = [problem for problem in diagnosis.problems if not (is_awaited and problem.code == "secretary")]
+    problems = tuple(problem for problem in known if problem.code != NO_WAY_IN)
+    notes = tuple(problem for problem in known if problem.code == NO_WAY_IN)
+    return replace(diagnosis, problems=problems, notes=(*diagnosis.notes, *notes))
 
 
 # What to do next

@@ -27,6 +27,7 @@ from bot.ports import Deferred, Undelivered
 from bot.service.diagnosis import Finding, Problem, Success
 from bot.service.dispatch import Dispatch
 
+NO_WAY_IN = "unreached"
 OPTIONAL_SCOPES = frozenset({"channels:history", "groups:history", "im:history"})
 """A workspace may withhold these; `manifest/slack.yaml` says what is different then."""
 _ADD_SCOPES = "Paste the output of “plenary manifest slack” under App Manifest, and install the app again."
@@ -116,7 +117,7 @@ async def _check_socket(workspace: Credentials, session: ClientSession, url: str
         return None
     if not app_token:
         return Problem(
-            "connection",
+            NO_WAY_IN,
             about,
             "Slack cannot reach Plenary: there is no https address, and no app token for Socket Mode.",
             "Create an app-level token with connections:write and set SLACK_APP_TOKEN, or set PLENARY_URL.",

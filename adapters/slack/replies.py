@@ -220,7 +220,8 @@ class Replies:
                     return retry_after(answer.headers)
                 if answer.status >= 500:
                     return 1.0
-                if answer.status != 200:
+                is_gone = answer.status == 404 and "delete_original" in content  # after a reload
+                if answer.status != 200 and not is_gone:
                     log.error("a private answer was refused with %d", answer.status)
                 return None
         except (TimeoutError, ClientError):

@@ -77,7 +77,6 @@ def list_column_names(spoken: Iterable[Speech]) -> Names:
         (fold_text(word), column)
         for column in COLUMNS
         for word in (column, *(word for speech in speeches for word in speech.names("column", column)))
-        if column == "name" or fold_text(word) != "organisation"
     )
 
 

@@ -15,6 +15,7 @@ name:
   es: Clúster Logístico Mundial
 languages: [en, fr, es]               # the first is the original: its texts prevail
 zone: Europe/Rome
+members: organisations                # each has one vote; a club writes `people`
 operator:                             # who runs this deployment; shown to everybody who starts the bot
   en: Global Logistics Cluster support team
   fr: Équipe d’appui du Cluster logistique mondial

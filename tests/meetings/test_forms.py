@@ -82,7 +82,8 @@ def test_a_question_keeps_its_session_when_the_order_changes(three_days: Office)
     question = types(three_days, "session 1 3 drop")
     three_days.says("clerk", "session 1 Dinner date 2026-10-20 19:00")
 
-    three_days.agrees("clerk", question)
+    renumbered = three_days.agrees("clerk", question)
+    three_days.agrees("clerk", renumbered)
 
     assert list_sessions(three_days)[2:] == ["21 07:00–21 10:00"]
 

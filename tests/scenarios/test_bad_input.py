@@ -38,7 +38,7 @@ def test_an_unknown_group_is_answered_with_the_nearest_and_its_button_completes_
     assert "I find no group called “trainees”" in person.says("show trainees")
 
     assert "Training" in person.offered()
-    assert "logistics vocabulary" in person.presses("Training", "trainees")
+    assert "Train together" in person.presses("Training", "trainees")
 
 
 def test_a_group_unlike_any_other_is_answered_with_where_to_find_them(stage: Town, platform: str) -> None:

@@ -81,9 +81,9 @@ def link_teams(secretary: SlackPerson, teams: FakeTeams, bot: Server) -> TeamsPe
     return person
 
 
-def sign_in(person: SlackPerson, bot: Server) -> Browser:
+def sign_in(person: TeamsPerson, bot: Server) -> Browser:
     person.says("web")
-    link = find_in(repr(person.private()[-1].content), r"(/sign-in\?code=[\w-]+)")
+    link = find_in(repr(person.front.seen_by(person.user)), r"(/sign-in\?code=[\w-]+)")
     browser = Browser(bot.url)
     browser.press(browser.get(link), "Sign in")
     return browser
@@ -141,7 +141,7 @@ def test_the_way_there_and_back_is_proven_in_slack_in_teams_and_by_mail(
     with bot:
         sol = meet(slack, "USOL", "Sol")
         in_teams = link_teams(sol, teams, bot)
-        browser = sign_in(sol, bot)
+        browser = sign_in(in_teams, bot)
         forger = slack.client("T1", bot.url)
         slack.app.signing_secret = "another secret"
         assert forger.command("UANA", "/wg", "help").status == 401

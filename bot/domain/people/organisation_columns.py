@@ -14,7 +14,7 @@ from bot.domain.spelling import fold_text
 ORGANISATION_COLUMNS = ("name", "class", "parent", "votes", "delegate", "alternate", "mail", "language")
 NAME_PARTS = ("first-name", "person", "last-name")
 PERSON_COLUMNS = ("person", "first-name", "last-name", "mail", "language", "group", "role")
-EMPLOYER = "organisation"
+EMPLOYER = "employer"
 """Headings such as “Company”. They mean `name`, and a column “Name” next to them is a person."""
 
 _ORGANISATION = "organi"

@@ -10,7 +10,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.list_choices import ALL_NEW, LEFT_OUT, NEW, SAME, SKIP, name_choice
 from bot.domain.people.list_lines import guess_kind
 from bot.domain.people.list_plans import Plan, SimilarName
-from bot.domain.people.organisation_columns import EMPLOYER, Column, list_meanings
+from bot.domain.people.organisation_columns import Column, list_meanings
 from bot.domain.people.organisation_import import ListUnclear, OrganisationList
 from bot.domain.tables import ListRefused, Problem
 from bot.facts.organisations import list_classes
@@ -57,7 +57,7 @@ def build_choices(
 
 def name_meaning(meaning: str, speech: Speech) -> str:
     """What a column contains, in words. The heading “name” alone could also mean a person."""
-    return speech.name("column", EMPLOYER if meaning == "name" else meaning)
+    return speech.words("Organisation").lower() if meaning == "name" else speech.name("column", meaning)
 
 
 def name_role(role: Role | Rank, speech: Speech) -> str:

@@ -15,11 +15,13 @@ from tests.rigs.server import ROOT
 PAGE = (ROOT / "docs" / "community-file.md").read_text("utf-8")
 
 
-def test_the_example_of_the_page_is_the_fixture_and_sound() -> None:
-    (example,) = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
+def test_the_examples_of_the_page_are_sound_and_the_first_is_the_fixture() -> None:
+    council, club = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
+    fixture = (ROOT / "tests" / "fixtures" / "communities" / "council.yaml").read_text("utf-8")
 
-    assert example == (ROOT / "tests" / "fixtures" / "communities" / "council.yaml").read_text("utf-8")
-    assert read_community(example, "docs/community-file.md").slug == "council"
+    assert council.replace("members: people\n", "") == fixture
+    assert read_community(council, "docs/community-file.md").slug == "council"
+    assert read_community(club, "docs/community-file.md").is_of_people
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Overloaded
-from bot.requests import ConversationKey, Hints, Reply
+from bot.requests import NO_PROFILE, ConversationKey, Hints, Reply
 from bot.views import Actions, Button, Card, Choice, Form, Line, Paragraph, Text
 from tests.adapters.slack.rig import Core, Scene, card, now, scene, speeches
 from tests.rigs.request_limits import allow_each_person
@@ -58,7 +58,7 @@ def test_a_press_on_a_notice_is_dispatched_and_answered_privately(here: Scene) -
     assert request.identity == IdentityKey(Platform.SLACK, "T1", "UBOB")
     assert request.conversation == ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
     assert request.clicked_at == datetime(2027, 5, 14, 15, 0, 0, 123, tzinfo=UTC)
-    assert request.hints == Hints()
+    assert request.hints == NO_PROFILE
     assert "Your vote is in." in here.slack.text_of(_await_private(here, "UBOB"))
     assert len(here.slack.messages("T1", "C1")) == 1
     assert here.slack.messages("T1", "C1")[0].versions == notice.versions
@@ -176,7 +176,7 @@ def test_a_command_works_when_slack_does_not_say_who_it_is(
     monkeypatch.setattr("adapters.chat.answer_cache.LONGEST_LOOKUP", 1.5)
     here.slack.fail("users.info", 5, **fault)
     assert here.people.command("UANN", "/wg", "help").ok
-    assert here.core.last.hints == Hints()
+    assert here.core.last.hints == NO_PROFILE
     asked = len(here.slack.calls_of("users.info"))
     assert here.people.command("UANN", "/wg", "help").ok
     assert len(here.slack.calls_of("users.info")) == asked

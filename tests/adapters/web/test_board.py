@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -65,7 +66,7 @@ def test_seats_are_for_everybody_to_see_and_who_sits_on_them_only_for_members(si
     site.run(lambda tx: tx.seats.fill("sag-ngo-1", ana.id))
 
     public = site.visitor().get("/groups").text
-    assert "Strategic Advisory Group Seats" in public
+    assert re.search(r"Strategic Advisory Group [^.]+ Seats", public)
     assert "NGO seat 1 held NGO seat 2 vacant" in " ".join(public.split())
     assert "Reyes" not in public
     members = " ".join(site.member("Ana Reyes").get("/groups").text.split())
