@@ -122,6 +122,8 @@ def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
     background, notes = tx.backgrounds.get(About.VOTE, vote.id), []
     if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), speech, url)):
         background = replace(background, papers=(paper, *background.papers))
+    if rule.subject:
+        notes.append(endorsements.render_endorsement(tx, Subject.parse(rule.subject), speech, url))
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, speech.language) for option in rule.options)
         notes.append(speech.text("To choose from: {options}", options=options))

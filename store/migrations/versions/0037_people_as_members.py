@@ -12,5 +12,5 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
-    op.add_column("organisations", sa.Column("person_id", big))
+    op.add_column("organisations", sa.Column("person_id", big, nullable=True))
     op.create_index("ix_organisations_person_id", "organisations", ["person_id"])

@@ -10,4 +10,4 @@ down_revision = "0037"
 
 
 def upgrade() -> None:
-    op.add_column("groups", sa.Column("changes", sa.Text))
+    op.add_column("groups", sa.Column("changes", sa.Text, nullable=True))
