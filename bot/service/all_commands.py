@@ -17,6 +17,7 @@ from bot.groups.commands import (
     mandate_drafts,
     mandates,
     new_update,
+    news_requests,
     outputs,
     overview,
     proposals,
@@ -86,6 +87,7 @@ from bot.votes.commands import (
     remarks,
     resuming,
     ties,
+    translations,
     votes,
 )
 
@@ -96,12 +98,14 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
         channels, meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds,
-        minutes, minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts, consensus,
+        minutes, minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts,
+        translations, consensus,
         elections, nominations, candidacies, closing, extending, resuming, ties, challenges, recusing,
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
         leaving, absences, mail, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, session_changes, sites,
-        backgrounds, calls, enquiries, new_update, reports, call_attendance, reviews, persons, groups, trial,
+        backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
+        persons, groups, trial,
     )  # fmt: skip
     return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

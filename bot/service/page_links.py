@@ -112,7 +112,7 @@ class _Pages:
         return bool(self._find_page(link.url)) and not link.is_quote
 
     def _find_page(self, address: str) -> str:
-        """The page of ours that an address names, such as "votes/12"; "" for any other address."""
+        """Plenary's page that an address names, such as "votes/12"; "" for any other address."""
         root = f"{self.url}/"
         return address.removeprefix(root) if address.startswith(root) else ""
 

@@ -334,7 +334,9 @@ class _Reading:
 
     def settle_classes(self, registered: set[str]) -> None:
         """Gives a class to the organisations of a list of people that have none. Only new ones need it."""
-        for index, (number, row) in enumerate(self.rows if self._has_people else ()):
+        if not self._has_people:
+            return
+        for index, (number, row) in enumerate(self.rows):
             if row.kind:
                 continue
             line = Line(number, {}, self.words)

@@ -1,4 +1,4 @@
-"""Commands to write a group's report for the next meeting, and to ask the group for news."""
+"""Commands to write a group's report for the next meeting."""
 
 from __future__ import annotations
 
@@ -12,16 +12,8 @@ from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.commands.seen_values import SEEN
 from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.reports import (
-    ASKED_APART,
-    LONGEST_REPORT,
-    LONGEST_REQUEST,
-    TROUBLED,
-    SavedReport,
-    check_links,
-)
+from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST, TROUBLED, SavedReport, check_links
 from bot.domain.groups.updates import ReportContent, ReportState
-from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
@@ -29,8 +21,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length, check_text
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
-from bot.facts.prompts import tell
-from bot.groups import prompts, publishing, report_drafts
+from bot.groups import publishing, report_drafts
 from bot.groups.cards import report_messages
 from bot.groups.cards.reports import name_state, render_saved
 from bot.groups.cards.updates import render_update
@@ -369,40 +360,3 @@ def begin_report(ctx: Context) -> Reply:
     update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)
     posted = update.markdown if update and update.withdrawn_at is None else ""
     return Reply(open_report_form(ctx, group, posted or (draft.text if draft else "")))
-
-
-@router.command(
-    "ask for news",
-    Action.REPORT,
-    summary="Ask the organisations of your group that have not written for news",
-    example="ask for news {group}",
-    params=(REPORTED,),
-    title="Ask for news",
-    submit="Ask for news",
-)
-def ask_for_news(ctx: Context) -> Reply:
-    group = ctx.group()
-    meeting = find_open_meeting(ctx, group)
-    ctx.tx.groups.lock(group.id)
-    asked_at = report_drafts.find_last_request(ctx.tx, group)
-    if asked_at and ctx.now < asked_at + ASKED_APART:
-        raise Refusal(
-            "{group} was asked for news this week.",
-            group=group,
-            remedy=phrase("You can ask again {at}.", at=asked_at + ASKED_APART),
-        )
-    silent = {held.member_id for held in report_drafts.list_unheard(ctx.tx, group, meeting)} - {ctx.member.id}
-    finish = ctx.button("Finish the report", "report", group.slug, form=True)
-    if not silent:
-        return ctx.done("There is nobody left to ask", finish)
-    key = join_key("news", group.id, ctx.now)
-    tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, silent, deadline=meeting.starts_at)
-    question = ctx.speech.words("Ask {group} for news?", group=group)
-    weekly = ctx.muted("You can ask once a week.")
-    ctx.propose(question, weekly, yes=ctx.speech.words("Ask for news"))
-    if len(silent) > 1:
-        ctx.confirm(question, weekly, yes=ctx.speech.words("Ask for news"))
-    title = ctx.speech.count_words(
-        "I ask {count} person for news", "I ask {count} people for news", len(silent)
-    )
-    return ctx.show(title, ctx.speech.text("Their updates go into the draft."), finish)

@@ -1,0 +1,147 @@
+"""The command to translate a vote before it opens."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.commands.params import find_language, list_languages
+from bot.commands.registry import Router
+from bot.domain.community import Names
+from bot.domain.keys import Key
+from bot.domain.policy import Action
+from bot.domain.profiles import Kind
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.drafts import LONGEST_OPTION
+from bot.domain.votes.rights import DRAFTING, MAY_DRAFT
+from bot.domain.votes.rule import Option, Rule
+from bot.domain.votes.votes import UNOPENED_STATES, Vote
+from bot.requests import Reply
+from bot.views import Form, Style, Text
+from bot.votes.cards import questions
+from bot.votes.commands import motions
+from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote, is_private
+from bot.votes.options import read_option_names
+
+router = Router()
+
+
+def _list_other_languages(ctx: Context) -> list[tuple[str, str]]:
+    """The community's languages, without the draft's own once the draft is known."""
+    original = _find_translatable(ctx).rule.question[0][0] if ctx.text("vote") else ""
+    return [(code, name) for code, name in list_languages(ctx) if code != original]
+
+
+def _read_translation(ctx: Context) -> Saved:
+    vote = _find_translatable(ctx)
+    language = _read_language(ctx, vote)
+    values = {"question": dict(vote.rule.question).get(language, "")}
+    if _has_own_options(vote.rule):
+        values["options"] = "\n".join(
+            dict(option.names).get(language, "") for option in vote.rule.options
+        ).strip()
+    return Saved(values)
+
+
+def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Names the language in its title, and asks for options only if the draft has its own."""
+    if not (ctx.text("vote") and ctx.text("language")):
+        return build_form(ctx, ctx.command, values)
+    vote = _find_translatable(ctx)
+    language = ctx.speech.name("language", _read_language(ctx, vote))
+    params = (param for param in ctx.command.params if param.name != "options" or _has_own_options(vote.rule))
+    command = replace(ctx.command, params=tuple(replace(param, optional=False) for param in params))
+    title = ctx.speech.words("Translate into {language}", language=language)
+    return replace(build_form(ctx, command, values), title=title)
+
+
+@router.command(
+    "translate",
+    *DRAFTING,
+    summary="Give a draft’s question in another language",
+    example="translate 12 fr “Adopter le vocabulaire commun ?”",
+    params=(
+        replace(motions.DRAFT, key=True),
+        Param("language", Takes.WORD, "Language", options=_list_other_languages, key=True),
+        Param("question", Takes.LINE, "Question"),
+        Param(
+            "options",
+            Takes.LINES,
+            "Options",
+            optional=True,
+            hint="One per line, in the order of the original",
+        ),
+    ),
+    title="Translate a draft",
+    submit="Save the translation",
+    stored=_read_translation,
+    form=_build_translation_form,
+)
+def translate(ctx: Context) -> Reply:
+    """Adds or replaces a translation. The original prevails, and the code covers all languages."""
+    vote = _find_translatable(ctx)
+    rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
+    ctx.tx.votes.redraft(vote.id, rule)
+    ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
+    lines = (Text(questions.say_question(rule, ctx.speeches(code)), code) for code, _ in rule.question)
+    return ctx.done(
+        "Translated",
+        *lines,
+        ctx.muted("The original prevails. Every language is part of the code that is shown with the vote."),
+        ctx.button("See the vote", "vote", str(vote.id)),
+        ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY),
+    )
+
+
+def _find_translatable(ctx: Context) -> Vote:
+    vote = find_vote(ctx)
+    authorise_vote(ctx, MAY_DRAFT, vote)
+    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
+        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
+    if vote.state not in UNOPENED_STATES:
+        raise Refusal(
+            "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
+        )
+    return vote
+
+
+def _has_own_options(rule: Rule) -> bool:
+    return rule.kind is not Kind.MOTION and bool(rule.options)
+
+
+def _read_language(ctx: Context, vote: Vote) -> str:
+    original = vote.rule.question[0][0]
+    others = [code for code in ctx.tx.community.languages if code != original]
+    if (wanted := find_language(ctx, ctx.text("language"))) in others:
+        return wanted
+    raise Refusal(
+        "“{language}” is not a language to translate this draft into.",
+        language=ctx.text("language"),
+        remedy=phrase("Choose one of: {codes}.", codes=", ".join(others) or "—"),
+    )
+
+
+def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
+    question = _set_text(rule.question, language, motions.check_question(ctx))
+    names = read_option_names(ctx)
+    if not _has_own_options(rule):
+        return replace(rule, question=question)
+    if len(names) != len(rule.options) or any(len(name) > LONGEST_OPTION for name in names):
+        raise Refusal(
+            "Translate all {number} options in the same order, in {limit} characters each.",
+            number=len(rule.options),
+            limit=LONGEST_OPTION,
+            remedy="In quotation marks after the question, or one per line in the form.",
+        )
+    options = (
+        Option(option.key, _set_text(option.names, language, name))
+        for option, name in zip(rule.options, names, strict=True)
+    )
+    return replace(rule, question=question, options=tuple(options))
+
+
+def _set_text(texts: Names, language: str, text: str) -> Names:
+    return (*((code, old) for code, old in texts if code != language), (language, text))
