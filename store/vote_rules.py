@@ -50,6 +50,11 @@ class Rules:
         self._latest = row, vote
         return vote
 
+    def forget(self, vote_id: int) -> None:
+        """Drops a vote that is being opened, because an opening that was rolled back had another stamp."""
+        self._known = {key: known for key, known in self._known.items() if key[0] != vote_id}
+        self._latest = None
+
     def _keep(self, key: Key, known: tuple[Rule, str]) -> None:
         # A new dictionary each time, because other threads may be reading the old one.
         latest = list(self._known.items())[1 - KEPT :]

@@ -43,7 +43,8 @@ look forged."""
 
 IMPORTANCE = (
     "database", "schema", "backup", "copy", "keys", "key-lost", "disk", "clock", "suspended", "secretary",
-    "connection", "secret", "late", "numbers", "undeliverable", "timer-refused", "webhook", "token", "fonts",
+    "connection", "unreached", "secret", "late", "numbers", "undeliverable", "timer-refused", "webhook",
+    "token", "fonts",
 )  # fmt: skip
 """The codes of all problems, except those of a trial. Those that can cost votes come first."""
 NOTES = frozenset({"mandates", "community-file", "permissions"})

@@ -47,18 +47,18 @@ class SlackPerson:
         """The answer arrives through the response_url, in the modal or as a new modal."""
         shown, seen = self.sees(button, containing), len(self.private())
         before = self.slack.text_of(shown)
-        answered = len(self._list_lasting_answers())
+        answered = len(self.list_lasting_answers())
         self.pressed = self._sent(
             lambda: self.client.press(self.user, shown, button, action_ts=action_ts, **how)
         )
         until(
             lambda: (
                 self.private()[seen:]
-                or self._list_lasting_answers()[answered:]
+                or self.list_lasting_answers()[answered:]
                 or ((now := self.slack.text_of(shown)) != before and not is_note(now))
             )
         )
-        if lasting := self._list_lasting_answers()[answered:]:
+        if lasting := self.list_lasting_answers()[answered:]:
             self.front = lasting[-1]
             return tidy(self.slack.text_of(self.front))
         if self.private()[seen:]:
@@ -66,7 +66,7 @@ class SlackPerson:
         self.front = shown if shown in self.direct() and isinstance(shown, Message) else None
         return tidy(self.slack.text_of(shown))
 
-    def _list_lasting_answers(self) -> list[Message]:
+    def list_lasting_answers(self) -> list[Message]:
         """Messages that the bot sends by itself have metadata, and answers have none."""
         return [message for message in self.direct() if not message.content.get("metadata")]
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from tests.scenarios.people import Person, await_result, counted, open_motion
+from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
@@ -165,5 +166,7 @@ def test_an_objection_after_the_end_is_no_objection_and_its_text_is_kept(stage: 
     answer = voter.fills(reason=reason)
 
     assert f"Too late: consensus call {number} is closed" in answer
-    assert platform == "slack" or reason in answer  # Slack keeps the form below the answer
+    if isinstance(voter, TeamsPerson):  # the form comes back; Slack keeps it below the answer
+        answer = repr(voter._find_answer())
+    assert platform == "slack" or reason in answer
     assert "Agreed" in await_result(stage.secretary, number)

@@ -130,9 +130,13 @@ def test_of_two_who_break_a_tie_or_certify_at_once_one_does(company: Company, st
         chair.says(f"tiebreak {tied} {choice}")
         questions.append(chair.sees("Break the tie", f"You decide: {choice}"))
     seen = len(chair.private())
+    lasting = len(chair.list_lasting_answers())
     at_once(*(partial(chair.client.press, chair.user, one, "Break the tie") for one in questions))
-    until(lambda: len(chair.private()) >= seen + 2)
-    answers = [tidy(stage.slack.text_of(answer)) for answer in chair.private()[seen:]]
+    (won,) = until(lambda: chair.list_lasting_answers()[lasting:])
+    (lost,) = until(
+        lambda: [one for one in chair.private()[seen:] if "Break the tie" not in repr(one.content)]
+    )
+    answers = [tidy(stage.slack.text_of(answer)) for answer in (won, lost)]
     _one(answers, r"(Passed|Rejected)\. 3 for", "does not wait for the chair")
 
     stage.later(days=5)
