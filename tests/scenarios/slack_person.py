@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Unpack
 
 from tests.rigs.waiting import until
@@ -26,6 +26,8 @@ class SlackPerson:
     answered: Delivery | None = None
     front: Message | None = None
     """the message with the last answer, if that stays in the private conversation"""
+    answered_at: set[str] = field(default_factory=set)
+    """the messages whose press got a lasting answer. The bot deletes them a moment later"""
 
     def says(self, text: str, *, channel: str | None = None, **how: Unpack[How]) -> str:
         """Types a command, escaped like Slack does."""
@@ -60,6 +62,7 @@ class SlackPerson:
         )
         if lasting := self.list_lasting_answers()[answered:]:
             self.front = lasting[-1]
+            self.answered_at.add(getattr(shown, "ts", ""))
             return tidy(self.slack.text_of(self.front))
         if self.private()[seen:]:
             return self._next(seen)
@@ -148,6 +151,7 @@ class SlackPerson:
         """The answers and whatever else only this person has seen, without Slack's own errors."""
         mine = (self.team, self.user)
         seen = (s for s in self.slack.shown if (s.team, s.to) == mine and s.kind != "home")
+        seen = (one for one in seen if one.kind != "delete" or one.ts not in self.answered_at)
         return [one for one in seen if not is_note(self.slack.text_of(one))]
 
     def _next(self, seen: int) -> str:
