@@ -189,14 +189,14 @@ class MailMessenger:
             elif server.username:
                 await client.login(server.username, server.password)
         except (SMTPException, OSError, ValueError) as error:
-            client.close()
+            _hang_up(client)
             if self.login:
                 self.login.forget(token)  # a new one has the permissions that were granted in the meantime
             raise _explain_failure(error) from error
         try:
             yield client
         finally:
-            client.close()
+            _hang_up(client)
 
     async def _set_recipient(self, client: aiosmtplib.SMTP, to: str) -> bool:
         """Sends sender and recipient. Returns whether headers may contain non-ASCII characters."""
@@ -211,6 +211,14 @@ class MailMessenger:
             raise _explain_failure(error) from error  # the server refuses the sender, not the recipient
         await client.rcpt(to, encoding=encoding)
         return utf8
+
+
+def _hang_up(client: aiosmtplib.SMTP) -> None:
+    """Closes the socket at once. With TLS it would stay open until the server has answered the goodbye."""
+    transport = client.transport
+    client.close()
+    if isinstance(transport, asyncio.WriteTransport):
+        transport.abort()
 
 
 def _explain_refusal(answer: SMTPResponseException) -> Undelivered:
