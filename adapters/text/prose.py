@@ -1,7 +1,7 @@
 """Reads the Markdown that Plenary stores, and prepares its lines for the renderers.
 
-Each line is read separately, as in a chat: a line after a list is not part of its last item. markdown-it
-reads a single line. It knows only bold, italics and links, so that everything else stays text.
+Outside tables each line is read separately, as in a chat: a line after a list is not part of its last item.
+markdown-it reads a single line or cell. It knows only bold, italics and links; the rest stays text.
 """
 
 from __future__ import annotations
@@ -14,7 +14,8 @@ from html import escape
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from bot.domain.prose import BULLET, DEEPEST, Lines, ProseLine, Run, join_lines
+from adapters.text.tables import find_table
+from bot.domain.prose import BOX, BULLET, DEEPEST, TICKED, Lines, ProseLine, Run, join_lines, make_table
 
 if TYPE_CHECKING:
     from linkify_it import LinkifyIt
@@ -23,6 +24,8 @@ if TYPE_CHECKING:
 
 LONGEST_URL = 3000  # Slack takes no more
 _ITEM = re.compile(r"([ \t]*)(?:[-+*]|([1-9]\d{0,2})[.)])[ \t]+(?=\S)")
+_BOX = re.compile(r"\\?\[([ xX])\\?\][ \t]+(?=\S)")
+_HEADING = re.compile(r"(#{1,6})[ \t]+(?=\S)")
 _FOLLOWABLE = re.compile(r"https?://[\w.:\[\]-]+(?:[/?#][^\s<>\\]*)?|mailto:[^\s<>\\]+", re.IGNORECASE)
 _AFTER_ADDRESS = re.compile(r"[\s“”«»…]")
 _ASTERISK_IN_WORD = re.compile(r"(?<=[^\W_])\*(?=[^\W_])")
@@ -92,18 +95,36 @@ def read_markdown(markdown: str) -> Lines:
         items = [None if item and item[2] else item for item in items]
     lines: list[ProseLine] = []
     indents: list[int] = []
-    for source, item in zip(sources, items, strict=True):
-        if item is None:
-            indents = [] if source.strip() else indents
-            lines.append(ProseLine(_read_runs(source.strip())))
-            continue
-        indent = len(item[1].expandtabs(4))
-        indents = [*(outer for outer in indents if outer < indent), indent]
-        marker = f"{item[2]}." if item[2] else BULLET
-        lines.append(
-            ProseLine(_read_runs(source[item.end() :].strip()), marker, min(len(indents), DEEPEST) - 1)
-        )
+    at = 0
+    while at < len(sources):
+        rows, length = find_table(sources, at)
+        item = None if rows else items[at]
+        if item:
+            indent = len(item[1].expandtabs(4))
+            indents = [*(outer for outer in indents if outer < indent), indent]
+            lines.append(_read_item(item, min(len(indents), DEEPEST) - 1))
+        else:
+            indents = [] if sources[at].strip() else indents
+            table = make_table([_read_runs(cell.strip()) for cell in row] for row in rows)
+            lines += table or [_read_line(sources[at].strip())]
+        at += length or 1
     return join_lines(lines)
+
+
+def _read_item(item: re.Match[str], depth: int) -> ProseLine:
+    source = item.string[item.end() :].strip()
+    if box := None if item[2] else _BOX.match(source):
+        return ProseLine(_read_runs(source[box.end() :]), BOX if box[1] == " " else TICKED, depth)
+    return ProseLine(_read_runs(source), f"{item[2]}." if item[2] else BULLET, depth)
+
+
+def _read_line(source: str) -> ProseLine:
+    """One “#” often means “number”, as in “# of trucks” or “# Trucks: 5”."""
+    if marks := _HEADING.match(source):
+        title = source[marks.end() :]
+        if len(marks[1]) > 1 or (title[0].isalpha() and not title[0].islower() and ":" not in title):
+            return ProseLine(_read_runs(title), is_heading=True)
+    return ProseLine(_read_runs(source))
 
 
 def _read_runs(source: str) -> tuple[Run, ...]:
@@ -156,49 +177,74 @@ def _name_host(url: str) -> str:
 
 
 def draw_lines(lines: Lines) -> Iterator[tuple[Run, ...]]:
-    """The lines for places without lists: markers and indents are text, and a gap is an empty line."""
+    """A paragraph, a list, a table or a heading. Only one field is set. Links show their hosts."""
     for at, line in enumerate(lines):
         if at and line.gap:
             yield ()
         marker = "\u2003" * line.depth + ("◦" if line.depth and line.marker == BULLET else line.marker)
-        yield (Run(f"{marker} "), *line.runs) if marker else line.runs
+        yield (Run(f"{marker} "), *line.runs) if marker else line.inline
 
 
 @dataclass(frozen=True, slots=True)
 class Item:
     runs: tuple[Run, ...]
     number: int
-    """0 for a bullet"""
+    """0 for a bullet or a box"""
     inner: tuple[Block, ...]
+    box: str = ""
+    """`BOX` or `TICKED`, which takes the place of the bullet"""
 
 
 @dataclass(frozen=True, slots=True)
 class Block:
-    """A paragraph with its `lines`, or a list with its `items`. Their links show their hosts."""
+    """A paragraph (`lines`), a list (`items`), a table (`rows`) or a heading. Links show their hosts."""
 
     lines: tuple[tuple[Run, ...], ...] = ()
     items: tuple[Item, ...] = ()
+    rows: tuple[tuple[tuple[Run, ...], ...], ...] = ()
+    """the cells of a table, with the header first"""
+    heading: tuple[Run, ...] = ()
 
 
 def nest_blocks(lines: Sequence[ProseLine]) -> tuple[Block, ...]:
-    """The paragraphs and lists, for pages and documents."""
+    """The paragraphs, lists, tables and headings, for pages and documents."""
     blocks: list[Block] = []
     at = 0
     while at < len(lines):
-        line, last, end = lines[at], blocks[-1] if blocks else Block(), at + 1
-        if line.marker:
-            while end < len(lines) and lines[end].depth > line.depth:
-                end += 1
-            number = 0 if line.marker == BULLET else int(line.marker[:-1])
-            item = Item(show_hosts(line.runs), number, nest_blocks(lines[at + 1 : end]))
-            continues = bool(last.items) and bool(last.items[-1].number) == bool(number)
-            block = Block(items=(*last.items, item) if continues else (item,))
-        else:
-            continues = bool(last.lines) and not line.gap
-            block = Block(lines=(*(last.lines if continues else ()), show_hosts(line.runs)))
-        blocks[len(blocks) - continues :] = [block]
+        end = at + 1
+        while end < len(lines) and _continues(lines[at], lines[end]):
+            end += 1
+        blocks.append(_make_block(lines[at:end]))
         at = end
     return tuple(blocks)
+
+
+def _continues(first: ProseLine, line: ProseLine) -> bool:
+    if first.marker:
+        return bool(line.marker) and (line.depth > first.depth or bool(line.number) == bool(first.number))
+    is_apart = line.marker or line.gap or line.is_heading or first.is_heading
+    return not is_apart and line.is_row == first.is_row
+
+
+def _make_block(lines: Sequence[ProseLine]) -> Block:
+    first = lines[0]
+    if first.is_row:
+        return Block(rows=tuple(tuple(map(show_hosts, line.cells)) for line in lines))
+    if first.is_heading:
+        return Block(heading=show_hosts(first.runs))
+    if not first.marker:
+        return Block(lines=tuple(show_hosts(line.runs) for line in lines))
+    items: list[Item] = []
+    at = 0
+    while at < len(lines):
+        line = lines[at]
+        end = at + 1
+        while end < len(lines) and lines[end].depth > line.depth:
+            end += 1
+        box = line.marker if line.marker in (BOX, TICKED) else ""
+        items.append(Item(show_hosts(line.runs), line.number, nest_blocks(lines[at + 1 : end]), box))
+        at = end
+    return Block(items=tuple(items))
 
 
 def write_html(blocks: Iterable[Block]) -> str:
@@ -209,12 +255,23 @@ def write_html(blocks: Iterable[Block]) -> str:
 def _write_block(block: Block) -> str:
     if block.lines:
         return f'<p dir="auto">{"<br>".join(map(_write_line, block.lines))}</p>'
+    if block.heading:
+        return f'<p dir="auto"><strong>{_write_line(block.heading)}</strong></p>'
+    if block.rows:
+        header, *rows = block.rows
+        body = "".join(_write_row(row, "td") for row in rows)
+        return f'<table dir="auto">{_write_row(header, "th")}{body}</table>'
     items = []
     for item in block.items:
         number = f' value="{item.number}"' if item.number else ""
-        items.append(f"<li{number}>{_write_line(item.runs)}{write_html(item.inner)}</li>")
+        runs = (Run(f"{item.box} "), *item.runs) if item.box else item.runs
+        items.append(f"<li{number}>{_write_line(runs)}{write_html(item.inner)}</li>")
     tag = "ol" if block.items[0].number else "ul"
     return f'<{tag} dir="auto">{"".join(items)}</{tag}>'
+
+
+def _write_row(cells: Iterable[Iterable[Run]], tag: str) -> str:
+    return f"<tr>{''.join(f'<{tag}>{_write_line(cell)}</{tag}>' for cell in cells)}</tr>"
 
 
 def _write_line(runs: Iterable[Run]) -> str:

@@ -1,4 +1,4 @@
-"""Text that keeps its shape: lines, lists, bold, italics and links. It is stored as Markdown.
+"""Text that keeps its shape: lines, headings, lists, tables, emphasis and links. It is stored as Markdown.
 
 This module writes that Markdown and shortens the lines. `Speech.prose` reads it.
 """
@@ -12,6 +12,8 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 BULLET = "•"
+BOX = "☐"
+TICKED = "☑"
 DEEPEST = 3
 """Levels of lists. Deeper items join the last level."""
 INDENT = "    "
@@ -24,6 +26,10 @@ _ADDRESSES = re.compile(r"https?://\S+", re.IGNORECASE)
 _SIMPLE_ADDRESS = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
 _ENDS_ADDRESS = re.compile(r"[.,;:!?]?(?:\s|$)")
 _ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
+_HEADING_MARK = re.compile(r"^[ \t]*(?=#+[ \t])", re.MULTILINE)
+_TABLE_RULE = re.compile(r"^[ \t]*(?=[-|: \t]*$)(?=.*\|)(?=.*-)", re.MULTILINE)
+_WRITTEN_MARKERS = {BULLET: "-", BOX: "- [ ]", TICKED: "- [x]"}
+_SPACES = re.compile("[ \t\r\n\v\f\x85\u2028\u2029]+")
 _BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
 # Word writes the bullets of its second and third level as “o” and “§”, or as characters of a symbol font.
 _PASTED_BULLET = re.compile(
@@ -46,18 +52,59 @@ class Run:
 class ProseLine:
     runs: tuple[Run, ...]
     marker: str = ""
-    """`BULLET` or a number such as "2." for an item of a list"""
+    """`BULLET`, `BOX`, `TICKED` or a number such as "2." for an item of a list"""
     depth: int = 0
     """how many lists are around the item's own list"""
     gap: bool = False
     """whether an empty line comes before it"""
+    is_heading: bool = False
+    is_row: bool = False
+    """whether it is a row of a table, with a tab between its cells. The first row is the header"""
 
     @property
     def words(self) -> str:
         return "".join(run.text for run in self.runs)
 
+    @property
+    def number(self) -> int:
+        """The number of an item; 0 if it has none."""
+        return int(self.marker[:-1]) if self.marker.endswith(".") else 0
+
+    @property
+    def cells(self) -> tuple[tuple[Run, ...], ...]:
+        cells: list[list[Run]] = [[]]
+        for run in self.runs:
+            first, *others = run.text.split("\t")
+            cells[-1].append(replace(run, text=first))
+            cells += [[replace(run, text=other)] for other in others]
+        return tuple(map(_join_runs, cells))
+
+    @property
+    def inline(self) -> tuple[Run, ...]:
+        """The runs for a place without tables and headings."""
+        if self.is_row:
+            return _join_runs([run for cell in self.cells for run in (Run(" | "), *cell)][1:])
+        return tuple(replace(run, bold=True) for run in self.runs) if self.is_heading else self.runs
+
 
 Lines = tuple[ProseLine, ...]
+
+
+def make_table(rows: Iterable[Sequence[Iterable[Run]]]) -> Lines:
+    """Rows of equal length, without empty ones. Line breaks and tabs in a cell become spaces."""
+    filled = [[_tidy_cell(cell) for cell in row] for row in rows]
+    width = max(map(len, filled), default=0)
+    padded = ([*row, *[()] * (width - len(row))] for row in filled if any(row))
+    runs = ([run for cell in row for run in (Run("\t"), *cell)][1:] for row in padded)
+    return tuple(ProseLine(_join_runs(row), is_row=True) for row in runs)
+
+
+def _tidy_cell(runs: Iterable[Run]) -> tuple[Run, ...]:
+    cell = [replace(run, text=_SPACES.sub(" ", run.text)) for run in _join_runs(runs)]
+    if cell:
+        cell[0] = replace(cell[0], text=cell[0].text.lstrip())
+        cell[-1] = replace(cell[-1], text=cell[-1].text.rstrip())
+    return _join_runs(cell)
 
 
 def read_plain(text: str) -> Lines:
@@ -93,7 +140,8 @@ def _join_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
 
 def quote_plain(text: str) -> str:
     """Markdown that shows exactly this text, such as one that an earlier version has stored."""
-    return _ITEM_MARK.sub(r"\1\\\2", _escape(_BREAK.sub("\n", text)))
+    escaped = _ITEM_MARK.sub(r"\1\\\2", _escape(_BREAK.sub("\n", text)))
+    return _TABLE_RULE.sub(r"\\", _HEADING_MARK.sub(r"\\", escaped))
 
 
 def _escape(text: str, *, is_followed: bool = False) -> str:
@@ -118,14 +166,29 @@ def mend_paste(markdown: str) -> str:
 
 
 def write_markdown(lines: Lines) -> str:
-    """The Markdown to store. A line that begins with a dash or a number becomes an item of a list."""
+    """The Markdown to store. Lists, headings and tables that people have typed as text get their shape."""
     written: list[str] = []
-    for line in lines:
+    for before, line in zip((None, *lines), lines, strict=False):
         if written and line.gap:
             written.append("")
-        marker = f"{INDENT * line.depth}{line.marker.replace(BULLET, '-')} " if line.marker else ""
-        written.append(marker + _write_line(_unlink_addresses(line.runs)).rstrip())
+        if not line.is_row:
+            written.append(_write_marker(line) + _write_line(_unlink_addresses(line.runs)).rstrip(" "))
+            continue
+        written.append(_write_row(_write_line(_unlink_addresses(cell)) for cell in line.cells))
+        if line.gap or before is None or not before.is_row:
+            written.append(_write_row("---" for _ in line.cells))
     return "\n".join(written)
+
+
+def _write_marker(line: ProseLine) -> str:
+    if line.marker:
+        return f"{INDENT * line.depth}{_WRITTEN_MARKERS.get(line.marker, line.marker)} "
+    return "## " if line.is_heading else ""
+
+
+def _write_row(cells: Iterable[str]) -> str:
+    escaped = (cell.replace("|", "\\|") for cell in cells)
+    return f"| {' | '.join(escaped)} |"
 
 
 def _unlink_addresses(runs: Sequence[Run]) -> tuple[Run, ...]:
@@ -194,17 +257,29 @@ def _is_apart(character: str) -> bool:
     return not character or unicodedata.category(character)[0] in "PZ"
 
 
+def flatten_lines(lines: Lines) -> Lines:
+    """All lines as one, for a place that has no more room."""
+    runs: list[Run] = []
+    for line in lines:
+        separator = " · " if line.marker or line.is_row else " "
+        marker = "" if line.marker in ("", BULLET) else f"{line.marker} "
+        runs += (Run(separator if runs else ""), Run(marker), *line.inline)
+    return join_lines([ProseLine(tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs))])
+
+
 def cut_lines(lines: Lines, most: int, characters: int) -> Lines:
     """The first whole lines and an ellipsis. A first line that is too long ends after a word or a link."""
     kept: list[ProseLine] = []
     for line in lines[:most]:
         if len(line.words) > characters:
-            kept = kept or [replace(line, runs=_cut_runs(line.runs, characters))]
+            kept = kept or [replace(line, runs=_cut_runs(line.inline, characters), is_row=False)]
             break
         kept.append(line)
         characters -= len(line.words)
     if tuple(kept) == lines or not kept:
         return tuple(kept)
+    if kept[-1].is_row:  # in a cell, it would look like a part of the figure
+        return (*kept, ProseLine((Run("…"),)))
     ellipsis = Run("…" if kept[-1].words.endswith(" ") else " …")
     return (*kept[:-1], replace(kept[-1], runs=_join_runs((*kept[-1].runs, ellipsis))))
 

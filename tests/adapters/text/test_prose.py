@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from adapters.slack import rich_text
 from adapters.text.prose import nest_blocks, read_markdown, write_html, write_plain
-from bot.domain.prose import ProseLine, Run, join_lines, mend_paste, quote_plain, write_markdown
+from bot.domain.prose import ProseLine, Run, join_lines, make_table, mend_paste, quote_plain, write_markdown
 from bot.views import Prose
 
 AWKWARD = (
@@ -16,7 +16,7 @@ AWKWARD = (
     "https://example.org/stock?year=2027&region=west&copy=1",
     "https://example.org/_drafts_/a*b*c~1",
 )
-PIECES = st.sampled_from([*"*_\\[]()<>!&#`~-+.:é1 ", "**", "word", "&amp;", "<b>", *AWKWARD, "<https:"])
+PIECES = st.sampled_from([*"*_\\[]()<>!&#`~-+.:|é1 ", "**", "word", "&amp;", "<b>", *AWKWARD, "<https:"])
 
 
 def as_html(markdown: str) -> str:
@@ -35,6 +35,9 @@ def as_html(markdown: str) -> str:
         ("3*4 m, 2*3*4, Leiter*innen, *5*6*", "<p>3*4 m, 2*3*4, Leiter*innen, <em>5*6</em></p>"),
         ("o bien mañana\n-5 degrees", "<p>o bien mañana<br>-5 degrees</p>"),
         ("# <b>A</b> `b` &amp; report.md", "<p># &lt;b&gt;A&lt;/b&gt; `b` &amp;amp; report.md</p>"),
+        ("## This year\nA course", "<p><strong>This year</strong></p><p>A course</p>"),
+        ("# of trucks\n# Tents: 5\n#1", "<p># of trucks<br># Tents: 5<br>#1</p>"),
+        ("- [x] A\n- [ ] B", "<ul><li>☑ A</li><li>☐ B</li></ul>"),
         ("[a](javascript:x) [b](/chat)", "<p>[a](javascript:x) [b](/chat)</p>"),
         (
             "![A](https://example.org/a.png)",
@@ -51,6 +54,27 @@ def test_only_the_subset_has_a_meaning(typed: str, shown: str) -> None:
     assert as_html(typed) == shown
 
 
+def read_cells(markdown: str) -> list[list[str] | str]:
+    lines = read_markdown(markdown)
+    return [line.words.split("\t") if line.is_row else line.words for line in lines]
+
+
+@pytest.mark.parametrize(
+    ("typed", "read"),
+    [
+        ("Stock:\n| A | B |\n|:-|-:|\n| 1 | |\nx | y", ["Stock:", ["A", "B"], ["1", ""], "x | y"]),
+        ("A | B\n--- | ---\n1 \\| 2 | 3 | 4", [["A", "B", ""], ["1 | 2", "3", "4"]]),
+        ("Depot\tTents\nGoma\t7\nThanks", [["Depot", "Tents"], ["Goma", "7"], "Thanks"]),
+        ("May\tJune\nGoma\t1\t2", [["", "May", "June"], ["Goma", "1", "2"]]),
+        ("No.\tDepot\tTents\n1.\tGoma\t7", [["No.", "Depot", "Tents"], ["1.", "Goma", "7"]]),
+        ("1.\tGoma\n2.\tDakar", ["Goma", "Dakar"]),
+        ("Goma\t7\nyes | no\n---", ["Goma\t7", "yes | no", "---"]),
+    ],
+)
+def test_a_table_has_pipes_or_tabs(typed: str, read: list[list[str] | str]) -> None:
+    assert read_cells(typed) == read
+
+
 @pytest.mark.parametrize("url", AWKWARD)
 @pytest.mark.parametrize("sentence", ["See {}.", "(see {})", "“{}”", "**{}**", "[It]({})", "<{}>"])
 def test_an_address_is_linked_whole(sentence: str, url: str) -> None:
@@ -65,6 +89,7 @@ def test_plain_text_of_earlier_versions_shows_every_character(text: str) -> None
     lines = read_markdown(quote_plain(text))
 
     assert [line.words for line in lines] == [line.strip() for line in text.split("\n") if line.strip()]
+    assert not any(line.is_heading or line.is_row for line in lines)
     assert not any(line.marker or run.bold or run.italic for line in lines for run in line.runs)
 
 
@@ -85,10 +110,32 @@ def test_storing_changes_no_word_and_loses_no_link(runs: list[Run]) -> None:
     assert {run.url for run in again.runs} >= {run.url for run in line.runs if run.text.strip()}
 
 
+@settings(derandomize=True, max_examples=200, deadline=None)
+@given(st.lists(st.lists(st.lists(RUNS, max_size=1), min_size=1, max_size=3), max_size=3))
+def test_a_stored_table_keeps_each_word_in_its_cell(rows: list[list[list[Run]]]) -> None:
+    table = make_table(rows)
+
+    assert read_cells(write_markdown(table)) == [line.words.split("\t") for line in table]
+
+
+@pytest.mark.parametrize(
+    ("markdown", "excerpt"),
+    [
+        ("Stock:\nGoma\t120\nDakar\t7", "Stock: · Goma | 120 · …"),
+        ("**Done**\n- A\n- [x] B", "Done · A · ☑ B"),
+        (f"Read\n{AWKWARD[0]}", "Read …"),
+        ("仓库" * 20, f"{'仓库' * 12} …"),
+    ],
+)
+def test_an_excerpt_in_one_line_keeps_items_and_cells_apart(markdown: str, excerpt: str) -> None:
+    assert Prose(read_markdown(markdown), "en").excerpt(24) == excerpt
+
+
 @pytest.mark.parametrize(
     ("markdown", "excerpt"),
     [
         ("One\n- two", "One\n• two"),
+        ("A\tB\n1\t2\n3\t4\n5\t6", "A | B\n1 | 2\n3 | 4\n…"),
         ("One\n- two\n- three\n- four", "One\n• two\n• three …"),
         ("One\nand a line that does not fit any more", "One …"),
         ("A first line that is much too long for it", "A first line that is …"),
