@@ -101,6 +101,8 @@ class _CardRenderer:
         elements = view.body if isinstance(view, Card) else view.intro
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
         body = [_render_title(cut_text(view.title, LONGEST_TITLE)), *self._render_elements(elements)]
+        if isinstance(view, Card) and elements and not view.is_headed:
+            del body[0]
         if own and own.label:
             row = self._render_actions(Actions((Button(own.label, own.command, own.args),)), elements)
             body += buttons.add_data(row, {OWN_VIEW: True})
