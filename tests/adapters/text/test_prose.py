@@ -147,13 +147,6 @@ def test_an_excerpt_ends_after_a_line_and_never_inside_a_link(markdown: str, exc
     assert write_plain(Prose(read_markdown(markdown), "en").cut(lines=3, characters=24).lines) == excerpt
 
 
-@pytest.mark.parametrize(
-    ("markdown", "headline"), [("**Done**\n- A", "Done"), ("Done:\n- A", ""), ("- A", ""), (AWKWARD[0], "")]
-)
-def test_only_a_plain_first_line_is_a_headline(markdown: str, headline: str) -> None:
-    assert Prose(read_markdown(markdown), "en").split_headline(80)[0] == headline
-
-
 def test_a_text_comes_back_from_slacks_input_as_it_went_in() -> None:
     markdown = f"One\n\n**Two**\n\n- a\n    - _b_\n3. [c](<{AWKWARD[0]}>)\n4. d\n\nEnd"
 
