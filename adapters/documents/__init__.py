@@ -13,8 +13,8 @@ from adapters.text.times import format_moment
 from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.
-_UNPRINTABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
-_BREAKS = re.compile("\r\n?|[\x85\u2028\u2029]")
+_UNPRINTABLE = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
+_BREAKS = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
 _ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?", re.ASCII)
 
 

@@ -4,32 +4,37 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from itertools import chain
 from typing import assert_never
 from zipfile import ZipFile
 
 import docx
 from docx.document import Document as Word
-from docx.enum.text import WD_TAB_ALIGNMENT
+from docx.enum.style import WD_STYLE_TYPE
+from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_TAB_ALIGNMENT
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
-from docx.shared import Cm, Pt, RGBColor
+from docx.shared import Cm, Emu, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
 from adapters.documents import Document, find_web_address, make_printable
+from adapters.documents.tables import Column, fit_table
 from adapters.files import write_zip
+from adapters.text.blocks import Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
-from adapters.text.prose import Block, Item, nest_blocks
 from bot import views
 from bot.domain import prose
 
 MUTED = RGBColor(0x52, 0x61, 0x5B)
 INK = RGBColor(0x14, 0x21, 0x1D)
 GREEN = RGBColor(0x0B, 0x5D, 0x52)
+CELL = "Table Text"
 _LOOKS = {
     "Normal": (10.5, INK), "Title": (22, INK), "Subtitle": (11, MUTED), "Heading 1": (15, GREEN),
-    "Heading 2": (12, INK), "Footer": (8.5, MUTED),
+    "Heading 2": (12, INK), "Footer": (8.5, MUTED), CELL: (9.5, INK),
 }  # fmt: skip
 """The size and colour of each style."""
 _HEADINGS = {views.Style.HEADING: "Heading 1", views.Style.SUBHEADING: "Heading 2"}
@@ -81,20 +86,43 @@ def _add_blocks(word: Word, blocks: Iterable[Block], depth: int = 0) -> None:
         if block.lines:
             runs = [run for line in block.lines for run in (prose.Run("\n"), *line)]
             _add_runs(word.add_paragraph(), runs[1:])
-        _add_items(word, block.items, depth)
+        elif block.heading:
+            paragraph = word.add_paragraph()
+            paragraph.paragraph_format.keep_with_next = True
+            _add_runs(paragraph, _make_bold(block.heading))
+        elif block.rows:
+            for columns in fit_table(block.rows):
+                _add_columns(word, columns)
+        else:
+            _add_items(word, block.items, depth)
+
+
+def _make_bold(runs: Iterable[prose.Run]) -> list[prose.Run]:
+    return [replace(run, bold=True) for run in runs]
+
+
+def _add_columns(word: Word, columns: Sequence[Column]) -> None:
+    grid = _add_grid(word, len(columns[0].cells), [column.share for column in columns])
+    for number, row in enumerate(grid):
+        for paragraph, column in zip(row, columns, strict=True):
+            runs = column.cells[number]
+            _add_runs(paragraph, runs if number else _make_bold(runs))
+            if column.has_figures:
+                paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT
 
 
 def _add_items(word: Word, items: Iterable[Item], depth: int) -> None:
     """Each list gets its own numbering, because Word would continue that of the list before."""
     numbering, expected = 0, 0
     for item in items:
-        style = ("List Number" if item.number else "List Bullet") + (f" {depth + 1}" if depth else "")
+        kind = "List" if item.box else "List Number" if item.number else "List Bullet"
+        style = f"{kind} {depth + 1}" if depth else kind
         paragraph = word.add_paragraph(style=style)
         if item.number:
             numbering = numbering if item.number == expected else _start_numbering(word, style, item.number)
             paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # noqa: SLF001
             expected = item.number + 1
-        _add_runs(paragraph, item.runs)
+        _add_runs(paragraph, (prose.Run(f"{item.box}\t"), *item.runs) if item.box else item.runs)
         _add_blocks(word, item.inner, depth + 1)
 
 
@@ -107,7 +135,7 @@ def _start_numbering(word: Word, style: str, first: int) -> int:
 
 
 def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
-    leftwards = _set_direction(paragraph, "".join(run.text for run in runs))
+    leftwards = _set_direction(paragraph, prose.join_words(runs))
     for run in runs:
         text = make_printable(run.text)
         added = _add_link(paragraph, text, make_printable(run.url)) if run.url else paragraph.add_run(text)
@@ -122,16 +150,25 @@ def _set_direction(paragraph: Paragraph, words: str) -> bool:
 
 
 def _add_table(word: Word, rows: list[tuple[views.Spans, ...]], document: Document) -> None:
-    """Adds a table. Its first row is a header, repeated on every page."""
-    table = word.add_table(len(rows), len(rows[0]), "Table Grid")
+    grid = _add_grid(word, len(rows), [1 / len(rows[0])] * len(rows[0]))
+    for paragraphs, cells in zip(grid, rows, strict=True):
+        for paragraph, spans in zip(paragraphs, cells, strict=True):
+            _fill(paragraph, spans, document)
+
+
+def _add_grid(word: Word, rows: int, shares: Sequence[float]) -> list[list[Paragraph]]:
+    """Adds an empty table and returns its cells. Its first row is a header, repeated on every page."""
+    table = word.add_table(0, 0, "Table Grid")
     table.autofit = False
-    for row, cells in zip(table.rows, rows, strict=True):
-        for cell, spans in zip(row.cells, cells, strict=True):
-            cell.width = WIDTH // len(cells)
-            _fill(cell.paragraphs[0], spans, document)
-            cell.paragraphs[0].paragraph_format.space_after = Pt(2)
+    for share in shares:
+        table.add_column(Emu(round(WIDTH * share)))
+    grid = [[cell.paragraphs[0] for cell in table.add_row().cells] for _ in range(rows)]
+    style = word.styles[CELL].style_id
+    for paragraph in chain.from_iterable(grid):
+        paragraph._p.style = style  # noqa: SLF001 - the public way searches all styles for each cell
     table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))  # noqa: SLF001 - python-docx has no public method for this
     word.add_paragraph().paragraph_format.space_after = Pt(2)
+    return grid
 
 
 def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted: bool = False) -> None:
@@ -184,6 +221,7 @@ def _set_up(word: Word, document: Document) -> None:
     section.page_width, section.page_height = Cm(21), Cm(29.7)
     section.left_margin = section.right_margin = Cm(2.4)
     section.top_margin, section.bottom_margin = Cm(2.4), Cm(2.6)
+    word.styles.add_style(CELL, WD_STYLE_TYPE.PARAGRAPH).paragraph_format.space_after = Pt(2)
     for name, (size, colour) in _LOOKS.items():
         font = word.styles[name].font
         font.size, font.color.rgb, font.italic, font.name = Pt(size), colour, False, "Calibri"

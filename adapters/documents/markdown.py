@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from textwrap import indent
 from typing import assert_never
 
 from adapters.documents import Document, find_web_address
-from adapters.text.prose import Block, nest_blocks
+from adapters.text.blocks import Block, nest_blocks
 from bot import views
-from bot.domain.prose import Run, write_runs
+from bot.domain.prose import BOX, TICKED, Run, find_figures, write_runs
 
 _SPECIAL = re.compile(r"([\\`*_{}\[\]<>#|~&!$^])")
 _BEGINNING = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)
+_BOXES = {"": "", BOX: "[ ] ", TICKED: "[x] "}
 
 
 def write(document: Document) -> bytes:
@@ -42,7 +44,8 @@ def _write_element(element: views.Element, document: Document) -> str:
                 for k, v in pairs
             )
         case views.Table(header=header, rows=rows):
-            return _write_table([tuple((name,) for name in header), *rows], document)
+            named = [tuple((name,) for name in header), *rows]
+            return _write_table([[_write_line(cell, document) for cell in row] for row in named])
         case views.Chart(title=title, bars=bars):
             counts = (f"- {_write_line((label,), document)}: {number}" for label, number in bars)
             return "\n".join([f"{_write_line((title,), document)}:", "", *counts])
@@ -57,22 +60,28 @@ def _write_element(element: views.Element, document: Document) -> str:
 def _write_block(block: Block, document: Document) -> str:
     def write_run(run: Run) -> str:
         text = _write_span(run.text, document)
-        return f"[{text}](<{run.url}>)" if run.url else text
+        url = run.url.replace("|", "%7C")  # it would end a cell
+        return f"[{text}](<{url}>)" if url else text
 
     def write_line(runs: tuple[Run, ...]) -> str:
         return _BEGINNING.sub(_escape_list, write_runs(runs, write_run))
 
+    if block.heading:
+        return f"#### {write_line(block.heading)}"
+    if block.rows:
+        cells = [[write_runs(cell, write_run) for cell in row] for row in block.rows]
+        return _write_table(cells, find_figures(block.rows))
     items = []
     for item in block.items:
         marker = f"{item.number}. " if item.number else "- "
-        items.append(marker + write_line(item.runs))
+        items.append(marker + _BOXES[item.box] + write_line(item.runs))
         items += [indent(_write_block(inner, document), " " * len(marker)) for inner in item.inner]
     return "\n".join(items) or "\\\n".join(map(write_line, block.lines))
 
 
-def _write_table(rows: list[tuple[views.Spans, ...]], document: Document) -> str:
-    lines = ["| " + " | ".join(_write_line(cell, document) for cell in row) + " |" for row in rows]
-    return "\n".join([lines[0], "|" + " --- |" * len(rows[0]), *lines[1:]])
+def _write_table(rows: Sequence[Sequence[str]], figures: Sequence[bool] = ()) -> str:
+    rule = ["---:" if has_figures else "---" for has_figures in figures or [False] * len(rows[0])]
+    return "\n".join(f"| {' | '.join(row)} |" for row in (rows[0], rule, *rows[1:]))
 
 
 def _write_paragraph(spans: views.Spans, document: Document) -> str:

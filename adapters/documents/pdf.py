@@ -5,15 +5,17 @@ Members' texts only reach Typst as string literals, so they cannot contain marku
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from functools import cache
 from importlib.resources import files
 from typing import assert_never
 
 import typst
 
 from adapters.documents import Document, find_web_address, make_printable
+from adapters.documents.tables import Column, fit_table
+from adapters.text.blocks import WIDE_SPACE, Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
-from adapters.text.prose import Block, nest_blocks
 from bot import views
 from bot.domain.prose import Run
 
@@ -23,32 +25,30 @@ STANDARD: typst.PDFStandard = "ua-1"
 
 
 def write(document: Document) -> bytes:
-    source, at = _write_source(document).encode(), document.at.replace(microsecond=0)
+    source = _write_source(document).encode()
+    at = document.at.replace(microsecond=0)
+    fonts = _load_fonts()
     try:
-        return typst.compile(source, format="pdf", timestamp=at, pdf_standards=[STANDARD])
+        return typst.compile(source, format="pdf", font_paths=fonts, timestamp=at, pdf_standards=[STANDARD])
     except typst.TypstError:
         # The standard forbids characters that no font has. A PDF with boxes instead is better than none.
-        return typst.compile(source, format="pdf", timestamp=at)
+        return typst.compile(source, format="pdf", font_paths=fonts, timestamp=at)
 
 
-def find_unwritable(characters: str) -> str:
-    """The characters that no font of this machine has."""
-    if not characters or _can_write(characters):
-        return ""
-    return (
-        characters
-        if len(characters) == 1
-        else "".join(filter(lambda character: not _can_write(character), characters))
-    )
-
-
-def _can_write(characters: str) -> bool:
+def can_write(characters: str) -> bool:
+    """Whether the fonts of this machine have all these characters."""
     source = f'#set document(title: "x")\n#{_quote(" ".join(characters))}'
     try:
-        typst.compile(source.encode(), format="pdf", pdf_standards=[STANDARD])
+        typst.compile(source.encode(), format="pdf", font_paths=_load_fonts(), pdf_standards=[STANDARD])
     except typst.TypstError:
         return False
     return True
+
+
+@cache
+def _load_fonts() -> typst.Fonts:
+    """Without this, each PDF would search the machine again, and keep its own copy of large fonts."""
+    return typst.Fonts()
 
 
 def _write_source(document: Document) -> str:
@@ -107,13 +107,29 @@ def _write_blocks(blocks: Iterable[Block]) -> str:
 
 def _write_block(block: Block) -> str:
     if block.lines:
-        return f"par({' + linebreak() + '.join(map(_write_runs, block.lines))})"
-    bodies = [
-        (item.number, f"{_write_runs(item.runs)} + {_write_blocks(item.inner)}") for item in block.items
-    ]
+        return f"par({{ {'; linebreak(); '.join(map(_write_runs, block.lines))} }})"
+    if block.heading:
+        return f"lead-in({_write_runs(block.heading)})"
+    if block.rows:
+        return "; ".join(map(_write_table, fit_table(block.rows)))
     if block.items[0].number:
-        return f"enum{_write_list(f'enum.item({number}, {body})' for number, body in bodies)}"
-    return f"list{_write_list(body for _, body in bodies)}"
+        return f"enum{_write_list(f'enum.item({item.number}, {_write_item(item)})' for item in block.items)}"
+    if any(item.box for item in block.items):
+        return f"checklist{_write_list(f'({_quote(item.box)}, {_write_item(item)})' for item in block.items)}"
+    return f"list{_write_list(map(_write_item, block.items))}"
+
+
+def _write_item(item: Item) -> str:
+    return f"{_write_runs(item.runs)} + {_write_blocks(item.inner)}"
+
+
+def _write_table(columns: Sequence[Column]) -> str:
+    widths = _write_list(f"{column.share:.2%}" for column in columns)
+    sides = _write_list("end" if column.has_figures else "start" for column in columns)
+    rows = zip(*(column.cells for column in columns), strict=True)
+    header, *others = ([_write_runs(cell) for cell in row] for row in rows)
+    cells = _write_list(cell for row in others for cell in row)
+    return f"sheet({_write_list(header)}, {cells}, columns: {widths}, align: {sides})"
 
 
 def _write_runs(runs: Iterable[Run]) -> str:
@@ -122,7 +138,7 @@ def _write_runs(runs: Iterable[Run]) -> str:
         text = f"emph({_quote(run.text)})" if run.italic else f"text({_quote(run.text)})"
         text = f"strong({text})" if run.bold else text
         sources.append(f"link({_quote(run.url)}, {text})" if run.url else text)
-    return " + ".join(sources)
+    return "{ " + "; ".join(sources) + " }"
 
 
 def _set_direction(spans: views.Spans, source: str, document: Document) -> str:
@@ -151,6 +167,7 @@ def _write_list(items: Iterable[str]) -> str:
 
 
 def _quote(text: str) -> str:
-    """A Typst string literal with exactly this text."""
-    escaped = make_printable(text).replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
+    """A Typst string literal with this text. A tab becomes a space, because Typst gives it no width."""
+    spaced = make_printable(text).replace("\t", WIDE_SPACE)
+    escaped = spaced.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
     return f'"{escaped}"'

@@ -39,19 +39,30 @@
   if style == "muted" { par(text(fill: rail, body)) } else { par(body) }
 }
 
+// A member's heading stays with its text, and out of the document's outline.
+#let lead-in(body) = block(sticky: true, above: 1.2em, below: 0.8em, strong(body))
+
+// Typst includes this font, so the boxes look the same on every machine.
+#let checklist(..items) = list(marker: [], body-indent: 0pt, ..items.pos().map(((mark, body)) => grid(
+  columns: (1.1em, 1fr),
+  if mark == "" [•] else { text(font: "DejaVu Sans Mono", top-edge: 0.66em, mark) },
+  body,
+)))
+
 #let facts(colon, pairs) = terms(
   separator: colon,
   hanging-indent: 1.2em,
   ..pairs.map(((label, value)) => terms.item(label, value)),
 )
 
-#let sheet(header, cells) = {
+#let sheet(header, cells, ..layout) = {
   set text(size: 10pt)
   show table.cell.where(y: 0): strong
   table(
     columns: if header.len() == 2 { (1fr, 1fr) } else { header.len() },
     stroke: (x, y) => (bottom: if y == 0 { 0.9pt + ink } else { 0.4pt + rail.lighten(50%) }),
     inset: (x: 5pt, y: 5pt),
+    ..layout,
     table.header(..header),
     ..cells,
   )

@@ -14,9 +14,10 @@ from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
+from adapters.text.blocks import write_plain
 from adapters.text.card_text import cut_title, prepare_paragraph
 from adapters.text.directions import isolate_names
-from adapters.text.prose import nest_blocks, write_html, write_plain
+from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_moment
 from bot import views
 from bot.phrases import Speeches
@@ -27,6 +28,14 @@ _IN_FOOTER = ("why", "fewer")
 """Buttons whose job the footer of every mail does."""
 _PLAIN = Envelope()
 _ADDRESS = re.compile(r"https?://[^\s<>\"\\]+")
+_PROSE = Look(
+    heading=' style="margin-bottom:4px"',
+    box=' style="list-style-type:none;margin-left:-1.15em"',
+    frame=' style="margin:12px 0;overflow-x:auto;overflow-wrap:normal"',
+    table=' border="1" cellpadding="6" style="border-collapse:collapse;border:1px solid #d9dfda"',
+    cell=' align="left"',
+    figure=' align="right"',
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +125,7 @@ class Writer:
                 name = macros.heading if style is views.Style.HEADING else macros.paragraph
                 return str(name(self._render_spans(spans, language), style.value, language))
             case views.Prose():
-                return write_html(nest_blocks(element.lines))
+                return write_html(element.lines, _PROSE)
             case views.Fields(pairs=pairs, language=language):
                 rows = [(label, self._render_spans(value, language)) for label, value in pairs]
                 return str(macros.fields(rows, language))

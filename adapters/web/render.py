@@ -18,7 +18,8 @@ from adapters.chat.form_values import is_folded, list_carried
 from adapters.chat.pickers import build_words_line, list_pickers
 from adapters.text.card_text import add_limit, prepare_paragraph
 from adapters.text.directions import isolate_spans
-from adapters.text.prose import nest_blocks, read_markdown, write_html
+from adapters.text.prose import read_markdown
+from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_near
 from bot import views
 from bot.phrases import Speech
@@ -36,6 +37,11 @@ ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*"
 
 _VOTING = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
+
+_PROSE = Look(
+    heading=' class="title"', box=' class="box"', frame=' class="wide"', table=' class="figures"',
+    figure=' class="end"',
+)  # fmt: skip
 
 _DAY = r"\d{4}-\d\d-\d\d"
 _PICKERS = {
@@ -340,7 +346,7 @@ class Renderer:
 def render_prose(text: views.Prose | str) -> str:
     """Renders a member's text, or its Markdown. Templates have it as the filter `prose`."""
     lines = read_markdown(text) if isinstance(text, str) else text.lines
-    return do_mark_safe(f'<div class="text">{write_html(nest_blocks(lines))}</div>')
+    return do_mark_safe(f'<div class="text">{write_html(lines, _PROSE)}</div>')
 
 
 def _measure_bar(number: int, most: int) -> int:

@@ -18,7 +18,12 @@ DEEPEST = 3
 """Levels of lists. Deeper items join the last level."""
 INDENT = "    "
 LONGEST_SHAPE = 20_000
-"""Characters of a message whose shape is read. No command takes so long a text."""
+"""Characters of a message whose shape is read. No command takes a longer text."""
+MOST_COLUMNS = 60
+MOST_PADDED = 4
+"""A table may grow to this many times its cells when its short rows are filled up."""
+SHORTEST_PART = 80
+"""Characters of a later line that are worth showing in an excerpt."""
 
 _MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
 _ADDRESSES = re.compile(r"https?://\S+", re.IGNORECASE)
@@ -26,14 +31,18 @@ _ADDRESSES = re.compile(r"https?://\S+", re.IGNORECASE)
 _SIMPLE_ADDRESS = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
 _ENDS_ADDRESS = re.compile(r"[.,;:!?]?(?:\s|$)")
 _ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
-_HEADING_MARK = re.compile(r"^[ \t]*(?=#+[ \t])", re.MULTILINE)
-_TABLE_RULE = re.compile(r"^[ \t]*(?=[-|: \t]*$)(?=.*\|)(?=.*-)", re.MULTILINE)
+_HEADING_MARK = re.compile(r"^[ \t]*+(?=#+[ \t])", re.MULTILINE)
+_TABLE_RULE = re.compile(r"^(?=.*[-–—])((?:[-–—:]|[^\S\n])*+)\|(?=(?:[-–—|:]|[^\S\n])*+$)", re.MULTILINE)
+_FIGURE = re.compile(r"(?:[A-Z]{3}\b)?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
+"""A number, perhaps with a sign, a currency or a short unit."""
+_QUOTED_CELL = re.compile(r'(?<![^\t\n])"((?:[^"\t]|"")*+)"(?![^\t\n])')
 _WRITTEN_MARKERS = {BULLET: "-", BOX: "- [ ]", TICKED: "- [x]"}
 _SPACES = re.compile("[ \t\r\n\v\f\x85\u2028\u2029]+")
 _BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
 # Word writes the bullets of its second and third level as “o” and “§”, or as characters of a symbol font.
 _PASTED_BULLET = re.compile(
-    "^([ \t]*)(?:([◦▪■\uf0a7]|[o§](?=\t| {2}|\xa0{2}))|[•·●‣\uf0b7\uf0d8\uf0fc]|[–—](?=\t))[ \t\xa0]*(?=\\S)",
+    "^([ \t]*)(?:([◦▪■\uf0a7]|[o§](?=\t| {2}|\xa0{2}))|[•·●‣\uf0b7\uf0d8\uf0fc]|[–—](?=\t[^\t\n]*$))"
+    "[ \t\xa0]*(?=\\S)",
     re.MULTILINE,
 )
 
@@ -46,6 +55,13 @@ class Run:
     bold: bool = False
     italic: bool = False
     url: str = ""
+
+
+Cells = tuple[tuple[Run, ...], ...]
+
+
+def join_words(runs: Iterable[Run]) -> str:
+    return "".join(run.text for run in runs)
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +79,7 @@ class ProseLine:
 
     @property
     def words(self) -> str:
-        return "".join(run.text for run in self.runs)
+        return join_words(self.runs)
 
     @property
     def number(self) -> int:
@@ -71,7 +87,7 @@ class ProseLine:
         return int(self.marker[:-1]) if self.marker.endswith(".") else 0
 
     @property
-    def cells(self) -> tuple[tuple[Run, ...], ...]:
+    def cells(self) -> Cells:
         cells: list[list[Run]] = [[]]
         for run in self.runs:
             first, *others = run.text.split("\t")
@@ -83,7 +99,7 @@ class ProseLine:
     def inline(self) -> tuple[Run, ...]:
         """The runs for a place without tables and headings."""
         if self.is_row:
-            return _join_runs([run for cell in self.cells for run in (Run(" | "), *cell)][1:])
+            return _join_cells(self.cells, " | ")
         return tuple(replace(run, bold=True) for run in self.runs) if self.is_heading else self.runs
 
 
@@ -91,12 +107,31 @@ Lines = tuple[ProseLine, ...]
 
 
 def make_table(rows: Iterable[Sequence[Iterable[Run]]]) -> Lines:
-    """Rows of equal length, without empty ones. Line breaks and tabs in a cell become spaces."""
-    filled = [[_tidy_cell(cell) for cell in row] for row in rows]
-    width = max(map(len, filled), default=0)
-    padded = ([*row, *[()] * (width - len(row))] for row in filled if any(row))
-    runs = ([run for cell in row for run in (Run("\t"), *cell)][1:] for row in padded)
-    return tuple(ProseLine(_join_runs(row), is_row=True) for row in runs)
+    """Rows of equal length, without empty rows and columns. Line breaks and tabs in a cell become spaces.
+
+    Rows that are too wide or too ragged for a table become ordinary lines.
+    """
+    tidy = ([_tidy_cell(cell) for cell in row] for row in rows)
+    filled = [row for row in tidy if any(row)]
+    columns = sorted({at for row in filled for at, cell in enumerate(row) if cell})
+    if len(columns) > MOST_COLUMNS or len(columns) * len(filled) > MOST_PADDED * sum(map(len, filled)):
+        return tuple(ProseLine(_join_cells(row, " | ")) for row in filled)
+    padded = ([row[at] if at < len(row) else () for at in columns] for row in filled)
+    return tuple(ProseLine(_join_cells(row, "\t"), is_row=True) for row in padded)
+
+
+def find_figures(rows: Sequence[Cells]) -> tuple[bool, ...]:
+    """For each column of a table, whether it is aligned to the right: most of its cells are figures."""
+
+    def has_figures(cells: Iterable[tuple[Run, ...]]) -> bool:
+        texts = [text for text in map(join_words, cells) if any(map(str.isalnum, text))]
+        return 2 * sum(1 for text in texts if _FIGURE.fullmatch(text)) > len(texts)
+
+    return tuple(has_figures(column[1:]) for column in zip(*rows, strict=True))
+
+
+def _join_cells(cells: Iterable[Iterable[Run]], separator: str) -> tuple[Run, ...]:
+    return _join_runs([run for cell in cells for run in (Run(separator), *cell)][1:])
 
 
 def _tidy_cell(runs: Iterable[Run]) -> tuple[Run, ...]:
@@ -128,20 +163,25 @@ def join_lines(lines: Iterable[ProseLine]) -> Lines:
     gap = False
     for line in lines:
         if is_filled := bool(line.words.strip()):
-            joined.append(replace(line, runs=_join_runs(line.runs), gap=bool(joined) and (gap or line.gap)))
+            gap = bool(joined) and (gap or line.gap or _is_other_table(joined[-1], line))
+            joined.append(replace(line, runs=_join_runs(line.runs), gap=gap))
         gap = not is_filled
     return tuple(joined)
 
 
+def _is_other_table(before: ProseLine, line: ProseLine) -> bool:
+    return before.is_row and line.is_row and before.words.count("\t") != line.words.count("\t")
+
+
 def _join_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
     alike = groupby((run for run in runs if run.text), lambda run: (run.bold, run.italic, run.url))
-    return tuple(Run("".join(run.text for run in same), *look) for look, same in alike)
+    return tuple(Run(join_words(same), *look) for look, same in alike)
 
 
 def quote_plain(text: str) -> str:
     """Markdown that shows exactly this text, such as one that an earlier version has stored."""
     escaped = _ITEM_MARK.sub(r"\1\\\2", _escape(_BREAK.sub("\n", text)))
-    return _TABLE_RULE.sub(r"\\", _HEADING_MARK.sub(r"\\", escaped))
+    return _TABLE_RULE.sub(r"\1\\|", _HEADING_MARK.sub(r"\\", escaped))
 
 
 def _escape(text: str, *, is_followed: bool = False) -> str:
@@ -157,12 +197,20 @@ def _escape(text: str, *, is_followed: bool = False) -> str:
 
 
 def mend_paste(markdown: str) -> str:
-    """Turns the line breaks and bullets of other programs into those of Markdown."""
+    """Turns the line breaks, bullets and cells of other programs into those of Markdown."""
 
     def write_bullet(bullet: re.Match[str]) -> str:
         return f"{bullet[1] or (INDENT if bullet[2] else '')}- "
 
-    return _PASTED_BULLET.sub(write_bullet, _BREAK.sub("\n", markdown))
+    joined = _QUOTED_CELL.sub(_join_quoted_cell, _BREAK.sub("\n", markdown))
+    return _PASTED_BULLET.sub(write_bullet, joined)
+
+
+def _join_quoted_cell(quoted: re.Match[str]) -> str:
+    """A spreadsheet puts a cell with several lines in quotation marks."""
+    is_cell = quoted.string.endswith("\t", 0, quoted.start()) or quoted.string.startswith("\t", quoted.end())
+    has_lines = "\n" in quoted[1].strip()
+    return quoted[1].replace('""', '"').replace("\n", " ") if is_cell and has_lines else quoted[0]
 
 
 def write_markdown(lines: Lines) -> str:
@@ -260,22 +308,30 @@ def _is_apart(character: str) -> bool:
 def flatten_lines(lines: Lines) -> Lines:
     """All lines as one, for a place that has no more room."""
     runs: list[Run] = []
-    for line in lines:
-        separator = " · " if line.marker or line.is_row else " "
+    for before, line in zip((*lines[:1], *lines), lines, strict=False):
+        is_apart = any(one.marker or one.is_row or one.is_heading for one in (before, line))
+        separator = " · " if is_apart else " "
         marker = "" if line.marker in ("", BULLET) else f"{line.marker} "
         runs += (Run(separator if runs else ""), Run(marker), *line.inline)
     return join_lines([ProseLine(tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs))])
 
 
 def cut_lines(lines: Lines, most: int, characters: int) -> Lines:
-    """The first whole lines and an ellipsis. A first line that is too long ends after a word or a link."""
+    """The first whole lines and an ellipsis.
+
+    A long line ends after a word or a link if it is the first, or if most of the room would stay empty.
+    """
     kept: list[ProseLine] = []
+    room = characters
     for line in lines[:most]:
-        if len(line.words) > characters:
-            kept = kept or [replace(line, runs=_cut_runs(line.inline, characters), is_row=False)]
+        if len(line.words) > room:
+            start = replace(line, runs=_cut_runs(line.inline, room), is_row=False)
+            has_room = room >= max(SHORTEST_PART, characters // 2, len(start.words))
+            if not kept or (has_room and not line.is_row):
+                kept.append(start)
             break
         kept.append(line)
-        characters -= len(line.words)
+        room -= len(line.words)
     if tuple(kept) == lines or not kept:
         return tuple(kept)
     if kept[-1].is_row:  # in a cell, it would look like a part of the figure

@@ -40,8 +40,8 @@ from bot.views import (
 
 
 def test_the_letters_that_no_font_has_are_found() -> None:
-    assert pdf.find_unwritable("aéж") == ""
-    assert pdf.find_unwritable("a\U0010fffdж") == "\U0010fffd"
+    assert pdf.can_write("aéж")
+    assert not pdf.can_write("a\U0010fffdж")
 
 
 AT = datetime(2027, 4, 20, 12, 0, 7, 123456, tzinfo=UTC)
@@ -143,8 +143,8 @@ def test_docx_holds_every_text_as_it_is(hostile: str) -> None:
         document(said(Strong("x"), hostile), Table((hostile,), (((hostile,),),), "en"), title=hostile)
     )
 
-    printable = re.sub("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufffe]", "", hostile)
-    printable = re.sub("\r\n|[\x85\u2028]", "\n", printable)
+    printable = re.sub("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufffe]", "", hostile)
+    printable = re.sub("\r\n|[\v\f\x85\u2028]", "\n", printable)
     title, text, *_ = paragraphs(whole)
     assert (title, text) == (printable, f"x{printable}")
     assert docx.Document(BytesIO(whole)).tables[0].cell(1, 0).text == printable

@@ -7,8 +7,19 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from adapters.slack import rich_text
-from adapters.text.prose import nest_blocks, read_markdown, write_html, write_plain
-from bot.domain.prose import ProseLine, Run, join_lines, make_table, mend_paste, quote_plain, write_markdown
+from adapters.text.blocks import write_plain
+from adapters.text.prose import read_markdown
+from adapters.text.prose_html import Look, write_html
+from bot.domain.prose import (
+    ProseLine,
+    Run,
+    find_figures,
+    join_lines,
+    make_table,
+    mend_paste,
+    quote_plain,
+    write_markdown,
+)
 from bot.views import Prose
 
 AWKWARD = (
@@ -20,7 +31,7 @@ PIECES = st.sampled_from([*"*_\\[]()<>!&#`~-+.:|é1 ", "**", "word", "&amp;", "<
 
 
 def as_html(markdown: str) -> str:
-    html = write_html(nest_blocks(read_markdown(mend_paste(markdown))))
+    html = write_html(read_markdown(mend_paste(markdown)), Look())
     return html.replace(' dir="auto"', "").replace(' rel="noopener noreferrer"', "")
 
 
@@ -34,9 +45,15 @@ def as_html(markdown: str) -> str:
         ("1. Mai is a holiday", "<p>1. Mai is a holiday</p>"),
         ("3*4 m, 2*3*4, Leiter*innen, *5*6*", "<p>3*4 m, 2*3*4, Leiter*innen, <em>5*6</em></p>"),
         ("o bien mañana\n-5 degrees", "<p>o bien mañana<br>-5 degrees</p>"),
-        ("# <b>A</b> `b` &amp; report.md", "<p># &lt;b&gt;A&lt;/b&gt; `b` &amp;amp; report.md</p>"),
+        ("<b>A</b> `b` &amp; report.md", "<p>&lt;b&gt;A&lt;/b&gt; `b` &amp;amp; report.md</p>"),
         ("## This year\nA course", "<p><strong>This year</strong></p><p>A course</p>"),
         ("# of trucks\n# Tents: 5\n#1", "<p># of trucks<br># Tents: 5<br>#1</p>"),
+        (
+            "# 4 is broken\n+ 20 tents\nGoma 120\t500",
+            "<p># 4 is broken<br>+ 20 tents<br>Goma 120\u2003500</p>",
+        ),
+        ("- ☑ A\n- [] B\n- ☐ C", "<ul><li>☑ A</li><li>☐ B</li><li>☐ C</li></ul>"),
+        ("1. [x] A\n2. [ ] B", '<ol><li value="1">☑ A</li><li value="2">☐ B</li></ol>'),
         ("- [x] A\n- [ ] B", "<ul><li>☑ A</li><li>☐ B</li></ul>"),
         ("[a](javascript:x) [b](/chat)", "<p>[a](javascript:x) [b](/chat)</p>"),
         (
@@ -54,8 +71,27 @@ def test_only_the_subset_has_a_meaning(typed: str, shown: str) -> None:
     assert as_html(typed) == shown
 
 
+def test_a_heading_is_shown_without_its_marks() -> None:
+    heading, *_ = read_markdown("## Work this year\n\n- A course in Goma")
+
+    assert heading.words == "Work this year"
+
+
+@pytest.mark.parametrize(
+    ("typed", "title"),
+    [
+        ("# 2027 Annual Report: Training", "2027 Annual Report: Training"),
+        ("# **Stock**", "Stock"),
+        ("# 1. Aims", "1. Aims"),
+        ("## Stock ##", "Stock"),
+    ],
+)
+def test_the_title_of_a_report_is_a_heading(typed: str, title: str) -> None:
+    assert [(line.words, line.is_heading) for line in read_markdown(typed)] == [(title, True)]
+
+
 def read_cells(markdown: str) -> list[list[str] | str]:
-    lines = read_markdown(markdown)
+    lines = read_markdown(mend_paste(markdown))
     return [line.words.split("\t") if line.is_row else line.words for line in lines]
 
 
@@ -69,10 +105,52 @@ def read_cells(markdown: str) -> list[list[str] | str]:
         ("No.\tDepot\tTents\n1.\tGoma\t7", [["No.", "Depot", "Tents"], ["1.", "Goma", "7"]]),
         ("1.\tGoma\n2.\tDakar", ["Goma", "Dakar"]),
         ("Goma\t7\nyes | no\n---", ["Goma\t7", "yes | no", "---"]),
+        ("|A|B|\n|—|\t—|\n|1|2|", [["A", "B"], ["1", "2"]]),
+        ("May\tJune\nGoma\t1\t2\nDakar\t3", [["", "May", "June"], ["Goma", "1", "2"], ["Dakar", "3", ""]]),
+        ("A\tB\tC\n\t\t7\n\t\t\n–\t1\t2", [["A", "B", "C"], ["", "", "7"], ["–", "1", "2"]]),
+        ("Stock\t\t\nA\t\tB\n1\t\t2", ["Stock", ["A", "B"], ["1", "2"]]),
+        ("Goma\t\t120\nAddis Ababa\t45", [["Goma", "120"], ["Addis Ababa", "45"]]),
+        ('A\tB\tC\r\n1\t"x\n""y"""\t7', [["A", "B", "C"], ["1", 'x "y"', "7"]]),
+        ('"We are\nlate"', ['"We are', 'late"']),
+        ("No.\tDepot\n1.\tGoma", [["No.", "Depot"], ["1.", "Goma"]]),
+        ("Hello\t\nall\t", ["Hello", "all"]),
+        ("a)\tGoma\nb)\tDakar\n2.1\tJuba", ["a)\tGoma", "b)\tDakar", "2.1\tJuba"]),
+        ("•\tGoma:\t7\n•\tDakar:\t5", ["Goma:\t7", "Dakar:\t5"]),
     ],
 )
 def test_a_table_has_pipes_or_tabs(typed: str, read: list[list[str] | str]) -> None:
     assert read_cells(typed) == read
+
+
+def test_two_tables_without_a_line_between_them_stay_apart() -> None:
+    typed = read_markdown("|A|B|\n|-|-|\n|1|2|\nC\tD\n3\t4")
+    pasted = join_lines((*make_table([[[Run("A")]]]), *make_table([[[Run("B")], [Run("C")]]])))
+
+    assert [line.gap for line in typed] == [False, False, True, False]
+    assert [line.gap for line in pasted] == [False, True]
+
+
+@pytest.mark.parametrize("columns", [50, 500])
+def test_one_long_row_does_not_blow_up_the_others(columns: int) -> None:
+    typed = "x\t" * columns + "\na\tb" * 200
+
+    stored = write_markdown(read_markdown(typed))
+
+    assert len(stored) < 3 * len(typed)
+    assert (stored.count("x"), stored.count("a | b")) == (columns, 200)
+
+
+@pytest.mark.parametrize(
+    ("cells", "has_figures"),
+    [
+        (("120", "n/a", "1 200,50", "–"), True),
+        (("USD 5", "-3 %", "12 kg", "(€4.5m)"), True),
+        (("Goma", "2 trucks are late", "7"), False),
+        (("-",), False),
+    ],
+)
+def test_a_column_has_figures_if_most_cells_are_numbers(cells: tuple[str, ...], has_figures: bool) -> None:
+    assert find_figures([((Run(cell),),) for cell in ("2027", *cells)]) == (has_figures,)
 
 
 @pytest.mark.parametrize("url", AWKWARD)
@@ -123,6 +201,7 @@ def test_a_stored_table_keeps_each_word_in_its_cell(rows: list[list[list[Run]]])
     [
         ("Stock:\nGoma\t120\nDakar\t7", "Stock: · Goma | 120 · …"),
         ("**Done**\n- A\n- [x] B", "Done · A · ☑ B"),
+        ("## Done\nA\n- B\nC", "Done · A · B · C"),
         (f"Read\n{AWKWARD[0]}", "Read …"),
         ("仓库" * 20, f"{'仓库' * 12} …"),
     ],
@@ -145,6 +224,12 @@ def test_an_excerpt_in_one_line_keeps_items_and_cells_apart(markdown: str, excer
 )
 def test_an_excerpt_ends_after_a_line_and_never_inside_a_link(markdown: str, excerpt: str) -> None:
     assert write_plain(Prose(read_markdown(markdown), "en").cut(lines=3, characters=24).lines) == excerpt
+
+
+def test_an_excerpt_is_more_than_a_greeting() -> None:
+    prose = Prose(read_markdown("Dear all,\n" + "The tents are late. " * 20), "en")
+
+    assert prose.cut(characters=108).words == "Dear all,\n" + "The tents are late. " * 5 + "…"
 
 
 def test_a_text_comes_back_from_slacks_input_as_it_went_in() -> None:
