@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import shutil
-import unicodedata
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from pathlib import Path
 
@@ -14,6 +13,7 @@ from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
 from adapters.program import highwater
 from adapters.program.client_secrets import find_expiring_secrets
 from adapters.program.connection_checks import check_connections
+from adapters.program.font_checks import check_fonts
 from adapters.program.settings import Settings
 from bot.domain.high_water import HighWater, is_older
 from bot.ports import Store, Transaction
@@ -35,8 +35,6 @@ NOTED_AT_THE_START = (
     "If an older copy of the database was put in place, restore a backup instead; else start the bot, which "
     "notes them."
 )
-LAST_LATIN = "\u024f"
-EAST_ASIAN = frozenset({"Cjk", "Hangul", "Hiragana", "Katakana", "Bopomofo"})
 CLOCKS_APART = timedelta(seconds=5)
 """Largest difference between the clocks of this machine and the database. Above it, platform requests may
 look forged."""
@@ -152,7 +150,7 @@ async def _check_stored_state(
     problems = await store.read(lambda tx: find_problems(tx, seals))
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     problems += _check_numbers(keys, marks, reached, now)
-    problems += _check_fonts(await store.read(_sample_scripts))
+    problems += check_fonts(await store.read(lambda tx: tx.collect_characters()))
     if await store.read(_lacks_secretary):
         what = "There is no secretary, so nobody can invite people or settle anything."
         remedy = "Type the start code in the chat. “plenary start-code” prints a new one, and for a browser "
@@ -185,39 +183,6 @@ def _check_clocks(reached: HighWater, before: datetime, now: datetime) -> Iterat
 
 def _lacks_secretary(tx: Transaction) -> bool:
     return tx.epochs.has_started() and not tx.people.list_with_role("secretary")
-
-
-def _sample_scripts(tx: Transaction) -> Mapping[str, str]:
-    """One letter of each script that occurs in names of people and organisations, by the script's name."""
-    organisations = tx.organisations.all()
-    people = (
-        member.name for organisation in organisations for member in tx.people.list_confirmed(organisation.id)
-    )
-    letters = {
-        letter
-        for name in (*(organisation.name for organisation in organisations), *people)
-        for letter in name
-    }
-    foreign = sorted(letter for letter in letters if letter > LAST_LATIN and letter.isalpha())
-    return {unicodedata.name(letter, "?").split()[0].capitalize(): letter for letter in foreign}
-
-
-def _check_fonts(letters: Mapping[str, str]) -> Iterator[Problem]:
-    """Looks for characters in names that no font has, because PDFs show them as boxes."""
-    if not letters:
-        return
-    from adapters.documents.pdf import find_unwritable  # noqa: PLC0415 - most names need no other fonts
-
-    missing = find_unwritable("".join(letters.values()))
-    scripts = [script for script, letter in letters.items() if letter in missing]
-    if scripts:
-        packages = {"fonts-noto-cjk" if script in EAST_ASIAN else "fonts-noto-core" for script in scripts}
-        yield Problem(
-            "fonts",
-            "documents",
-            f"No font on this machine has these letters of names, so PDFs lack them: {', '.join(scripts)}.",
-            f"Install Noto fonts, on Debian and Ubuntu: apt install {' '.join(sorted(packages))}",
-        )
 
 
 def _check_numbers(

@@ -13,6 +13,10 @@ COPY store store
 RUN /opt/plenary/bin/pip install --no-cache-dir --no-deps --no-build-isolation .
 
 FROM python:3.12-slim
+# For PDFs: most alphabets; Chinese, Japanese and Korean; emoji.
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji \
+    && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/plenary /opt/plenary
 RUN useradd --system --uid 10001 plenary \
     && install -d -o plenary -m 0700 /var/lib/plenary /var/lib/plenary-keys

@@ -167,9 +167,17 @@ def serves(image: Stage, service: Mapping[str, Any], scratch: Path) -> None:
     assert process.wait(PATIENCE) == 0
 
 
+def check_fonts(image: Stage) -> None:
+    """The image's PDFs can show emoji, Chinese and Amharic."""
+    code = f"from adapters.documents.pdf import can_write; assert can_write({'🚚仓ስ'!a})"
+    python = Path(image.entrypoint[0]).with_name("python")
+    assert image.started([str(python), "-c", code], {}).wait() == 0, "a font is missing"
+
+
 def tried(scratch: Path) -> None:
     """Builds the image and runs it in its own network, so that the database can use its usual port."""
     image, services = built(scratch), composed(scratch)
+    check_fonts(image)
     assert ctypes.CDLL(None, use_errno=True).unshare(NEW_NETWORK) == 0
     run("ip", "link", "set", "lo", "up")
     with image.inside("/etc/hosts").open("a") as hosts:

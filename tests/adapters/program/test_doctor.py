@@ -9,24 +9,28 @@ import resource
 import shutil
 import sqlite3
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+import typst
 from sqlalchemy import update
 from typer.testing import CliRunner
 
+from adapters.documents import pdf
 from adapters.program import cli
 from adapters.program.doctor import diagnose
 from adapters.program.settings import Settings
 from adapters.slack.platform import Credentials
 from adapters.teams import TeamsConnection
+from bot.ports import Transaction
 from bot.service.diagnosis import Diagnosis, Problem
 from store import back_up
 from store.schema.groups import community
 from tests.standins.slack import USUAL_SCOPES, FakeSlack
-from tests.store.scene import Database, person
+from tests.store.scene import RULE, Database, draft, group_id, organisation, person
 
 PUBLIC = "https://plenary.example.org"
 """Only `--try` would ask this address."""
@@ -116,6 +120,24 @@ def test_a_limit_for_the_files_of_the_bot_is_told(settings: Settings, tmp_path: 
         ("disk", str(tmp_path / "plenary.sqlite"))
     ]
     assert "ulimit -f" in problems[0].remedy
+
+
+def test_characters_without_a_font_are_found_in_names_and_texts(
+    settings: Settings, open_database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def write_texts(tx: Transaction) -> None:
+        author = person(tx, "ሰላም")
+        tx.updates.add(group_id(tx), author.id, organisation(tx, "Склад").id, "Loaded 🚚 ✓", None)
+        draft(tx, replace(RULE, question="仓库?"))
+
+    monkeypatch.setattr(pdf, "_load_fonts", lambda: typst.Fonts(include_system_fonts=False))
+    open_database.now = None
+    open_database.run(write_texts)
+
+    (problem,) = (one for one in asyncio.run(diagnose(settings)).problems if one.code == "fonts")
+
+    assert problem.what.endswith(": Amharic and other Ethiopic, Chinese, emoji.")
+    assert problem.remedy.endswith("apt install fonts-noto-cjk fonts-noto-color-emoji fonts-noto-core")
 
 
 def test_a_clock_behind_the_record_is_told(settings: Settings, open_database: Database) -> None:
