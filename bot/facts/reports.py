@@ -50,6 +50,27 @@ def find_period_start(tx: Transaction, group: Group, meeting: Meeting) -> dateti
     return previous.starts_at if previous else group.founded_at
 
 
+def list_attachable(tx: Transaction, group: Group, meeting: Meeting) -> list[Update]:
+    """A group's updates from the previous meeting until this one begins, newest first."""
+    posted = tx.updates.list_between(group.id, find_period_start(tx, group, meeting), meeting.starts_at)
+    return [update for update in posted if update.withdrawn_at is None]
+
+
+def list_attached(tx: Transaction, report: Update) -> list[Update]:
+    """The updates that belong to a report now, newest first."""
+    meeting = find_reported_meeting(tx, report)
+    if meeting is None or report.is_nothing:
+        return []
+    posted = list_attachable(tx, tx.groups.get(report.group_id), meeting)
+    return [update for update in posted if update.id not in report.left_out]
+
+
+def find_reported_meeting(tx: Transaction, report: Update) -> Meeting | None:
+    """The meeting of a report; None for a withdrawn one, and for an update that stands in for a report."""
+    is_shown = report.is_report and report.withdrawn_at is None
+    return tx.meetings.get(report.meeting_id) if is_shown and report.meeting_id else None
+
+
 @dataclass(frozen=True, slots=True)
 class GroupFacts:
     """What a group has done between two meetings."""

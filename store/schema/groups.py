@@ -156,12 +156,15 @@ updates = table(
     Column("hidden", Text),
     Column("markdown_from", Integer),
     Column("origin", Text, index=True),
+    Column("left_out", Text),
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
     Index(None, "organisation_id", "group_id", "posted_at"),
     numbered=True,
 )
-"""Updates and reports. `origin` is the chat message in which an update was typed."""
+"""Updates and reports. `origin` is the chat message in which an update was typed.
+
+`left_out` has the numbers of the updates that are not attached to a report, with spaces between them."""
 
 IS_REPORT = text("kind <> 'news'")
 partial_index("ix_updates_reports", updates.c.meeting_id, updates.c.group_id, where=IS_REPORT)
@@ -188,6 +191,7 @@ report_drafts = table(
     words("request"),
     words("links"),
     instant("at"),
+    Column("left_out", Text),
 )
 
 update_versions = table(

@@ -74,9 +74,11 @@ HOLDINGS: Mapping[str, Holding] = {
     "mandates": Holding(words="content reference"),
     "mandate_drafts": Holding(Kept.WORK, words="content"),
     "deliveries_made": Holding(Kept.WORK),
-    "updates": Holding(Kept.WORK, own="origin", words="text request links hidden", codes="kind state"),
+    "updates": Holding(
+        Kept.WORK, own="origin", words="text request links hidden", codes="kind state left_out"
+    ),
     "update_drafts": _erased_with_member(Kept.MESSAGES, words="text", codes="origin"),
-    "report_drafts": Holding(Kept.WORDINGS, words="text request links", codes="state"),
+    "report_drafts": Holding(Kept.WORDINGS, words="text request links", codes="state left_out"),
     "update_versions": Holding(Kept.WORDINGS, words="text"),
     "outputs": Holding(words="title"),
     "output_versions": Holding(Kept.WORK, words="url"),

@@ -38,7 +38,7 @@ class Update:
     member_id: int
     organisation_id: int
     text: str
-    """empty means nothing to report"""
+    """of a report, its “In short”"""
     posted_at: datetime
     meeting_id: int | None = None
     objective: int | None = None
@@ -56,10 +56,17 @@ class Update:
     """why a lead has hidden it; it then counts as withdrawn"""
     markdown_from: int | None = 1
     """its first version that is Markdown; earlier ones, or all if None, are plain text"""
+    left_out: tuple[int, ...] = ()
+    """the updates that are not attached to a report"""
 
     @property
     def is_report(self) -> bool:
         return self.kind in (UpdateKind.REPORT, UpdateKind.ENTERED)
+
+    @property
+    def is_nothing(self) -> bool:
+        """Whether it says “Nothing to report”."""
+        return not (self.text or self.state)
 
     @property
     def author_organisation_id(self) -> int | None:
@@ -76,7 +83,7 @@ class Update:
 
     @property
     def content(self) -> ReportContent:
-        return ReportContent(self.markdown, self.state, self.request, self.links)
+        return ReportContent(self.markdown, self.state, self.request, self.links, self.left_out)
 
     def quote_wording(self, wording: Wording) -> str:
         """An earlier version as Markdown."""
@@ -86,12 +93,19 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class ReportContent:
-    """What a report says. Without a text there is nothing to report."""
+    """What a report says. The group's updates are attached to it, except those that are `left_out`."""
 
     text: str = ""
     state: ReportState | None = None
     request: str = ""
     links: tuple[str, ...] = ()
+    left_out: tuple[int, ...] = ()
+    """numbers of updates, newest first"""
+
+    @property
+    def is_nothing(self) -> bool:
+        """Whether it says “Nothing to report”."""
+        return not (self.text or self.state)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,8 @@
-"""A group's report, and the facts that Plenary adds to it."""
+"""A group's report, with the updates and the facts that Plenary adds to it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
@@ -10,13 +10,18 @@ from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
-from bot.facts.reports import GroupFacts, collect_facts
+from bot.facts.people import name_organisation
+from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Element, Link, Spans, Strong, Style, Text
+from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
 from bot.votes.cards.questions import name_question
 from bot.votes.cards.results import say_outcome
 
+LINES = 4
+"""Lines of “In short” that a channel shows, so that the message fits a phone."""
+CHARACTERS = 240
+"""The same limit in characters."""
 EXCERPT = 600
 """Characters of a report that a question shows."""
 _STATES = {
@@ -42,19 +47,95 @@ def render_text(markdown: str, speech: Speech) -> Element:
     return speech.prose(markdown) if markdown else speech.text("Nothing to report.")
 
 
+def render_report_notice(tx: Transaction, report: Update, speech: Speech) -> Card:
+    """A report that is not withdrawn, as its channels show it."""
+    title = name_report(tx, report, speech)
+    reply = speech.button("Reply", "reply", str(report.id), form=True)
+    if report.is_nothing:
+        return speech.card(title, render_text("", speech), *render_entered(report, speech), reply)
+    return speech.card(
+        title,
+        speech.prose(report.markdown).cut(lines=LINES, characters=CHARACTERS) if report.text else None,
+        *_render_figures(tx, report, speech),
+        *render_request(report, speech),
+        *render_entered(report, speech),
+        speech.button("Read all", "read-update", str(report.id)),
+        reply,
+    )
+
+
+def render_report_summary(tx: Transaction, report: Update, speech: Speech) -> list[Element]:
+    """What a list shows of a report below its name: all that the lead wrote, and the figures."""
+    return [*render_text_and_links(report, speech), *_render_figures(tx, report, speech)]
+
+
+def render_whole_report(tx: Transaction, report: Update, speech: Speech, url: str) -> list[Element]:
+    """What *Read all* shows of a report below its name and its author."""
+    meeting = find_reported_meeting(tx, report)
+    attached = list_attached(tx, report)
+    heading = speech.count_text("{count} update", "{count} updates", len(attached), Style.HEADING)
+    return [
+        *render_text_and_links(report, speech),
+        *(render_facts(tx, tx.groups.get(report.group_id), meeting, speech, url) if meeting else ()),
+        *([heading] if attached else []),
+        *render_attached(tx, attached, speech),
+    ]
+
+
+def render_attached(tx: Transaction, updates: Sequence[Update], speech: Speech) -> Iterator[Element]:
+    tx.read_people(updates)
+    for update in updates:
+        yield speech.paragraph(Strong(write_day(tx, update, speech)), " · ", name_author(tx, update))
+        yield speech.prose(update.markdown)
+
+
+def write_day(tx: Transaction, update: Update, speech: Speech) -> str:
+    return speech.day(to_local(update.posted_at, tx.community.zone).date())
+
+
+def name_author(tx: Transaction, update: Update) -> str:
+    """“Pia Novak, Fraser Aid”, or the name alone."""
+    names = (tx.people.member(update.member_id).name, name_organisation(tx, update.organisation_id))
+    return ", ".join(filter(None, names))
+
+
+def _render_figures(tx: Transaction, report: Update, speech: Speech) -> list[Text]:
+    """“12 updates · 3 calls · 1 output · 1 decision”. Without “In short”, this is the report's news."""
+    meeting = find_reported_meeting(tx, report)
+    if meeting is None or report.is_nothing:
+        return []
+    facts = collect_facts(tx, tx.groups.get(report.group_id), meeting)
+    figures = join_facts(*count_work(len(list_attached(tx, report)), facts, speech))
+    style = Style.MUTED if report.text else Style.NORMAL
+    return [speech.paragraph(*figures, style=style)] if figures else []
+
+
+def count_work(updates: int, facts: GroupFacts, speech: Speech) -> Iterator[Spans]:
+    """How many updates, calls, outputs and decisions a group has, if it has any."""
+    if updates:
+        yield speech.count("{count} update", "{count} updates", updates)
+    if facts.calls:
+        yield speech.count("{count} call", "{count} calls", facts.calls)
+    if facts.outputs:
+        yield speech.count("{count} output", "{count} outputs", len(facts.outputs))
+    if facts.decisions:
+        yield speech.count("{count} decision", "{count} decisions", len(facts.decisions))
+
+
 def render_text_and_links(update: Update, speech: Speech) -> list[Element]:
-    """The text of an update. A report also has its request and its links."""
-    text = render_text(update.markdown, speech)
+    """The text of an update. A report may have no text, and also has its request and its links."""
+    text = [render_text(update.markdown, speech)] if update.text or update.is_nothing else []
     links = (speech.paragraph(Link(link, link)) for link in update.links)
-    return [text, *render_request(update, speech), *links, *render_entered(update, speech)]
+    return [*text, *render_request(update, speech), *links, *render_entered(update, speech)]
 
 
 def render_content(content: ReportContent, speech: Speech) -> list[Element]:
     """A report in a question, with only the beginning of a long text."""
     state = [speech.paragraph(Strong(name_state(content.state, speech)))] if content.state else []
-    text = speech.prose(content.text).cut(characters=EXCERPT) if content.text else render_text("", speech)
+    text = [speech.prose(content.text).cut(characters=EXCERPT)] if content.text else []
+    nothing = [render_text("", speech)] if content.is_nothing else []
     links = (speech.paragraph(Link(link, link)) for link in content.links)
-    return [*state, text, *render_request(content, speech), *links]
+    return [*state, *text, *nothing, *render_request(content, speech), *links]
 
 
 def render_saved(tx: Transaction, saved: SavedReport, speech: Speech) -> list[Element]:
