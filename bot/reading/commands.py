@@ -43,7 +43,9 @@ def is_marked(line: Line, attempt: Attempt) -> bool:
 
 
 def has_marks(line: Line, attempt: Attempt) -> bool:
-    """Whether the command's free text follows a colon or is in quotation marks."""
+    """Whether the command's free text follows a colon or its group, or is in quotation marks."""
+    if any(param.leads_text for param in attempt.given):  # only a colon or a capital letter sets it apart
+        return True
     if all(_is_quoted(text, attempt.args) for text in attempt.free_texts):
         return True
     colon = _COLON.search(line.text)
