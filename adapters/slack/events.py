@@ -10,9 +10,9 @@ from adapters.chat.fields import value_at
 from adapters.slack import SlackConnection, rich_text
 from adapters.slack.acts import HomeOpened, Mention
 from adapters.slack.fields import identifier_at, object_at, text_at, token_at
-from adapters.slack.payloads import Payload, name_conversation
+from adapters.slack.payloads import Payload, name_author, name_conversation, name_origin
 from adapters.slack.typed_text import decode_text, drop_mention, list_unnamed
-from bot.domain.people.people import IdentityKey, Platform
+from bot.domain.people.people import Platform
 from bot.requests import Args, ConversationKey, Request, split_command
 
 EVERYTHING = Args.from_button("everything")
@@ -56,7 +56,32 @@ def read_invitation(payload: Payload, ours: SlackConnection) -> Mention | None:
 
 def read_message(payload: Payload, ours: SlackConnection) -> Mention | None:
     """A message that concerns us. We do not read what people write to each other elsewhere."""
+    event = value_at(payload, "event")
+    # A message with replies leaves a tombstone, which Slack reports as a change.
+    if (
+        value_at(event, "subtype") == "message_deleted"
+        or value_at(event, "message", "subtype") == "tombstone"
+    ):
+        return _read_deletion(payload, ours)
     return _read_private_message(payload, ours) or _read_thread_reply(payload, ours)
+
+
+def _read_deletion(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """Which message a person has deleted, without its text. It may have been an update or a comment."""
+    message = value_at(payload, "event", "previous_message")
+    if not isinstance(message, dict) or message.get("bot_id") or message.get("subtype") not in _NEW_MESSAGE:
+        return None
+    if message.get("user") in (None, _find_our_user(payload)):
+        return None
+    here = name_conversation(identifier_at(payload, "event", "channel"), ours)
+    request = replace(
+        _build_event_request(payload, message, ours, here, ""),
+        message=f"{here.id}:{token_at(message, 'ts')}",
+        origin=name_origin(here, message),
+        unasked=True,
+        is_deleted=True,
+    )
+    return Mention(request, "")
 
 
 def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -64,7 +89,7 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
     event, bot = value_at(payload, "event"), _find_our_user(payload)
     kind = value_at(event, "subtype")
     message = _find_message(event, kind)
-    if message is None or value_at(event, "channel_type") != "im" or kind == "message_deleted":
+    if message is None or value_at(event, "channel_type") != "im":
         return None
     text = message.get("text")
     if message.get("bot_id") or message.get("user") == bot or not isinstance(text, str):
@@ -83,7 +108,7 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
 
 
 def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """A reply to one of our messages in its current version; without text if it was deleted.
+    """A reply to one of our messages in its current version.
 
     A reply that mentions us also arrives as a mention.
     """
@@ -92,7 +117,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
     message = _find_message(event, kind)
     if message is None or not _is_ours(message, bot):
         return None
-    text = "" if kind == "message_deleted" else message.get("text")
+    text = message.get("text")
     if not isinstance(text, str):
         return None
     names_us = isinstance(bot, str) and f"<@{bot}" in text
@@ -115,9 +140,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
 def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
     """The message that an event is about, if people can write such messages."""
     message = event if kind in _NEW_MESSAGE else None
-    if kind == "message_deleted":
-        message = value_at(event, "previous_message")
-    elif kind == "message_changed":
+    if kind == "message_changed":
         message = value_at(event, "message")
         if value_at(message, "text") == value_at(event, "previous_message", "text"):
             return None  # Slack has added the preview of a link, or counted a reply
@@ -141,10 +164,7 @@ def _build_event_request(
 ) -> Request:
     """The request that somebody makes with an event."""
     word, args = split_command(decode_text(text))
-    # Each may also be the id of an enterprise (E…), which is not a workspace.
-    homes = (event.get("user_team"), event.get("team"))
-    home = next((team for team in homes if isinstance(team, str) and team.startswith("T")), ours.team)
-    identity = IdentityKey(Platform.SLACK, home, identifier_at(event, "user"))
+    identity = name_author(event, ours)
     return Request(f"slack:{token_at(payload, 'event_id')}", identity, conversation, word, args)
 
 
@@ -155,6 +175,6 @@ def _build_message_request(
     return replace(
         _build_event_request(payload, message, ours, conversation, text),
         written=rich_text.read_message(message, text, _find_our_user(payload)),
-        origin=f"slack:{ours.team}:{conversation.id}:{token_at(message, 'ts')}",
+        origin=name_origin(conversation, message),
         is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
     )

@@ -38,7 +38,7 @@ async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
         case "fetchTask", command if command == PUT:
             return Answer.json(await _open_form(arrival, message, handlers))
         case "fetchTask", command if command == POST:
-            reply = await handlers.offer_update(arrival, read_chosen_message(message))
+            reply = await handlers.offer_update(arrival, message)
             return Answer.json(write_dialog(arrival, reply.view, handlers))
         case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
             reply = await handlers.answer_press(arrival, value)

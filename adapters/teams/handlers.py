@@ -28,15 +28,15 @@ from adapters.teams.button_data import (
     parse_button,
 )
 from adapters.teams.messenger import TeamsMessenger
-from adapters.teams.payloads import Arrival, as_object, as_text
+from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Replies, name_step
-from adapters.teams.rich_text import read_activity_text
+from adapters.teams.rich_text import read_activity_text, read_chosen_message
 from bot.commands.rich_text import offer_as_update
 from bot.phrases import Speech, Speeches
 from bot.ports import Overloaded
-from bot.requests import Args, Hints, Reply, Request, Written, split_command
+from bot.requests import Args, Hints, Reply, Request, split_command
 from bot.sending.bounded_dict import BoundedDict
 from bot.service.dispatch import Dispatch, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait, quote_written
@@ -108,9 +108,21 @@ class Handlers:
             return reply
         return quote_written(reply, list_written(data), self.get_speech(arrival))  # it may hide the form
 
-    async def offer_update(self, arrival: Arrival, written: Written) -> Reply:
-        """Returns the preview of a message as an update."""
-        return await self._dispatch(offer_as_update(arrival.request("", Args()), written))
+    async def offer_update(self, arrival: Arrival, message: Json) -> Reply:
+        """Returns the preview of a message as an update, or asks its author."""
+        user = value_at(message, "from", "user")
+        author = replace(
+            arrival.identity,
+            user=as_text(value_at(user, "id"), LONGEST_ID) or arrival.identity.user,
+        )
+        if author != arrival.identity:
+            people = self.replies.get_messenger(arrival).people
+            is_shared = arrival.thread.kind != PERSONAL
+            home = await people.find_home(arrival.thread, author.user) if is_shared else ""
+            author = replace(author, tenant=home or arrival.thread.tenant)
+        origin = f"teams:{arrival.thread.conversation}/{as_text(message.get('id'), LONGEST_ID)}"
+        request = replace(arrival.request("", Args()), origin=origin, author=author)
+        return await self._dispatch(offer_as_update(request, read_chosen_message(message)))
 
     async def answer_typed(self, arrival: Arrival) -> Reply | None:
         """Returns the reply to a text; None if it is not for us, or if an edit has not changed it."""
@@ -154,10 +166,10 @@ class Handlers:
         return request if overheard else drop_slash_command(request)
 
     async def note_deletion(self, arrival: Arrival) -> None:
-        """Handles a deleted message, which may have been a comment."""
+        """Handles a deleted message, which may have been an update or a comment."""
         gone = replace(arrival.request("", Args()), message=arrival.reference, unasked=True)
         with suppress(NotForUs):
-            await self._dispatch(replace(gone, id=f"{gone.id}/erased"))
+            await self._dispatch(replace(gone, id=f"{gone.id}/erased", origin=gone.id, is_deleted=True))
 
     async def _complete_hints(self, arrival: Arrival) -> Hints:
         """Adds the mail address from the tenant's list of members. We do not trust it for guests."""

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.community import GroupKind, Objective
-from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, Group, Role
+from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, OVER, Group, Role
 from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
 from bot.domain.groups.mandates import find_mandate_end, find_version_at, is_outdated
 from bot.domain.groups.memberships import (
@@ -29,6 +29,13 @@ def uses_mandates(tx: Transaction) -> bool:
     A community of people does so from its first mandate in force, or its first vote about an endorsement.
     """
     return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
+
+
+def list_postable_groups(tx: Transaction, member: Member) -> list[Group]:
+    """The groups in which a member can post an update."""
+    own = tx.memberships.list_group_ids(member.id)
+    groups = (group for group in tx.groups.all() if group.id in own and group.state not in OVER)
+    return [group for group in groups if group.kind is not GroupKind.PLENARY]
 
 
 def list_reporting_groups(tx: Transaction) -> list[Group]:

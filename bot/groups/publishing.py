@@ -26,6 +26,7 @@ from bot.facts.prompts import renew_requests, tell
 from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts
 from bot.groups.cards.reports import render_content, render_saved
+from bot.groups.chat_updates import DELETED
 from bot.groups.lifecycle import wake_group
 from bot.groups.report_drafts import list_saved
 
@@ -79,6 +80,8 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     ctx.tx.slots.touch(Key.UPDATE.of(update.id))
     noun = "report" if update.is_report else "update"
     ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
+    if ctx.request.is_deleted:
+        tell(ctx.tx, join_key(DELETED.name, update.id), DELETED, update.id, [update.member_id])
     if update.is_report:
         renew_requests(ctx.tx, prompts.REPORT_DUE, update.group_id)
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)

@@ -1,4 +1,4 @@
-"""Reads chat messages that are not new lines for Plenary: edits, and what people say to each other."""
+"""Reads chat messages that are no new lines for Plenary: edits, deletions, and talk between people."""
 
 from __future__ import annotations
 
@@ -44,6 +44,21 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Reading:
     if reading.command == "vote" or is_comment:
         return replace(reading, is_certain=True, others=())
     raise refuse_edit()
+
+
+def read_deletion(ctx: Context) -> Reading | None:
+    """Withdraws the update of a deleted message, or drops its preview. A report stays."""
+    if not ctx.request.is_deleted:
+        return None
+    source = ctx.member.id, ctx.request.origin
+    update = ctx.tx.updates.find_by_origin(*source)
+    if update and update.withdrawn_at is None and not update.is_report:
+        sure = Args.from_names({"update": str(update.id), SURE: CONFIRMED})
+        return Reading("withdraw", sure, is_certain=True)
+    draft = ctx.tx.update_drafts.find_by_origin(*source)
+    if draft and draft.text:
+        return Reading("drop-preview", Args.from_button(str(draft.id)), is_certain=True)
+    return None
 
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood | None:

@@ -35,7 +35,7 @@ from bot.reading.readings import Reading, Understood
 from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, decode_reply, split_command
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.asking import add_other_readings
-from bot.service.chat_messages import read_edit, read_overheard
+from bot.service.chat_messages import read_deletion, read_edit, read_overheard
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
@@ -164,8 +164,9 @@ class Dispatcher:
         return not args.line or is_ballot or not (args.tokens or may_be_label)
 
     def _overhear(self, tx: Transaction, request: Request) -> Understood:
-        """What people say to each other, if it is a ballot or a comment."""
-        understood = read_overheard(request.args.line, self._build_context(tx, request), self.registry)
+        """What people say to each other or delete, if it is a ballot, a comment or an update."""
+        ctx = self._build_context(tx, request)
+        understood = read_deletion(ctx) or read_overheard(request.args.line, ctx, self.registry)
         if understood is None:
             raise NotForUs
         return understood

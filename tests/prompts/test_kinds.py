@@ -334,6 +334,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "any-news": lambda w: (w.step_down(), w.meeting.id)[1],
     "news-asked": World.step_down,
     "unposted": World.leave_unposted,
+    "update-suggested": lambda w: (w.leave_unposted(), f"{w.ben.id} {w.group.id}"),
+    "update-deleted": World.report,
     "report-trouble": World.report,
     "update-hidden": World.report,
     "review-due": lambda w: w.group.id,

@@ -14,15 +14,17 @@ from bot.commands.rich_text import refuse_edit
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import MOST_NAME_WORDS, OVER, Group, find_group
 from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
+from bot.domain.people.people import IdentityKey, Member
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
-from bot.facts.groups import find_objectives
+from bot.facts.groups import find_objectives, list_postable_groups
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import list_groups_without_news
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
+from bot.groups.chat_updates import end_suggestion, suggest_draft
 from bot.groups.unposted import ANSWERED_WITHIN, ask_again_tomorrow, list_awaiting_news
 from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Button, Form, Style
@@ -90,9 +92,7 @@ def write_update(ctx: Context) -> Reply:
 
 
 def list_postable(ctx: Context) -> list[Group]:
-    own = list_own_groups(ctx)
-    groups = (group for group in ctx.tx.groups.all() if group.id in own and group.state not in OVER)
-    return [group for group in groups if group.kind is not GroupKind.PLENARY]
+    return list_postable_groups(ctx.tx, ctx.member)
 
 
 def _find_usual_group(ctx: Context) -> Group | None:
@@ -153,6 +153,7 @@ def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateD
     update = publishing.post_update(ctx, group, text, number, origin)
     if draft:
         ctx.tx.update_drafts.mark_posted(draft.id, update.id)
+        end_suggestion(ctx.tx, draft)
     if awaiting is None:
         return show_posted(ctx, update)
     args = ("report-from", group.slug, "update", str(update.id))
@@ -207,7 +208,47 @@ def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> t
     submit="Preview",
 )
 def preview_update(ctx: Context) -> Reply:
+    """The menu of a message leads here too. Only its author can post it, and only once."""
+    request = ctx.request
+    if request.author is None:
+        return _preview(ctx, ctx.text("text"), "")
+    author = _find_author(ctx, request.author)
+    posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
+    if author.id != ctx.member.id:
+        return _ask_author(ctx, author, posted)
+    if posted and posted.withdrawn_at is None:
+        return show_posted(ctx, posted)
     return _preview(ctx, ctx.text("text"), "")
+
+
+def _find_author(ctx: Context, key: IdentityKey) -> Member:
+    account = ctx.tx.accounts.get(key)
+    author = ctx.tx.people.member(account.member_id) if account else None
+    if author is None or not (author.id == ctx.member.id or list_postable_groups(ctx.tx, author)):
+        refusal = Refusal(
+            "Only its author can post this message, and they are in no group yet.",
+            remedy="You can tell the news in your own words.",
+        )
+        raise refusal.offer("Write an update", "update")
+    return author
+
+
+def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
+    """Asks once for each message, whoever suggests it."""
+    if posted:
+        group = ctx.tx.groups.get(posted.group_id)
+        title = ctx.speech.words(
+            "{person} has already posted this to {group}", person=author.name, group=group
+        )
+        return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
+    if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
+        return ctx.show(ctx.speech.words("I have already asked {person} about this", person=author.name))
+    draft = ctx.tx.update_drafts.add(author.id, check_text(ctx.text("text")), ctx.request.origin)
+    suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
+    return ctx.show(
+        ctx.speech.words("I will ask {person} to post this", person=author.name),
+        ctx.speech.text("It is their news, so it appears under their name."),
+    )
 
 
 def _preview(ctx: Context, text: str, objective: str) -> Reply:
@@ -241,8 +282,7 @@ def _show_draft(
     ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button | None, objective: str = ""
 ) -> Reply:
     own = list_postable(ctx)
-    written = ctx.request.written
-    is_copy = written and not (written.line or ctx.request.origin)  # from the menu of a message
+    is_copy = ctx.request.author is not None
     note = ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None
     another = ctx.button("Another group", "post-update", str(draft.id)) if group and len(own) > 1 else None
     groups = [group] if group else own
@@ -319,6 +359,7 @@ def drop_draft(ctx: Context) -> Reply:
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
     ctx.tx.update_drafts.reword(draft.id, "")
+    end_suggestion(ctx.tx, draft)
     return ctx.show(ctx.speech.words("Not posted"), ctx.speech.prose(draft.text))
 
 

@@ -1,0 +1,80 @@
+"""Private messages about an update that is a chat message: somebody suggests it, or it was deleted."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.domain.groups.groups import Group
+from bot.domain.groups.updates import UpdateDraft
+from bot.domain.keys import join_key
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.groups import list_postable_groups
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import renew_requests, tell
+from bot.groups.cards.updates import render_preview
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Style
+
+SUGGESTED_FOR = timedelta(weeks=2)
+
+
+def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, asker: Member) -> None:
+    """Asks the author of a message to post it; without a group, they choose one."""
+    about = f"{asker.id} {group.id if group else ''}"
+    key = join_key(SUGGESTED.name, draft.id)
+    tell(tx, key, SUGGESTED, draft.id, [draft.member_id], about, tx.now + SUGGESTED_FOR)
+
+
+def end_suggestion(tx: Transaction, draft: UpdateDraft) -> None:
+    renew_requests(tx, SUGGESTED, draft.id, [draft.member_id])
+
+
+def _render_suggestion(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
+    draft = tx.update_drafts.get(prompt.subject_id)
+    own = list_postable_groups(tx, member)
+    if not (draft and draft.text and own):
+        return None
+    asker, _, suggested = prompt.unit.partition(" ")
+    groups = [group for group in own if str(group.id) == suggested] or own
+    person = tx.people.member(int(asker)).name
+    note = speech.text("{person} suggests your message as an update.", Style.MUTED, person=person)
+    decline = speech.button("Do not post", "drop-preview", str(draft.id))
+    return render_preview(draft, groups, speech, note, decline)
+
+
+def _render_answered(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    draft = tx.update_drafts.get(prompt.subject_id)
+    update = tx.updates.get(draft.update_id) if draft and draft.update_id else None
+    if update is None:
+        return speech.card(speech.words("Not posted"))
+    return speech.card(speech.words("Posted to {group}", group=tx.groups.get(update.group_id)))
+
+
+SUGGESTED = PromptKind(
+    "update-suggested",
+    _render_suggestion,
+    afterwards=_render_answered,
+    topic=marked("Request for news"),
+    waits=True,
+)
+
+
+def _render_deleted(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    update = tx.updates.get(prompt.subject_id)
+    if update is None:
+        return None
+    group = tx.groups.get(update.group_id)
+    return speech.card(
+        speech.words("Your update in {group} is withdrawn", group=group),
+        speech.text("You have deleted the message that it came from."),
+        speech.button("Write an update", "update", group.slug),
+    )
+
+
+DELETED = PromptKind("update-deleted", _render_deleted)
