@@ -147,6 +147,16 @@ def read_plain(text: str) -> Lines:
     return join_lines(split_runs([Run(text)]))
 
 
+def split_tables(lines: Lines) -> list[Lines]:
+    """Each table, and each passage of other lines."""
+    passages: list[list[ProseLine]] = []
+    for line in lines:
+        if not passages or line.is_row != passages[-1][0].is_row or (line.is_row and line.gap):
+            passages.append([])
+        passages[-1].append(line)
+    return [tuple(passage) for passage in passages]
+
+
 def split_runs(runs: Iterable[Run]) -> list[ProseLine]:
     """A line for each line break in the runs, and one more."""
     lines: list[list[Run]] = [[]]
