@@ -66,6 +66,8 @@ class Mention:
     request: Request
     thread: str
     people: tuple[str, ...] = ()
+    is_offer: bool = False
+    """whether it is only a table or a forwarded message, which we propose as an update"""
 
 
 Act = Press | Command | Submission | HomeOpened | Mention

@@ -7,9 +7,10 @@ from dataclasses import replace
 
 from adapters.chat.addressing import drop_slash_command
 from adapters.chat.fields import value_at
-from adapters.slack import SlackConnection, rich_text
+from adapters.slack import SlackConnection
 from adapters.slack.acts import HomeOpened, Mention
 from adapters.slack.fields import identifier_at, object_at, text_at, token_at
+from adapters.slack.message_text import read_written, write_pasted
 from adapters.slack.payloads import Payload, name_author, name_conversation, name_origin
 from adapters.slack.typed_text import decode_text, drop_mention, list_unnamed
 from bot.domain.people.people import Platform
@@ -39,10 +40,10 @@ def read_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
     here = name_conversation(identifier_at(event, "channel"), ours)
     request = replace(_build_message_request(payload, event, ours, here, text), is_addressed=True)
     if event.get("thread_ts") is None:
-        return Mention(request, "", list_unnamed(text))
+        return _build_mention(request, "", event, text)
     thread, message = token_at(event, "thread_ts"), token_at(event, "ts")
     request = replace(request, answers=f"{here.id}:{thread}", message=f"{here.id}:{message}")
-    return Mention(request, thread, list_unnamed(text))
+    return _build_mention(request, thread, event, text)
 
 
 def read_invitation(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -94,7 +95,7 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
     text = message.get("text")
     if message.get("bot_id") or message.get("user") == bot or not isinstance(text, str):
         return None
-    if not (text.strip() or message.get("files")):
+    if not (text.strip() or message.get("files") or message.get("attachments") or write_pasted(message)):
         return None
     channel = identifier_at(event, "channel")
     here = ConversationKey(Platform.SLACK, ours.team, channel, personal=True)
@@ -102,9 +103,9 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
     request = _build_message_request(payload, message, ours, here, words)
     request = drop_slash_command(replace(request, is_addressed=words != text), (ours.command,))
     if message.get("thread_ts") is None:
-        return Mention(request, "", list_unnamed(text))
+        return _build_mention(request, "", message, words)
     thread = token_at(message, "thread_ts")
-    return Mention(replace(request, answers=f"{channel}:{thread}"), thread, list_unnamed(text))
+    return _build_mention(replace(request, answers=f"{channel}:{thread}"), thread, message, words)
 
 
 def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -121,7 +122,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
     if not isinstance(text, str):
         return None
     names_us = isinstance(bot, str) and f"<@{bot}" in text
-    if kind in _NEW_MESSAGE and (names_us or not text.strip()):
+    if kind in _NEW_MESSAGE and (names_us or not (text.strip() or write_pasted(message))):
         return None
     text = drop_mention(text, bot) if names_us else text
     channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
@@ -134,7 +135,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
         unasked=True,
         is_addressed=names_us,
     )
-    return Mention(request, thread, list_unnamed(text))
+    return _build_mention(request, thread, message, text)
 
 
 def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
@@ -142,9 +143,18 @@ def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
     message = event if kind in _NEW_MESSAGE else None
     if kind == "message_changed":
         message = value_at(event, "message")
-        if value_at(message, "text") == value_at(event, "previous_message", "text"):
+        before = value_at(event, "previous_message")
+        has_same_text = value_at(message, "text") == value_at(before, "text")
+        if has_same_text and write_pasted(message) == write_pasted(before):
             return None  # Slack has added the preview of a link, or counted a reply
     return message if isinstance(message, dict) else None
+
+
+def _build_mention(request: Request, thread: str, message: Payload, text: str) -> Mention:
+    """Outside a thread, a new message without words of its own can only be meant as news."""
+    pasted = write_pasted(message)
+    is_offer = bool(pasted) and not (text.strip() or thread or request.is_edit)
+    return Mention(request, thread, list_unnamed(f"{text} {pasted}"), is_offer)
 
 
 def _is_ours(message: Mapping[str, object], bot: object) -> bool:
@@ -172,9 +182,13 @@ def _build_message_request(
     payload: Payload, message: Payload, ours: SlackConnection, conversation: ConversationKey, text: str
 ) -> Request:
     """The request that somebody makes with a message. Slack sends a mention again when it is `edited`."""
+    written = read_written(message, text, _find_our_user(payload))
+    word, args = split_command(written.line)
     return replace(
-        _build_event_request(payload, message, ours, conversation, text),
-        written=rich_text.read_message(message, text, _find_our_user(payload)),
+        _build_event_request(payload, message, ours, conversation, ""),
+        command=word,
+        args=args,
+        written=written,
         origin=name_origin(conversation, message),
         is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
     )

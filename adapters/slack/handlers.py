@@ -15,13 +15,14 @@ from adapters.chat.changes import Changes
 from adapters.chat.pickers import list_picked_users
 from adapters.slack.acts import Command, Mention, Press, Submission
 from adapters.slack.events import EVERYTHING
+from adapters.slack.message_text import add_names
 from adapters.slack.modals import renew_inputs
 from adapters.slack.people import MOST_EXCHANGED
 from adapters.slack.replies import carry_step
-from adapters.slack.rich_text import add_names
 from adapters.slack.spans import Json
 from adapters.slack.typed_text import insert_names
 from adapters.slack.workspace import Workspace
+from bot.commands.rich_text import offer_as_update
 from bot.ports import Overloaded, Undelivered
 from bot.requests import Reply, Request, split_command
 from bot.service.dispatch import Dispatch, NotForUs
@@ -189,6 +190,8 @@ class Handlers:
 
     async def _ask_and_post(self, workspace: Workspace, mention: Mention) -> None:
         request = await self._add_names(workspace, mention)
+        if mention.is_offer and request.written:
+            request = offer_as_update(request, request.written)
         with suppress(NotForUs):
             if request.unasked:  # talk between people needs no profile
                 reply = await self._dispatch(request)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import assert_never
@@ -11,7 +12,7 @@ from adapters.chat.pickers import build_words_line
 from adapters.slack.buttons import LONGEST_OPTION_VALUE
 from adapters.slack.pickers import render_pickers
 from adapters.slack.rich_text import read_input, write_input
-from adapters.slack.shortening import LONGEST_LABEL
+from adapters.slack.shortening import LONGEST_LABEL, MESSAGE, MOST_PARTS, MOST_SECTIONS
 from adapters.slack.spans import NOTHING, Json, render_context, render_label, render_plain
 from adapters.text.card_text import add_limit, cut_text
 from bot.domain.prose import write_markdown
@@ -20,6 +21,8 @@ from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking,
 
 LONGEST_INPUT_LABEL = 2000
 LONGEST_INPUT = 3000
+LONGEST_RICH_INPUT = MESSAGE.characters  # Slack documents no limit, and its editor is that of messages
+MOST_RICH_JSON = 150_000  # of the 250 KB of a view
 LONGEST_ID = 255
 MOST_SHOWN = 10  # radio buttons or checkboxes
 MOST_IN_GROUP = 100
@@ -28,10 +31,20 @@ MOST_CHOSEN = 100  # selected options in a list when it is shown
 MOST_LISTED = 20  # options of a ranking with lists; each list contains every place
 
 
-def is_cut(field: Input) -> bool:
-    """Whether the text to edit is longer than a plain input, so that saving it would lose its end."""
-    is_plain = isinstance(field, Line) or (isinstance(field, Paragraph) and not field.shaped)
-    return is_plain and len(getattr(field, "value", "")) > LONGEST_INPUT
+def is_cut(field: Input, speech: Speech) -> bool:
+    """Whether the input cannot hold the text to edit, so that saving it could lose a part."""
+    if isinstance(field, Paragraph) and field.shaped:
+        lines = speech.prose(field.value).lines
+        # A text over its limit has just come from this input, and goes back to be shortened.
+        return LONGEST_RICH_INPUT < len(field.value) <= field.limit or _has_too_many_parts(write_input(lines))
+    return isinstance(field, Line | Paragraph) and len(field.value) > LONGEST_INPUT
+
+
+def _has_too_many_parts(text: Json) -> bool:
+    parts = text["elements"]
+    sections = [*parts, *(item for part in parts for item in part["elements"] if "elements" in item)]
+    is_crowded = any(len(section["elements"]) > MOST_PARTS for section in sections)
+    return is_crowded or len(parts) > MOST_SECTIONS or len(json.dumps(text)) > MOST_RICH_JSON
 
 
 def is_offered(field: Input) -> bool:

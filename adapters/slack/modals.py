@@ -48,7 +48,8 @@ def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
     inputs = render_inputs(form, speech) + render_actions(Actions(form.others), place, f"{ACTION}:others")
     room = Room(VIEW.blocks - len(inputs), VIEW.characters)
     blocks = render_blocks(form.title, form.intro, form.language, place, room) + inputs
-    if (ranking.is_ballot(form) and not _is_whole(form, blocks)) or any(map(is_cut, form.inputs)):
+    loses_text = any(is_cut(field, speech) for field in form.inputs)
+    if loses_text or (ranking.is_ballot(form) and not _is_whole(form, blocks)):
         return None
     carried = list_carried(form, lambda field: predict_untouched(field, speech))
     data = replace(data, args=carried, needed=write_missing_errors(form.inputs, speech))

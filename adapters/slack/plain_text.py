@@ -6,9 +6,9 @@ import re
 from typing import assert_never
 
 from adapters.slack.spans import NOTHING, Place, format_instant
+from adapters.text.blocks import draw_lines
 from adapters.text.card_text import cut_text, prepare_paragraph
 from adapters.text.directions import isolate_names
-from adapters.text.prose import draw_lines
 from bot.views import (
     Actions,
     Card,

@@ -15,7 +15,8 @@ BUTTONS_A_BLOCK = 8
 """Slack accepts 25; these are three buttons and a menu with five more."""
 LONGEST_LABEL = 75
 LONGEST_VALUE = 2000
-MOST_LINES = 99  # a table has 100 rows, including its header; a rich text has 100 sections
+MOST_LINES = 99  # a table has 100 rows, including its header
+MOST_SECTIONS = 100  # of a rich text or a list
 MOST_COLUMNS = 20
 MOST_PARTS = 1000  # of a rich text
 A_PART = 5  # characters that count for the braces around a span, cell or line
@@ -34,6 +35,26 @@ class Room:
 # Slack refuses messages from about 11,000 characters, and counts more than it documents.
 MESSAGE = Room(blocks=50, characters=10_000)
 VIEW = Room(blocks=100, characters=12_000)
+
+
+@dataclass(slots=True)
+class Spare:
+    """The room that the content leaves. Tables use it for a better layout, so that they push nothing out."""
+
+    blocks: int
+    characters: int
+    has_table: bool
+    """whether a table block is still allowed"""
+
+    def take(self, characters: int) -> bool:
+        fits = characters <= self.characters
+        self.characters -= characters if fits else 0
+        return fits
+
+
+def measure_spare(body: Sequence[Element], room: Room, *, has_table: bool) -> Spare:
+    blocks = room.blocks - sum(map(_count_blocks, body))
+    return Spare(blocks, room.characters - sum(map(_weigh_element, body)), has_table)
 
 
 def fit_elements(body: Sequence[Element], room: Room) -> tuple[tuple[Element, ...], bool]:
@@ -161,7 +182,8 @@ def _weigh_element(element: Element) -> int:
         case Text():
             return _weigh_spans(element.spans)
         case Prose():
-            return len(element.words) + A_PART * _count_parts(element)
+            cells = sum(line.words.count("\t") for line in element.lines if line.is_row)
+            return len(element.words) + A_PART * (_count_parts(element) + cells)
         case Actions():
             return len(element.above) + sum(map(_weigh_button, element.buttons))
         case Fields(pairs=pairs):

@@ -6,24 +6,28 @@ Rich text is literal: members cannot add mentions or styles, and only complete a
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from itertools import groupby
 from typing import Any, assert_never
 from zoneinfo import ZoneInfo
 
 from adapters.slack import COMMAND
-from adapters.slack.shortening import MOST_LINES, MOST_PARTS
+from adapters.slack.shortening import MOST_PARTS, MOST_SECTIONS
 from adapters.text.card_text import cut_text, prepare_paragraph
 from adapters.text.directions import isolate_names
-from adapters.text.prose import LONGEST_URL, draw_lines, show_hosts
+from adapters.text.prose import LONGEST_URL
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
 from bot.phrases import Speeches
-from bot.views import Code, Language, Link, Moment, Person, Prose, Span, Spans, Strong, Typed
+from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
 Json = dict[str, Any]
 
 NOTHING = "–"
+QUOTE = "> "
+"""Begins each line of a quotation in members' text."""
 LONGEST_CONTEXT = 2000
 LONGEST_PART = 3000
 LAST_TIMESTAMP = 10**11
@@ -31,6 +35,7 @@ DATE = "{date_short_pretty}, {time}"
 BOLD, CODE = {"bold": True}, {"code": True}
 
 _ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
+_PART = re.compile(rf".{{1,{LONGEST_PART}}}(?:(?<=\s)|\Z)|.{{{LONGEST_PART}}}", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,18 +89,14 @@ def render_label(words: str) -> Json:
     return render_section(_render_literal(words if words.strip() else NOTHING, BOLD))
 
 
-def render_prose(prose: Prose) -> list[Json]:
-    """Lists are lines with their markers, because Slack's own lists would number the items again."""
-    parts = [
-        part
-        for runs in draw_lines(prose.lines)
-        for run in (Run("\n"), *show_hosts(runs))
-        for part in write_run(run)
-    ]
-    return [render_section(parts[1:])] if parts else []
+def write_runs(runs: Iterable[Run]) -> list[Json]:
+    """Members' words. Neighbours that look alike become one part, because Slack counts the parts."""
+    alike = groupby((run for run in runs if run.text), lambda run: replace(run, text=""))
+    joined = (replace(look, text="".join(run.text for run in same)) for look, same in alike)
+    return [part for run in joined for part in _write_run(run)]
 
 
-def write_run(run: Run) -> list[Json]:
+def _write_run(run: Run) -> list[Json]:
     style = {name: True for name, is_set in (("bold", run.bold), ("italic", run.italic)) if is_set}
     link = {"type": "link", "url": run.url} if run.url else {}
     return [part | link for part in _render_literal(run.text, style)]
@@ -104,7 +105,7 @@ def write_run(run: Run) -> list[Json]:
 def render_lines(lines: list[Spans], place: Place, kind: str = "rich_text_section") -> list[Json]:
     """Renders a rich text with a section for each line."""
     sections = [{"type": kind, "elements": parts} for line in lines if (parts := render_spans(line, place))]
-    return [{"type": "rich_text", "elements": sections[: MOST_LINES + 1]}] if sections else []
+    return [{"type": "rich_text", "elements": sections[:MOST_SECTIONS]}] if sections else []
 
 
 def render_spans(spans: Spans, place: Place) -> list[Json]:
@@ -148,7 +149,7 @@ def _render_literal(text: str, style: Json | None = None) -> list[Json]:
         part["style"] = style
     if 0 < len(text) <= LONGEST_PART:
         return [part]
-    return [part | {"text": text[at : at + LONGEST_PART]} for at in range(0, len(text), LONGEST_PART)]
+    return [part | {"text": words} for words in _PART.findall(text)]
 
 
 def _render_date(at: datetime, place: Place) -> Json:

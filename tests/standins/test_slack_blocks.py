@@ -82,6 +82,7 @@ GOOD: dict[str, list[Json]] = {
     "date and time": [asked({"type": "datepicker", "action_id": "d", "initial_date": "2027-05-14"}),
                       asked({"type": "timepicker", "action_id": "t", "initial_time": "17:00"})],
     "table": [cells(100, 20)],
+    "table with settings": [cells(1, 2) | {"column_settings": [{"is_wrapped": True}, {"align": "right"}]}],
     "rich text": [{"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": [
         {"type": "text", "text": "a", "style": {"bold": True}}, {"type": "user", "user_id": "U1"}]}]}],
     "fifty blocks": [section()] * 50,
@@ -153,6 +154,11 @@ BAD: dict[str, list[Any]] = {
     "21 columns": [cells(1, 21)],
     "empty cell": [cells(1, 1, "")],
     "too wordy a table": [cells(100, 1, "x" * 101)],
+    "uneven rows": [{"type": "table", "rows": [[section()], [section(), section()]]}],
+    "unknown alignment": [cells(1, 1) | {"column_settings": [{"align": "decimal"}]}],
+    "21 settings": [cells(1, 1) | {"column_settings": [{}] * 21}],
+    "mention in code": [{"type": "rich_text", "elements": [{"type": "rich_text_preformatted", "elements": [
+        {"type": "user", "user_id": "U1"}]}]}],
     "two tables": [cells(1, 1), cells(1, 1)],
 }  # fmt: skip
 

@@ -2,7 +2,7 @@
 
 import html
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, Protocol, TypedDict, Unpack
 
@@ -153,23 +153,40 @@ class Client:
         return self.event(event, **how)
 
     def mention(
-        self, user: str, channel: str, text: str, *, thread: Message | None = None, **how: Unpack[How]
+        self,
+        user: str,
+        channel: str,
+        text: str,
+        *,
+        thread: Message | None = None,
+        attachments: Sequence[Json] = (),
+        **how: Unpack[How],
     ) -> Delivery:
         """Posts a message that mentions the bot. In a thread the product gets two events."""
-        message = self._post(user, self._in(channel, user), f"<@{self._workspace.bot_user}> {text}", thread)
+        message = self._post(
+            user, self._in(channel, user), f"<@{self._workspace.bot_user}> {text}", thread, attachments
+        )
         if thread:
             self._told(user, message, "message", how)
         return self._told(user, message, "app_mention", how)
 
-    def say(self, user: str, text: str, **how: Unpack[How]) -> Delivery:
+    def say(self, user: str, text: str, *, attachments: Sequence[Json] = (), **how: Unpack[How]) -> Delivery:
         """Writes to the bot in the private conversation."""
-        return self._told(user, self._post(user, self._in(None, user), text, None), "message", how)
+        message = self._post(user, self._in(None, user), text, None, attachments)
+        return self._told(user, message, "message", how)
 
     def talk(
-        self, user: str, channel: str, text: str, *, thread: Message | None = None, **how: Unpack[How]
+        self,
+        user: str,
+        channel: str,
+        text: str,
+        *,
+        thread: Message | None = None,
+        attachments: Sequence[Json] = (),
+        **how: Unpack[How],
     ) -> tuple[Message, Delivery]:
         """Writes to others in a channel or thread."""
-        message = self._post(user, self._in(channel, user), text, thread)
+        message = self._post(user, self._in(channel, user), text, thread, attachments)
         return message, self._told(user, message, "message", how)
 
     def invite_bot(self, user: str, channel: str, **how: Unpack[How]) -> Delivery:
@@ -199,11 +216,13 @@ class Client:
             self._world.join_enterprise(self._workspace, enterprise)
         return self.event({"type": "grid_migration_finished", "enterprise_id": enterprise}, **how)
 
-    def rewrite(self, message: Message, text: str, **how: Unpack[How]) -> Delivery:
+    def rewrite(
+        self, message: Message, text: str, *, attachments: Sequence[Json] = (), **how: Unpack[How]
+    ) -> Delivery:
         """Edits their own message. If it mentions the bot in a channel, that event comes again too."""
         before = self._event_of(message)
         with self._world.lock:
-            self._world.edit(message, message.content | {"text": text})
+            self._world.edit(message, message.content | _write_content(text, attachments))
         edited = {"edited": {"user": message.author, "ts": self._world.new_ts()}}
         both = {"message": self._event_of(message) | edited, "previous_message": before}
         changed = self._changed(message, "message_changed", both, how)
@@ -289,8 +308,10 @@ class Client:
             text = text.replace(typed, token)
         return text
 
-    def _post(self, user: str, channel: Channel, text: str, thread: Message | None) -> Message:
-        content = {"text": text} | ({"thread_ts": thread.ts} if thread else {})
+    def _post(
+        self, user: str, channel: Channel, text: str, thread: Message | None, attachments: Sequence[Json]
+    ) -> Message:
+        content = _write_content(text, attachments) | ({"thread_ts": thread.ts} if thread else {})
         with self._world.lock:
             message = Message(self._workspace.id, channel.id, self._world.new_ts(), user, content)
             return self._world.post(message)
@@ -315,6 +336,10 @@ class Client:
         body = delivery.json if isinstance(delivery.json, dict) else {"text": delivery.text}
         with self._world.lock, suppress(Refused):
             chat.answer(self._world, self._world.response_urls[url], body, "command response")
+
+
+def _write_content(text: str, attachments: Sequence[Json]) -> Json:
+    return {"text": text} | ({"attachments": list(attachments)} if attachments else {})
 
 
 def _genuine(how: How) -> bool:

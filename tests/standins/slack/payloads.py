@@ -1,5 +1,6 @@
 """The bodies of Slack's requests in their real format: commands, actions, views and events."""
 
+import copy
 from typing import Any
 
 from . import chat, views
@@ -108,6 +109,8 @@ def said(world: World, workspace: Workspace, user: User, message: Message) -> Js
     """A person's message as in events. A reply also has the author of the first message in its thread."""
     event: Json = {"type": "message", "user": user.id, "text": message.text, "ts": message.ts}
     event |= {"team": user.team, "user_team": user.team, "source_team": user.team}
+    if attachments := message.content.get("attachments"):
+        event["attachments"] = copy.deepcopy(attachments)
     if thread := message.content.get("thread_ts"):
         first = world.find_message(workspace.id, message.channel, thread)
         event |= {"thread_ts": thread} | ({"parent_user_id": first.author} if first else {})

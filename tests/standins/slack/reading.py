@@ -110,7 +110,7 @@ def _lines(blocks: list[Json], names: Mapping[str, str]) -> Iterator[str]:
             case "actions":
                 yield "  ".join(_controls(block["elements"]))
             case "table":
-                yield from (" | ".join(_spans(cell, names) for cell in row) for row in block["rows"])
+                yield from (" | ".join(_spans(c, names).strip() for c in row) for row in block["rows"])
             case "rich_text":
                 yield _spans(block, names).rstrip("\n")
             case "header":
@@ -148,7 +148,8 @@ def _spans(value: Any, names: Mapping[str, str]) -> str:
     if isinstance(value, list):
         return "".join(_spans(one, names) for one in value)
     if "elements" in value:
-        return _spans(value["elements"], names) + ("\n" if value["type"] == "rich_text_section" else "")
+        is_line = value["type"] in ("rich_text_section", "rich_text_quote", "rich_text_preformatted")
+        return _spans(value["elements"], names) + ("\n" if is_line else "")
     if value["type"] == "user":
         return f"@{names.get(value['user_id'], value['user_id'])}"
     shown = ("text", "url", "fallback", "user_id", "channel_id", "usergroup_id", "range", "name")

@@ -1,0 +1,123 @@
+"""Reads a whole message: its own words, its tables, the messages that it forwards, and its files."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from adapters.chat.fields import list_at, optional_text_at, value_at
+from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
+from adapters.slack.typed_text import decode_text, insert_names
+from adapters.text.prose import is_followable, name_file
+from bot.domain.prose import LONGEST_SHAPE, ProseLine, Run, join_lines
+from bot.requests import Written
+
+_NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
+_PREVIEW = ("from_url", "original_url", "app_unfurl_url", "is_app_unfurl", "is_msg_unfurl")
+"""An attachment with one of these fields shows what is behind a link."""
+_GAP = ProseLine(())
+
+
+def read_written(message: object, mrkdwn: str, bot: object = None) -> Written:
+    """A message in its shape. `mrkdwn` is its mrkdwn, after the mention of the `bot` if there is one.
+
+    Tables and forwarded messages are only in the shape, so that their words are never part of a command.
+    They are the plain line too if the message has no other words.
+    """
+    line = decode_text(mrkdwn) if mrkdwn.strip() else write_pasted(message)
+    if len(line) > LONGEST_SHAPE:
+        return Written(line, ())
+    blocks = list_at(message, "blocks")
+    lines = _read_own_lines(blocks, mrkdwn, _find_named(message))
+    if _has_text(blocks) and mrkdwn != optional_text_at(message, "text"):
+        lines = _drop_mention(lines, f"<@{bot}|" if isinstance(bot, str) else "<@")
+    return Written(line, join_lines([*lines, *_read_attachments(message)]), tuple(_list_files(message)))
+
+
+def write_pasted(message: object) -> str:
+    """The plain words of a message's tables, and of the messages that it forwards."""
+    tables = (block for block in list_at(message, "blocks") if value_at(block, "type") in TABLES)
+    lines = join_lines([*read_blocks(tables, _find_named(message)), *_read_attachments(message)])
+    return "\n".join(line.words for line in lines).replace("|…>", ">")
+
+
+def add_names(written: Written, names: Mapping[str, str]) -> Written:
+    def name_people(run: Run) -> Run:
+        return replace(run, text=insert_names(run.text.replace("|…>", ">"), names))
+
+    lines = tuple(replace(line, runs=tuple(map(name_people, line.runs))) for line in written.lines)
+    return replace(written, line=insert_names(written.line, names), lines=lines)
+
+
+def _find_named(message: object) -> dict[str, str]:
+    """The names of channels and groups are only in the mrkdwn."""
+    return {tag[1]: tag[0] for tag in _NAMED.finditer(optional_text_at(message, "text"))}
+
+
+def _has_text(blocks: list[object]) -> bool:
+    return any(value_at(block, "type") in ("rich_text", "section") for block in blocks)
+
+
+def _read_own_lines(blocks: list[object], mrkdwn: str, named: Mapping[str, str]) -> list[ProseLine]:
+    return [*([] if _has_text(blocks) else read_mrkdwn(mrkdwn)), *read_blocks(blocks, named)]
+
+
+def _drop_mention(lines: list[ProseLine], mention: str) -> list[ProseLine]:
+    """The lines after the mention, followed by the tables before it."""
+    for number, line in enumerate(lines):
+        for at, run in enumerate(line.runs):
+            if run.text.startswith(mention) and not line.is_row:
+                tables = (above if above.is_row else _GAP for above in lines[:number])
+                return [ProseLine(line.runs[at + 1 :]), *lines[number + 1 :], *tables]
+    return lines
+
+
+def _list_attachments(message: object) -> Iterator[object]:
+    """The attachments without the previews of links, which nobody has written."""
+    text = optional_text_at(message, "text")
+    for attachment in list_at(message, "attachments"):
+        url = optional_text_at(attachment, "from_url").partition("?")[0]
+        is_forwarded = value_at(attachment, "is_share") and not (url and url in text)
+        if is_forwarded or not any(value_at(attachment, name) for name in _PREVIEW):
+            yield attachment
+
+
+def _list_blocks(attachment: object) -> list[object]:
+    forwarded = list_at(attachment, "message_blocks", 0, "message", "blocks")
+    return forwarded or list_at(attachment, "blocks")
+
+
+def _read_attachments(message: object) -> Iterator[ProseLine]:
+    for attachment in _list_attachments(message):
+        text = optional_text_at(attachment, "text")
+        lines = _read_own_lines(_list_blocks(attachment), text, _find_named(attachment))
+        yield _GAP
+        if value_at(attachment, "is_share"):
+            yield from quote_lines([*_name_source(attachment), *lines, *_read_attachments(attachment)])
+        else:
+            yield from lines
+
+
+def _name_source(forwarded: object) -> list[ProseLine]:
+    """Who wrote a forwarded message, as a link to it."""
+    url = optional_text_at(forwarded, "from_url")
+    url = url if is_followable(url) else ""
+    author = optional_text_at(forwarded, "author_name") or optional_text_at(forwarded, "author_subname")
+    if name := " ".join(author.split()):
+        return [ProseLine((Run(name, url=url), Run(":")))]
+    return [ProseLine((Run(url, url=url),))] if url else []
+
+
+def _list_files(message: object) -> Iterator[Run]:
+    """The files, and the names of everything else that has no text to keep."""
+    for file in list_at(message, "files"):
+        yield name_file(optional_text_at(file, "name"), optional_text_at(file, "permalink"))
+    yield from list_unread(_list_blocks(message))
+    for attachment in _list_attachments(message):
+        yield from _list_files(attachment)
+        has_text = (
+            value_at(attachment, "is_share") or value_at(attachment, "text") or _list_blocks(attachment)
+        )
+        if not has_text or any(value_at(attachment, name) for name in ("title", "fields", "image_url")):
+            yield name_file(optional_text_at(attachment, "title"), optional_text_at(attachment, "title_link"))
