@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import TypeVar, assert_never
 
 from bot.commands.context import Context
-from bot.domain.prose import ProseLine, Run
+from bot.domain.prose import Lines, ProseLine, Run, split_tables
 from bot.domain.spelling import hash_text, read_number
 from bot.requests import Args, Reply
 from bot.views import (
@@ -92,6 +92,8 @@ def split_body(body: Iterable[Element]) -> list[Part]:
 
 
 def _is_heading(element: Element) -> bool:
+    if isinstance(element, Prose):
+        return any(line.is_heading for line in element.lines[-1:])
     return isinstance(element, Text) and element.style in (Style.HEADING, Style.SUBHEADING)
 
 
@@ -119,8 +121,8 @@ def _split_element(element: Element) -> Iterable[Element]:
             short = (piece for span in spans for piece in _split_span(span))
             return (replace(element, spans=some) for some in _pack(short, _weigh_span))
         case Prose(lines=lines):
-            brief = (piece for line in lines for piece in _split_line(line))
-            return (replace(element, lines=some) for some in _pack(brief, _weigh_line))
+            pieces = (some for passage in split_tables(lines) for some in _split_passage(passage))
+            return (replace(element, lines=some) for some in pieces)
         case Fields(pairs=pairs):
             return _split_rows(element, [((label,), value) for label, value in pairs], ())
         case Table(header=header, rows=rows):
@@ -150,6 +152,25 @@ def _split_span(span: Span) -> Iterable[Span]:
     if isinstance(span, Strong):
         return map(Strong, _PASSAGE.findall(span.text))
     return _PASSAGE.findall(span) if isinstance(span, str) else (span,)
+
+
+def _split_passage(lines: Lines) -> Iterator[Lines]:
+    """Each piece of a member's table repeats its header. A row that is too long by itself becomes text."""
+    header = lines[0]
+    room = HEAVIEST - _weigh_line(header)
+    if not header.is_row or len(lines) == 1 or room < HEAVIEST // 2:
+        yield from _split_text(lines)
+        return
+    for rows in _pack(lines[1:], _weigh_line, room):
+        yield from [(header, *rows)] if _weigh_line(rows[0]) <= room else _split_text((header, *rows))
+
+
+def _split_text(lines: Lines) -> list[Lines]:
+    """A heading goes with the lines below it."""
+    texts = (replace(line, runs=line.inline, is_row=False) if line.is_row else line for line in lines)
+    pieces = _pack((piece for line in texts for piece in _split_line(line)), _weigh_line)
+    ends = ((some[:-1], some[-1:]) if some[-1].is_heading else (some,) for some in pieces)
+    return [some for several in ends for some in several if some]
 
 
 def _split_line(line: ProseLine) -> Iterator[ProseLine]:
@@ -201,8 +222,9 @@ def _weigh_bar(bar: tuple[str, int]) -> int:
 
 
 def _weigh_line(line: ProseLine) -> int:
-    """A line also has a gap, a break and a marker."""
-    return 3 * MARKUP + len(line.marker) + 1 + sum(map(_weigh_run, line.runs))
+    """A line also has a gap, a break and a marker, and each cell of a row has markup of its own."""
+    weight = 3 * MARKUP + len(line.marker) + 1 + sum(map(_weigh_run, line.runs))
+    return max(weight + 2 * MARKUP * len(line.cells), LIGHTEST_ROW) if line.is_row else weight
 
 
 def _weigh_run(run: Run) -> int:

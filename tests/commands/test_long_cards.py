@@ -12,7 +12,7 @@ from adapters.slack.render import render_message
 from adapters.slack.spans import Place
 from bot.domain.people.people import Platform
 from bot.service.long_cards import split_body
-from bot.views import Actions, Button, Card, Chart, Element, Strong, Style
+from bot.views import Actions, Button, Card, Chart, Element, Prose, Strong, Style
 from tests.rigs.office import WORDS, Office
 
 EN = WORDS("en")
@@ -24,6 +24,8 @@ BODIES: dict[str, Iterable[Element]] = {
     "bold": [EN.paragraph(Strong(LONG))],
     "many spans": [EN.paragraph(*(f"{word} " for word in NUMBERED))],
     "a list": [EN.prose("\n".join(f"- {word}" for word in NUMBERED))],
+    "a member's table": [EN.prose("\n".join(f"{word}\tyes\tno" for word in ("Word", *NUMBERED)))],
+    "a member's cell": [EN.prose(f"Who\tWord\nAna\tShort\nBen\t{LONG}\nEva\tShort")],
     "one line": [EN.prose(LONG)],
     "a table": [EN.table(("Word",), [(word,) for word in NUMBERED])],
     "one cell": [EN.table(("Who", "Word"), [("Ana", "Short"), ("Ben", LONG)])],
@@ -49,12 +51,32 @@ def test_a_text_without_spaces_is_split_too() -> None:
     assert repr(parts).count("倉") == 20_000
 
 
+def test_no_part_ends_with_a_members_heading() -> None:
+    parts = split_body([EN.prose(f"## Report\n{'x ' * 1500}\n" * 6)])
+
+    assert not any(isinstance(last, Prose) and last.lines[-1].is_heading for *_, last in parts)
+
+
 def test_no_part_ends_with_a_heading() -> None:
     heading = EN.paragraph("Report", style=Style.SUBHEADING)
 
     parts = split_body([heading, EN.paragraph("x " * 1500)] * 6)
 
     assert [part[0] for part in parts] == [heading] * 3
+
+
+def test_each_part_of_a_members_table_has_the_header_and_whole_rows() -> None:
+    rows = [f"{word}\tyes" for word in NUMBERED[:400]]
+
+    parts = split_body([EN.prose("\n".join(("## Stock", "Word\tKnown", *rows)))])
+
+    heading, *pieces = (
+        piece.words.split("\n") for part in parts for piece in part if isinstance(piece, Prose)
+    )
+    assert len(parts) > 1
+    assert (heading, len(parts[0]) > 1) == (["Stock"], True)
+    assert {piece[0] for piece in pieces} == {"Word\tKnown"}
+    assert [row for piece in pieces for row in piece[1:]] == rows
 
 
 def test_no_part_has_only_buttons() -> None:
