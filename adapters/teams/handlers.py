@@ -32,7 +32,7 @@ from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_tex
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Replies, name_step
-from adapters.teams.rich_text import read_activity_text, read_chosen_message
+from adapters.teams.rich_text import read_chosen_message
 from bot.commands.rich_text import offer_as_update
 from bot.phrases import Speech, Speeches
 from bot.ports import Overloaded
@@ -149,8 +149,8 @@ class Handlers:
                 arrival.thread, typed_text.list_unnamed(arrival)
             )
             hints = await self._complete_hints(arrival)
-        line = typed_text.read_line(arrival, known)
-        request = arrival.request(*split_command(line))
+        written = typed_text.read_written(arrival, known)
+        request = arrival.request(*split_command(written.line))
         request = replace(
             request,
             id=f"{request.id}/{digest}",
@@ -158,7 +158,7 @@ class Handlers:
             answers=typed_text.find_answered(arrival),
             message=arrival.reference,
             unasked=overheard,
-            written=read_activity_text(arrival.raw, line),
+            written=written,
             origin=request.id,
             is_edit=arrival.is_edit,
             is_addressed=arrival.is_addressed,

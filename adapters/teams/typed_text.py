@@ -6,14 +6,16 @@ import hashlib
 import html
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from adapters.chat.fields import join_name, list_at, value_at
 from adapters.teams.payloads import BOT, Arrival, Json, as_object, as_text, list_mentions
 from adapters.teams.reference import THREAD, Posted
-from adapters.teams.rich_text import read_activity_text
+from adapters.teams.rich_text import read_activity_shape
 from adapters.text.emoji_names import replace_emoji_names
-from bot.domain.prose import write_markdown
-from bot.requests import LONGEST_LINE
+from adapters.text.prose import read_markdown
+from bot.domain.prose import LONGEST_SHAPE, Lines, join_lines, mend_paste, write_markdown
+from bot.requests import LONGEST_LINE, Written
 
 LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
 _ENTITY = re.compile(r"&#?\w+;")
@@ -28,7 +30,7 @@ _QUOTED_BEFORE = re.compile(
 
 def hash_text(arrival: Arrival) -> str:
     """Identifies a text with its shape and files, because Teams also reports edits that change neither."""
-    written = read_activity_text(arrival.raw, read_line(arrival, {}))
+    written = read_written(arrival, {})
     content = " ".join((*written.line.split(), *write_markdown(written.lines).split(), repr(written.files)))
     return hashlib.sha256(content.encode("utf-8", "replace")).hexdigest()[:16]
 
@@ -49,20 +51,50 @@ def list_unnamed(arrival: Arrival) -> list[str]:
     return [as_text(person.get("id")) for person in people if "aadObjectId" not in person]
 
 
-def read_line(arrival: Arrival, known: Mapping[str, str]) -> str:
-    """The text without the mention of us, and with `<@id|name>` for each mentioned person.
+def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
+    """The message without the mention of us, and with `<@id|name>` for each mentioned person.
 
     `known` contains Entra ids that are missing in the activity.
     """
-    text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
+    shape = read_activity_shape(arrival.raw)
+    lines = _name_people(shape.lines, _list_people(arrival), known)
+    if shape.replaces_text:
+        line = "\n".join(row.words for row in lines).strip()
+    else:
+        text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
+        line = _insert_names(text, _list_people(arrival), known, is_escaped=True).strip()
+    if len(line) > LONGEST_SHAPE:
+        return Written(line, (), shape.files)
+    return Written(line, lines or read_markdown(mend_paste(line)), shape.files)
+
+
+def _list_people(arrival: Arrival) -> dict[str, list[Json]]:
+    """Those who are mentioned, by their tag."""
     people: dict[str, list[Json]] = {}
     for person, tag in list_mentions(arrival.raw):
         if tag:
             people.setdefault(tag, []).append(person)
+    return people
+
+
+def _name_people(lines: Lines, people: dict[str, list[Json]], known: Mapping[str, str]) -> Lines:
+    named = []
+    for line in lines:
+        runs = (replace(run, text=_insert_names(run.text, people, known)) for run in line.runs)
+        named.append(replace(line, runs=tuple(runs)))
+    return join_lines(named)
+
+
+def _insert_names(
+    text: str, people: dict[str, list[Json]], known: Mapping[str, str], *, is_escaped: bool = False
+) -> str:
+    """Writes out the mentions and emoji in a text. The words of an escaped one have HTML's entities."""
     pieces = re.split(f"({'|'.join(map(re.escape, people))})", text) if people else [text]
+    if is_escaped:
+        pieces[::2] = (_ENTITY.sub(lambda entity: html.unescape(entity[0]), words) for words in pieces[::2])
     parts = _join_names(_find_mentioned(pieces, people))
-    line = "".join(part if isinstance(part, str) else _write_mention(part, known) for part in parts)
-    return replace_emoji_names(line.strip())
+    words = (part if isinstance(part, str) else _write_mention(part, known) for part in parts)
+    return replace_emoji_names("".join(words))
 
 
 def _is_person(mentioned: Json) -> bool:
@@ -83,7 +115,7 @@ def _find_mentioned(pieces: list[str], people: dict[str, list[Json]]) -> Iterato
     for piece in pieces:
         named = people.get(piece)
         if named is None:
-            yield _ENTITY.sub(lambda entity: html.unescape(entity[0]), piece)
+            yield piece
         else:
             yield named.pop(0) if len(named) > 1 else named[0]
 
