@@ -10,7 +10,8 @@ from os.path import commonprefix
 from adapters.chat.form_values import list_carried
 from adapters.teams.button_data import MENU, ONCE, OWN_VIEW, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
-from adapters.teams.spans import Block, Reader
+from adapters.teams.lines import Block
+from adapters.teams.spans import Reader
 from adapters.text.card_text import cut_text
 from adapters.text.directions import isolate_names
 from bot.phrases import Speech

@@ -7,11 +7,11 @@ from typing import Any
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.fields import list_at
 from adapters.teams.handlers import Handlers, answer_dialog, write_dialog
+from adapters.teams.lines import Block
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
 from adapters.teams.rich_text import read_chosen_message
-from adapters.teams.spans import Block
 from bot.phrases import Speech
 from bot.ports import Gone, Undelivered
 from bot.views import Card, Form
@@ -109,7 +109,7 @@ async def _find_votes(arrival: Arrival, query: Json, handlers: Handlers) -> dict
 
 def _write_result(card: Card, content: Block) -> dict[str, Any]:
     """A result of the search: a card, and its question with the line below as a preview."""
-    lines = (block["inlines"] for block in content["body"] if block["type"] == "RichTextBlock")
+    lines = (block["inlines"] for block in content["body"][1:] if block["type"] == "RichTextBlock")
     preview = {"title": card.title, "text": "".join(run["text"] for run in next(lines, ()))}
     return {
         "contentType": CONTENT_TYPE,

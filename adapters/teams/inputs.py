@@ -10,8 +10,11 @@ from adapters.chat import ranking
 from adapters.chat.form_values import is_folded
 from adapters.chat.pickers import PERSON, build_words_line, list_pickers
 from adapters.teams.button_data import INPUT
-from adapters.teams.spans import Block, SpanWriter, escape_line
+from adapters.teams.lines import Block, render_heading
+from adapters.teams.markdown import can_escape, write_line
+from adapters.teams.spans import SpanWriter
 from adapters.text.card_text import add_limit
+from bot.domain.prose import Run
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 
@@ -67,7 +70,9 @@ class _Inputs:
             case Line() if field.holds:
                 return [self._render_pickers(field), *self.render(build_words_line(field, self._speech))]
             case Line():
-                return [{"type": "Input.Text", **self._describe(field), "value": field.value}]
+                # An input of one line would lose the line breaks of a stored text.
+                shape = {"isMultiline": True} if "\n" in field.value else {}
+                return [{"type": "Input.Text", **self._describe(field), **shape, "value": field.value}]
             case Paragraph():
                 text = {
                     "type": "Input.Text",
@@ -134,9 +139,8 @@ class _Inputs:
         space.
         """
         lists, places = self._lists and field.no_opinion, ranking.get_given_places(field)
-        heading = self._writer.render_heading((field.label,), self._speech.language, {"size": "Medium"})
         blocks = [
-            heading,
+            *render_heading(self._writer.list_runs((field.label,), self._speech.language), "Medium"),
             *self._render_hint(field.hint if lists else ranking.write_numbers_hint(field, self._speech)),
         ]
         offered = ranking.list_places(field, self._speech) if lists else ()
@@ -161,7 +165,16 @@ def _render_number(field: Ranking, block: Block, place: str) -> Block:
 
 
 def render_choices(block: Block, options: Iterable[tuple[str, str]], chosen: str, **more: object) -> Block:
-    """Only radio buttons and checkboxes read Markdown in their titles."""
-    write = escape_line if more["style"] == "expanded" else str
-    choices = [{"title": write(label or value), "value": value} for value, label in options]
+    """Radio buttons and checkboxes read Markdown on some clients. Titles with markup get a menu instead."""
+    titles = [(value, label or value) for value, label in options]
+    if more["style"] == "expanded":
+        if all(_is_plain(title) for _, title in titles):
+            titles = [(value, write_line([Run(title)]) or " ") for value, title in titles]
+        else:
+            more["style"] = "compact"
+    choices = [{"title": title, "value": value} for value, title in titles]
     return {"type": "Input.ChoiceSet", **block, **more, "choices": choices, "value": chosen}
+
+
+def _is_plain(title: str) -> bool:
+    return can_escape([Run(title)]) and "\\" not in write_line([Run(title)])

@@ -18,8 +18,10 @@ from adapters.chat import ranking
 from adapters.teams import buttons
 from adapters.teams.button_data import OWN_VIEW, STEP
 from adapters.teams.inputs import render_inputs
+from adapters.teams.lines import Block, render_heading
+from adapters.teams.prose import write_prose
 from adapters.teams.shortening import shorten_view
-from adapters.teams.spans import Block, Reader, SpanWriter, is_valid_link, write_prose
+from adapters.teams.spans import Reader, SpanWriter, is_valid_link
 from adapters.teams.tables import write_table
 from adapters.text.card_text import cut_text, cut_title
 from bot.phrases import Speech, Speeches
@@ -59,12 +61,15 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
     speech = speeches(view.language)
 
     def render(view: View, *, shortened: bool = False) -> Block:
-        return _CardRenderer(reader, speech, dialog).render(view, shortened=shortened)
+        card = _CardRenderer(reader, speech, dialog, is_compact=False).render(view, shortened=shortened)
+        if _fits(card):
+            return card
+        return _CardRenderer(reader, speech, dialog, is_compact=True).render(view, shortened=shortened)
 
     if isinstance(view, Card) and view.brief:
         view = replace(view, body=view.brief)
     card = render(view)
-    while len(orjson.dumps(card)) > LARGEST_CARD:
+    while not _fits(card):
         if shorter := shorten_view(view):
             view = shorter
             card = render(shorter, shortened=True)
@@ -76,21 +81,26 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
     return card
 
 
+def _fits(card: Block) -> bool:
+    return len(orjson.dumps(card)) <= LARGEST_CARD
+
+
 def summarise_view(view: View) -> str:
     """One line for notifications and the list of chats."""
     return cut_title(view.title, LONGEST_SUMMARY)
 
 
 @lru_cache(buttons.CACHE_SIZE)
-def _render_title(text: str) -> Block:
+def _render_title(text: str) -> tuple[Block, ...]:
     """A title is plain text, so it is the same for all readers."""
-    return SpanWriter(Reader("UTC", "")).render_heading((text,), "", {"size": "Large"})
+    return tuple(render_heading(SpanWriter(Reader("UTC", "")).list_runs((text,), ""), "Large"))
 
 
 class _CardRenderer:
-    """Renders one card."""
+    """Renders one card. A compact one writes members' tables as lines, which take far fewer bytes."""
 
-    def __init__(self, reader: Reader, speech: Speech, dialog: bool) -> None:
+    def __init__(self, reader: Reader, speech: Speech, dialog: bool, *, is_compact: bool) -> None:
+        self._is_compact = is_compact
         self._reader = reader
         self._writer = SpanWriter(reader)
         self._speech = speech
@@ -100,9 +110,9 @@ class _CardRenderer:
     def render(self, view: View, *, shortened: bool) -> Block:
         elements = view.body if isinstance(view, Card) else view.intro
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
-        body = [_render_title(cut_text(view.title, LONGEST_TITLE)), *self._render_elements(elements)]
-        if isinstance(view, Card) and elements and not view.is_headed:
-            del body[0]
+        body = self._render_elements(elements)
+        if isinstance(view, Form) or view.is_headed or not elements:
+            body[:0] = _render_title(cut_text(view.title, LONGEST_TITLE))
         if own and own.label:
             row = self._render_actions(Actions((Button(own.label, own.command, own.args),)), elements)
             body += buttons.add_data(row, {OWN_VIEW: True})
@@ -169,7 +179,7 @@ class _CardRenderer:
             case Text():
                 return self._render_text(element)
             case Prose():
-                return write_prose(element.lines)
+                return write_prose(element.lines, is_compact=self._is_compact)
             case Fields():
                 return self._render_fields(element)
             case Table():
@@ -186,7 +196,7 @@ class _CardRenderer:
         if isinstance(link, Link) and is_valid_link(link) and 0 < len(link.text) <= buttons.SHORT_LABEL:
             return [buttons.render_link(link.text, link.url)]
         if text.style is Style.HEADING:
-            return [self._writer.render_heading(text.spans, text.language, {"size": "Medium"})]
+            return render_heading(self._writer.list_runs(text.spans, text.language), "Medium")
         blocks = self._writer.render_paragraphs(text.spans, text.language, _LOOKS.get(text.style, {}))
         for block in blocks[1:]:
             block["spacing"] = "None"

@@ -13,11 +13,12 @@ from typing import Any
 from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_patiently
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.teams.button_data import THIS_MESSAGE
+from adapters.teams.lines import Block
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival
 from adapters.teams.reference import Reference
 from adapters.teams.render import render_view
-from adapters.teams.spans import Block, Reader
+from adapters.teams.spans import Reader
 from bot.phrases import Speeches, marked
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply

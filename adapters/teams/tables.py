@@ -2,56 +2,80 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from adapters.teams.spans import Block, SpanWriter
-from bot.views import Spans, Strong, Table, plain
+from adapters.teams.lines import Block, render_line
+from adapters.teams.markdown import can_escape, write_line
+from adapters.teams.spans import SpanWriter
+from bot.domain.prose import Run
+from bot.views import Table
 
 LINE = 34  # characters in the width of a phone
 GAP = 2  # between two columns, in characters
 
+Cell = tuple[Run, ...]
+Row = Sequence[Cell]
+
 
 def write_table(table: Table, writer: SpanWriter) -> Iterator[Block]:
-    """Renders a table; nothing without a header."""
+    """Renders one of our tables; nothing without a header."""
     if not table.header:
         return
-    widths = _measure_widths([_list_column(table, at) for at in range(len(table.header))])
-    if sum(widths) > LINE:
-        yield from _render_facts(table, writer)
+    header = [writer.list_runs((label,), table.language) for label in table.header]
+    rows = [[writer.list_runs(cell, table.language) for cell in row] for row in table.rows]
+    if fits_phone([header, *rows]):
+        yield render_grid(header, rows)
         return
-    head = tuple((Strong(label),) for label in table.header)
-    yield {
+    for row in rows:
+        yield from render_facts(header, row)
+
+
+def fits_phone(rows: Sequence[Row]) -> bool:
+    return sum(_measure_widths(rows)) <= LINE
+
+
+def render_grid(header: Row, rows: Sequence[Row]) -> Block:
+    return {
         "type": "Table",
-        "columns": [{"width": width} for width in widths],
-        "rows": [_render_row(row, table.language, writer) for row in (head, *table.rows)],
+        "columns": [{"width": width} for width in _measure_widths([header, *rows])],
+        "rows": [_render_row(row) for row in ([*map(_make_bold, header)], *rows)],
     }
 
 
-def _measure_widths(columns: list[list[str]]) -> list[int]:
+def render_facts(header: Row, row: Row) -> list[Block]:
+    """Each filled cell after its label. Facts are Markdown, so some rows must be lines instead."""
+    pairs = [(label, cell) for label, cell in zip(header, row, strict=True) if _join_words(cell).strip()]
+    if not pairs:
+        return []
+    if all(can_escape(label) and can_escape(cell) for label, cell in pairs):
+        facts = [{"title": write_line(label) or " ", "value": write_line(cell)} for label, cell in pairs]
+        return [{"type": "FactSet", "separator": True, "facts": facts}]
+    lines = ((*_make_bold(label), Run(": "), *cell) if label else cell for label, cell in pairs)
+    first, *others = (block for runs in lines for block in render_line(runs, {}))
+    return [first | {"separator": True}, *(block | {"spacing": "None"} for block in others)]
+
+
+def _measure_widths(rows: Sequence[Row]) -> list[int]:
     """Gives each column space for its longest word, and the rest of the line to columns that would wrap."""
+    columns = [[*map(_join_words, cells)] for cells in zip(*rows, strict=True)]
     widths = [max(map(len, " ".join(texts).split()), default=1) + GAP for texts in columns]
     left = LINE - sum(widths)
     for at, texts in enumerate(columns):
         more = max(min(max(map(len, texts)) + GAP - widths[at], left), 0)
-        widths[at], left = widths[at] + more, left - more
+        widths[at] += more
+        left -= more
     return widths
 
 
-def _list_column(table: Table, at: int) -> list[str]:
-    return [table.header[at], *(plain(row[at]) for row in table.rows)]
+def _join_words(cell: Cell) -> str:
+    return "".join([run.text for run in cell])
 
 
-def _render_row(cells: tuple[Spans, ...], language: str, writer: SpanWriter) -> Block:
-    blocks = [{"type": "TableCell", "items": writer.render_paragraphs(cell, language, {})} for cell in cells]
+def _make_bold(cell: Cell) -> Cell:
+    return tuple(replace(run, bold=True) for run in cell)
+
+
+def _render_row(cells: Row) -> Block:
+    blocks = [{"type": "TableCell", "items": render_line(cell, {})} for cell in cells]
     return {"type": "TableRow", "cells": blocks}
-
-
-def _render_facts(table: Table, writer: SpanWriter) -> Iterator[Block]:
-    for row in table.rows:
-        facts = [
-            {"title": writer.write_markdown((label,), table.language) or " ", "value": value}
-            for label, cell in zip(table.header, row, strict=True)
-            if (value := writer.write_markdown(cell, table.language))
-        ]
-        if facts:
-            yield {"type": "FactSet", "separator": True, "facts": facts}

@@ -188,7 +188,7 @@ def test_a_shortened_update_links_to_the_whole_address_or_not_at_all(stage: Town
 def test_a_text_that_begins_with_a_number_is_no_list_in_teams(stage: Town, authors: Authors) -> None:
     authors.teams.says(f"update training: 1. Mai is a holiday, see {STOCK}")
 
-    assert r"'1\\. Mai is a holiday" in repr(authors.teams.chat()[-1].card)
+    assert "1. Mai is a holiday" in text_of(authors.teams.chat()[-1])
     assert "1. Mai is a holiday" in authors.teams.says("updates training")
 
 

@@ -166,6 +166,13 @@ BROKEN = {
         "at most 60",
     ),
     "refreshed by a submit": (card(TEXT, refresh={"action": SUBMIT}), "an Action.Execute with a verb"),
+    "backslash on phones": (card({"type": "TextBlock", "text": r"M\&E"}), "phones show"),
+    "entity on phones": (card({"type": "TextBlock", "text": "&minus; 5"}), "phones show"),
+    "list on phones": (card({"type": "TextBlock", "text": "(a)- b"}), "phones show"),
+    "backslash in a fact": (
+        card({"type": "FactSet", "facts": [{"title": "Site", "value": r"example\.org"}]}),
+        "phones show",
+    ),
     "29 KB": (card({"type": "TextBlock", "text": "é" * 14_500}), "more than 28672"),
 }
 

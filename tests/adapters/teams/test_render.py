@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from adapters.teams.buttons import LONGEST_LABEL
 from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
-from adapters.teams.spans import Reader, SpanWriter
+from adapters.teams.spans import Reader
 from adapters.teams.tables import LINE
 from adapters.text.times import format_moment
 from bot.views import (
@@ -67,6 +67,7 @@ nasty = st.sampled_from(
         "ann@evil.example",
         "two\nlines",
         "\u202egnirts",
+        "{{DATE(2027-05-14T15:00:00Z)}}",
         "",
     ]
 )
@@ -287,18 +288,9 @@ def test_members_words_are_literal() -> None:
         speeches,
     )
 
-    title, paragraph, heading = card["body"]
-    said = r"\<at\>Ann\</at\> \*\*x\*\* \[pay\]([https:\/\/evil\.example](https://evil.example)) # h"
-    assert paragraph == {"type": "TextBlock", "text": said, "wrap": True}
-    for block in (title, heading):
-        assert not re.search(r"(?<!\\)[*\[\]<>]", block["text"])
+    assert card_violations(card) == []
+    assert text_of(card).replace("\n", "") == hostile * 3
     assert card["msteams"]["entities"] == []
-
-
-@pytest.mark.parametrize("start", ["# x", "- x", "+ x", "1. x", "12) x", "> x", "* x"])
-def test_a_line_cannot_begin_markup(start: str) -> None:
-    for spans in ((start,), (start[:1], start[1:])):
-        assert re.match(r"\d*\\", SpanWriter(Reader("UTC", "")).write_markdown(spans, "en"))
 
 
 @pytest.mark.parametrize(("count", "whole"), [(50, True), (2000, False)])

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Callable, Iterator
 
+from .markdown import AT, read_on_desktop, read_on_phone
 from .people import Json
 from .vocabulary import ACTION, ACTIONS, ELEMENTS, INPUT, INPUTS, KINDS, PICKED, SHARED, Kind
 
@@ -13,7 +14,6 @@ REFRESHERS = 60
 VERSIONS = ("1.0", "1.1", "1.2", "1.3", "1.4", "1.5")
 UNTYPED = {"Column", "Fact", "TextRun", "TableRow", "TableCell", "Choice"}
 DATE_FUNCTION = re.compile(r"\{\{\s*(DATE|TIME)\s*\(")
-AT = re.compile(r"<at>(.*?)</at>")
 
 
 def card_violations(
@@ -65,6 +65,7 @@ class _Check:
         for kind in (KINDS[name], *_families(name)):
             self.properties(where, item, kind)
         self.particulars(where, name, item)
+        self.words(where, name, item)
         for key, inner in KINDS[name].holds.items():
             self.inside(f"{where}.{key}", item.get(key), inner)
         return None
@@ -89,15 +90,31 @@ class _Check:
             as_bool = isinstance(value, bool) and bool not in types  # in Python True is also a number
             if value is not None and (as_bool or not isinstance(value, types)):
                 self.wrong(where, f"{key} is {type(value).__name__}")
-            elif isinstance(value, str):
-                self.text(where, value)
         for key, words in kind.words.items():
             if key in item and str(item[key]).lower() not in words:
                 self.wrong(where, f"{key} {item[key]!r} is none of {', '.join(sorted(words))}")
 
     def text(self, where: str, text: str) -> None:
         if DATE_FUNCTION.search(text):
-            self.wrong(where, "date function: Teams shows it as it is written")
+            self.wrong(where, "date function: clients differ in what they make of it")
+
+    def markdown(self, where: str, *texts: object) -> None:
+        for text in map(str, texts):
+            self.text(where, text)
+            if read_on_phone(text).strip() != read_on_desktop(text).strip():
+                self.wrong(where, f"phones show {read_on_phone(text)!r}, desktops {read_on_desktop(text)!r}")
+
+    def words(self, where: str, name: str, item: Json) -> None:
+        """Checks the texts that clients interpret. The value of an input is not one of them."""
+        match name:
+            case "TextRun":
+                self.text(where, str(item.get("text")))
+            case "TextBlock":
+                self.markdown(where, item.get("text"))
+            case "Fact":
+                self.markdown(where, item.get("title"), item.get("value"))
+            case "Input.ChoiceSet" if item.get("style") == "expanded":
+                self.markdown(where, *(choice.get("title") for choice in objects(item.get("choices"))))
 
     def particulars(self, where: str, name: str, item: Json) -> None:
         """Checks additional rules for one type."""

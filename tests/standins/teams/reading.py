@@ -1,20 +1,12 @@
 """The text and buttons that people see in a message or card, and the data that their client sends."""
 
-import html
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
+from .markdown import read_on_desktop
 from .messages import Message, cards_of
 from .people import Json
 from .vocabulary import PICKED
-
-AT = re.compile(r"<at>(.*?)</at>")
-LINK = re.compile(r"(?<!\\)\[((?:[^\]\\]|\\.)*)\]\([^)\s]*\)")
-STRONG = re.compile(r"(?<!\\)(\*\*|__)(.+?)(?<!\\)\1")
-ITALIC = re.compile(r"(?<![\\\w])_(.+?)(?<!\\)_(?!\w)")
-LIST = re.compile(r"^\s*(\d{1,9}[.)]|[-+*]) ")
-ESCAPED = re.compile(r"\\([!-/:-@\[-`{-~])|&#?\w+;")
 
 
 def text_of(shown: Message | Json) -> str:
@@ -24,7 +16,7 @@ def text_of(shown: Message | Json) -> str:
     if shown.get("type") == "AdaptiveCard":
         return "\n".join(line for line in _lines(shown) if line)
     own = shown.get("text") or ""
-    text = own if shown.get("textFormat") == "plain" else _rendered(own)
+    text = own if shown.get("textFormat") == "plain" else read_on_desktop(own)
     return "\n".join(part for part in (text, *map(text_of, cards_of(shown))) if part)
 
 
@@ -85,6 +77,13 @@ def _answered(item: Json, answers: dict[str, object]) -> tuple[str, object]:
     if item.get("isRequired") and value in (None, ""):
         raise ValueError(f"{item.get('label')!r} is required: {item.get('errorMessage')}")
     _within(item, value)
+    if (
+        isinstance(value, str)
+        and key is None
+        and item["type"] == "Input.Text"
+        and not item.get("isMultiline")
+    ):
+        value = value.replace("\n", "")  # as every input of one line in a browser
     if value is None and item["type"] == "Input.Text":
         value = ""
     return name, value
@@ -116,27 +115,20 @@ def _is_between(text: str, least: float | None, most: float | None) -> bool:
     return (least is None or least <= number) and (most is None or number <= most)
 
 
-def _rendered(text: str) -> str:
-    """Teams' Markdown as people see it. A list's marker is outside the card's edge."""
-    text = LIST.sub("", text)
-    text = ITALIC.sub(r"\1", STRONG.sub(r"\2", LINK.sub(r"\1", AT.sub(r"\1", text))))
-    return ESCAPED.sub(lambda found: found[1] or html.unescape(found[0]), text)
-
-
 def _lines(item: Json) -> Iterator[str]:
     match item.get("type"):
         case "TextBlock":
-            yield _rendered(item["text"])
+            yield read_on_desktop(item["text"])
         case "RichTextBlock":
             yield "".join(run if isinstance(run, str) else run["text"] for run in item["inlines"])
         case "FactSet":
             for fact in item["facts"]:
-                yield f"{_rendered(fact['title'])}: {_rendered(fact['value'])}"
+                yield f"{read_on_desktop(fact['title'])}: {read_on_desktop(fact['value'])}"
         case "TableRow":
             yield " | ".join(" ".join(_below(cell)) for cell in item["cells"])
         case str(name) if name.startswith("Input."):
             yield from (str(item.get(key) or "") for key in ("label", "title"))
-            show = _rendered if item.get("style") == "expanded" else str
+            show = read_on_desktop if item.get("style") == "expanded" else str
             yield from (show(choice["title"]) for choice in item.get("choices", ()))
         case _:
             yield from _below(item)

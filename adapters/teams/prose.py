@@ -1,0 +1,57 @@
+"""Renders members' text: its lines, headings and tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from adapters.teams.lines import Block, render_heading, render_line
+from adapters.teams.tables import fits_phone, render_facts, render_grid
+from adapters.text.prose import draw_lines, show_hosts
+from bot.domain.prose import Lines, ProseLine, Run
+
+EMPTY_CELL = (Run("–"),)
+
+
+def write_prose(lines: Lines, *, is_compact: bool) -> list[Block]:
+    """A block for each line or table. In a compact card, each row of a table is a line."""
+    blocks: list[Block] = []
+    before: ProseLine | None = None
+    for part in _split_parts(lines):
+        line = part[0]
+        first, *others = _render_part(part, is_compact=is_compact)
+        if before and not (line.gap or line.is_heading):
+            first["spacing"] = "Small" if line.is_row or before.is_row else "None"
+        blocks += (first, *others)
+        before = line
+    return blocks
+
+
+def _split_parts(lines: Lines) -> Iterator[list[ProseLine]]:
+    """The rows of each table together, and every other line alone."""
+    part: list[ProseLine] = []
+    for line in lines:
+        if part and not (line.is_row and part[-1].is_row and not line.gap):
+            yield part
+            part = []
+        part.append(line)
+    if part:
+        yield part
+
+
+def _render_part(part: Sequence[ProseLine], *, is_compact: bool) -> list[Block]:
+    """Markers are text, because Teams would number the items of a list again."""
+    if part[0].is_heading:
+        return render_heading(show_hosts(part[0].runs), "Default")
+    if len(part) > 1 and not is_compact:
+        return _render_table(part)
+    lines = [row.inline for row in part] if part[0].is_row else draw_lines((part[0],))
+    first, *others = (block for runs in lines for block in render_line(show_hosts(runs), {}))
+    return [first, *(block | {"spacing": "None"} for block in others)]
+
+
+def _render_table(lines: Sequence[ProseLine]) -> list[Block]:
+    header, *rows = ([show_hosts(cell) for cell in line.cells] for line in lines)
+    if fits_phone([header, *rows]):
+        return [render_grid(header, rows)]
+    # Facts leave out an empty cell with its label, and a member's first row need not be a header.
+    return [block for row in rows for block in render_facts(header, [cell or EMPTY_CELL for cell in row])]
