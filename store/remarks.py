@@ -1,11 +1,11 @@
-"""Remarks in the discussion of a vote."""
+"""Remarks in the discussion of a vote, and replies to an update."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
@@ -13,9 +13,12 @@ from store.schema.votes import remarks
 from store.statements.queries import insert_or, read_row
 from store.statements.subject import Subject
 
+_IS_LISTED = remarks.c.withdrawn_at.is_(None) & (remarks.c.text != "")
+"""Erasing its author empties the text of a remark."""
+
 
 class Remarks(Subject):
-    """Reasons, comments and doubts about a question. None is ever deleted."""
+    """Reasons, comments, doubts about a question and replies. New texts are Markdown."""
 
     def add(
         self,
@@ -26,8 +29,22 @@ class Remarks(Subject):
         text: str,
         place: Place | None = None,
     ) -> Remark | None:
-        """Adds a remark; None if this message is already stored."""
-        values = self._new(vote_id, kind, member_id, organisation_id, text)
+        """Adds a remark about a vote; None if this message is already stored."""
+        return self._add({"vote_id": vote_id, **self._new(kind, member_id, organisation_id, text)}, place)
+
+    def add_reply(
+        self,
+        update_id: int,
+        member_id: int,
+        organisation_id: int | None,
+        text: str,
+        place: Place | None = None,
+    ) -> Remark | None:
+        """Adds a comment on an update; None if this message is already stored."""
+        new = self._new(RemarkKind.COMMENT, member_id, organisation_id, text)
+        return self._add({"update_id": update_id, **new}, place)
+
+    def _add(self, values: dict[str, Any], place: Place | None) -> Remark | None:
         if place:
             values |= {"conversation_id": place.conversation_id, "message": place.message}
         added = insert_or(remarks).values(**values)
@@ -38,11 +55,11 @@ class Remarks(Subject):
         self, vote_id: int, given: ReasonBallot, member_id: int, organisation_id: int | None, text: str
     ) -> Remark:
         """Sets the reason of a ballot, and replaces the earlier one of this unit and rank."""
-        new = self._new(vote_id, RemarkKind.REASON, member_id, organisation_id, text)
+        new = self._new(RemarkKind.REASON, member_id, organisation_id, text)
         ballot = {"unit": given.unit, "rank": given.rank.value, "choice": given.choice}
         visible = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}
-        changed = {name: new[name] for name in ("member_id", "organisation_id", "text")}
-        put = insert_or(remarks).values(**new, **ballot)
+        changed = {name: new[name] for name in ("member_id", "organisation_id", "text", "is_markdown")}
+        put = insert_or(remarks).values(vote_id=vote_id, **new, **ballot)
         put = put.on_conflict_do_update(
             index_elements=["vote_id", "unit", "rank"],
             set_={**changed, **visible, "choice": given.choice},
@@ -63,7 +80,7 @@ class Remarks(Subject):
     def reword(self, remark_id: int, text: str) -> None:
         """Changes the text, and shows the remark again if it was withdrawn or hidden."""
         visible = {"withdrawn_at": None, "hidden": ""}
-        self._sql.update(remarks, remark_id, text=text, edited_at=self._sql.now, **visible)
+        self._sql.update(remarks, remark_id, text=text, is_markdown=True, edited_at=self._sql.now, **visible)
 
     def withdraw(self, remark_id: int) -> None:
         self._sql.update(remarks, remark_id, withdrawn_at=self._sql.now)
@@ -77,15 +94,32 @@ class Remarks(Subject):
             _read_remark, select(remarks).where(remarks.c.vote_id == vote_id).order_by(remarks.c.id)
         )
 
+    def of_update(self, update_id: int) -> Sequence[Remark]:
+        return self.of_updates([update_id])[update_id]
+
+    def of_updates(self, update_ids: Collection[int]) -> Mapping[int, Sequence[Remark]]:
+        """The replies to each update, oldest first. Hidden ones are listed, and withdrawn ones are not."""
+        replies: dict[int, list[Remark]] = {update_id: [] for update_id in update_ids}
+        query = select(remarks).where(remarks.c.update_id.in_(update_ids), _IS_LISTED).order_by(remarks.c.id)
+        for row in self._sql.execute(query):
+            replies[row.update_id].append(_read_remark(row))
+        return replies
+
+    def count_replies(self, update_ids: Collection[int]) -> Mapping[int, int]:
+        """How many replies to each update everybody can read."""
+        shown = remarks.c.update_id.in_(update_ids), _IS_LISTED, remarks.c.hidden == ""
+        query = select(remarks.c.update_id, func.count()).where(*shown).group_by(remarks.c.update_id)
+        return dict.fromkeys(update_ids, 0) | dict(self._sql.execute(query).tuples().all())
+
     def _new(
-        self, vote_id: int, kind: RemarkKind, member_id: int, organisation_id: int | None, text: str
+        self, kind: RemarkKind, member_id: int, organisation_id: int | None, text: str
     ) -> dict[str, Any]:
         return {
-            "vote_id": vote_id,
             "kind": kind,
             "member_id": member_id,
             "organisation_id": organisation_id,
             "text": text,
+            "is_markdown": True,
             "at": self._sql.now,
             "hidden": "",
         }
@@ -95,6 +129,7 @@ def _read_remark(row: Any) -> Remark:  # noqa: ANN401 - a row
     return read_row(
         Remark,
         row,
+        is_markdown=bool(row.is_markdown),
         given=None if row.unit is None else ReasonBallot(row.unit, Rank(row.rank), row.choice),
         place=None if row.message is None else Place(row.conversation_id, row.message),
     )

@@ -36,6 +36,8 @@ class Key(StrEnum):
     RESULT = "result"
     SEAT = "seat"
     TENANT = "tenant"
+    THREAD = "thread"
+    """the note in an update's thread that replies are shared"""
     TIMER = "timer"
     TOKEN = "token"  # noqa: S105
     UPDATE = "update"

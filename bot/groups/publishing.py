@@ -28,6 +28,7 @@ from bot.groups import prompts
 from bot.groups.cards.reports import render_content, render_saved
 from bot.groups.chat_updates import DELETED
 from bot.groups.lifecycle import wake_group
+from bot.groups.replies import renew_notices
 from bot.groups.report_drafts import list_saved
 
 _REPLACED = "replaces"
@@ -70,6 +71,7 @@ def edit_update(ctx: Context, update: Update, text: str, objective: int | None) 
         return update
     edited = ctx.tx.updates.edit(update.id, text, objective, ctx.member.id)
     ctx.tx.slots.touch(Key.UPDATE.of(update.id))
+    renew_notices(ctx.tx, update.id)
     ctx.log("update-edited", Key.UPDATE.of(update.id), version=edited.version)
     return edited
 
@@ -78,6 +80,7 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
     ctx.tx.updates.withdraw(update.id, hidden)
     ctx.tx.slots.touch(Key.UPDATE.of(update.id))
+    renew_notices(ctx.tx, update.id)
     noun = "report" if update.is_report else "update"
     ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
     if ctx.request.is_deleted:
@@ -172,6 +175,7 @@ def send_report(
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
     tx.slots.touch(Key.UPDATE.of(report.id))
+    renew_notices(tx, report.id)
     _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.REPORT_DUE, group.id)

@@ -17,7 +17,7 @@ from bot.facts.page_parts import render_part
 from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.prompts import RECENT, REWRITTEN, build_rewriting
 from bot.facts.to_do import find_open_duties
-from bot.groups import calls, chat_updates, unposted
+from bot.groups import calls, chat_updates, replies, unposted
 from bot.groups import prompts as groups
 from bot.meetings import announcements, briefing
 from bot.meetings import prompts as meetings
@@ -31,7 +31,7 @@ from bot.votes import prompts as votes
 
 _DECLARING_MODULES = (
     votes, groups, calls, unposted, chat_updates, meetings, briefing, announcements, elections, people,
-    weekly_news,
+    weekly_news, replies,
 )  # fmt: skip
 
 

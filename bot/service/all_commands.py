@@ -21,10 +21,13 @@ from bot.groups.commands import (
     outputs,
     overview,
     proposals,
+    remark_changes,
+    replies,
     reports,
     reviews,
     roles,
     standing,
+    thread_remarks,
     updates,
 )
 from bot.home.commands import catch_up, quiet_hours, settings, start, trial, why
@@ -106,6 +109,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, session_changes, sites,
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
-        persons, groups, trial,
+        persons, groups, trial, replies, remark_changes, thread_remarks,
     )  # fmt: skip
     return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

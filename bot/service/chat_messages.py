@@ -10,17 +10,19 @@ from bot.commands.fitting import Fitter
 from bot.commands.proposals import CONFIRMED, SURE
 from bot.commands.registry import Registry
 from bot.commands.rich_text import refuse_edit
+from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
-from bot.domain.votes.remarks import is_discussed, shorten_comment
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.remarks import is_discussed
 from bot.facts.questions import find_question
+from bot.groups.cards.replies import REPLY
+from bot.groups.commands.thread_remarks import SHARE
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply
 from bot.service.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader
 from bot.votes.reading.replies import find_answered_vote, is_awaited, read_reply
-from bot.votes.remarks import find_discussed_vote, find_place
+from bot.votes.remarks import find_discussed, find_place
 
 _LONGEST_BALLOT = 5
 _LONGEST_CHOICE = 2
@@ -40,7 +42,9 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Reading:
             reading = Reading("preview-update", Args.from_names({"text": typed}))
         return replace(reading, is_certain=True, others=())
     place = find_place(ctx)
-    is_comment = reading.command in ("comment", "unclear") and place and ctx.tx.remarks.find_by_message(place)
+    is_comment = (
+        reading.command in ("comment", "unclear", REPLY) and place and ctx.tx.remarks.find_by_message(place)
+    )
     if reading.command == "vote" or is_comment:
         return replace(reading, is_certain=True, others=())
     raise refuse_edit()
@@ -62,16 +66,27 @@ def read_deletion(ctx: Context) -> Reading | None:
 
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood | None:
-    """An edit of a comment, a ballot or a comment. Other messages mean nothing to Plenary."""
+    """A ballot, a comment, a reply, or an edit of one. Other messages mean nothing to Plenary."""
     place = find_place(ctx)
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
-        if not typed.strip():
+        if _is_empty(typed, ctx):
             return Reading(
                 "unsay", Args.from_names({"remark": str(remark.id), SURE: CONFIRMED}), is_certain=True
             )
-        return Reading("reword", Args.from_button(str(remark.id), shorten_comment(typed)), is_certain=True)
+        return _share(typed)
     line = Line(typed, Fitter(ctx, registry))
-    return (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line) or _read_comment(line)
+    understood = (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line)
+    return understood or (_share(typed) if not _is_empty(typed, ctx) and _is_remark(line) else None)
+
+
+def _is_empty(typed: str, ctx: Context) -> bool:
+    """Whether a message has no words, table or file. A deleted one has none of them."""
+    written = ctx.request.written
+    return not (typed.strip() or (written and (written.lines or written.files)))
+
+
+def _share(typed: str) -> Reading:
+    return Reading(SHARE, Args.from_names({"text": typed}), is_certain=True)
 
 
 def _read_ballot(line: Line) -> Understood | None:
@@ -85,17 +100,15 @@ def _read_ballot(line: Line) -> Understood | None:
     return understood if understood and understood.command == "vote" and understood.args.tokens[1:] else None
 
 
-def _read_comment(line: Line) -> Reading | None:
-    """A comment under a vote. A choice alone may answer anything there."""
-    vote = find_discussed_vote(line.ctx) if line.ctx.request.message and line.text.strip() else None
+def _is_remark(line: Line) -> bool:
+    """Whether it is written under an update or a vote. Under a vote, a choice alone may answer anything."""
+    ctx = line.ctx
+    kind, number = split_key(find_discussed(ctx) if ctx.request.message else "")
+    vote = ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
     if vote is None or not is_discussed(vote):
-        return None
-    reader = build_ballot_reader(line.ctx, vote.rule)
-    if len(line.words) <= _LONGEST_CHOICE and reader.read(line.ballot, mended=False).choice:
-        return None
-    return Reading(
-        "comment", Args.from_button(stamp_number(vote), shorten_comment(line.text)), is_certain=True
-    )
+        return kind == Key.UPDATE
+    reader = build_ballot_reader(ctx, vote.rule)
+    return not (len(line.words) <= _LONGEST_CHOICE and reader.read(line.ballot, mended=False).choice)
 
 
 def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Understood | None:

@@ -9,7 +9,7 @@ from typing import TypeVar
 from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
-from bot.groups.cards import announcement, calls, updates
+from bot.groups.cards import announcement, calls, replies, updates
 from bot.meetings.cards import agenda, briefing_message, decisions
 from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.announcements import render_session
@@ -35,8 +35,10 @@ def find_parent_notice(tx: Transaction, key: str) -> str:
     kind, number = split_key(key)
     if kind == Key.RESULT:
         return Key.VOTE.of(number)
+    if kind == Key.THREAD:
+        return Key.UPDATE.of(number)
     remark = tx.remarks.get(int(number)) if kind == Key.REMARK else None
-    return Key.VOTE.of(remark.vote_id) if remark else ""
+    return remark.subject if remark else ""
 
 
 def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
@@ -52,6 +54,7 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
         Key.GROUP: _chain(tx.groups.get, lambda group: announcement.render_announcement(tx, group, speech)),
         Key.CALL: _chain(tx.calls.get, lambda call: calls.render_call(tx, call, speech)),
         Key.UPDATE: _chain(tx.updates.get, lambda update: updates.render_notice(tx, update, speech, url)),
+        Key.THREAD: _chain(tx.updates.get, lambda update: replies.render_thread_note(update, speech)),
         Key.AGENDA: _chain(tx.meetings.get, lambda meeting: agenda.render_agenda(tx, meeting, speech, url)),
         Key.DECISION: _chain(
             tx.decisions.get_by_id, lambda entry: decisions.render_decision(tx, entry, speech)

@@ -1,6 +1,8 @@
-"""Comments and reasons about a vote, from commands, ballots or message threads."""
+"""Steps that store and show a comment, reason or reply, from a command, a ballot or a thread."""
 
 from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
 
 from bot.commands.context import AGAIN, Context
 from bot.domain.community import GroupKind
@@ -11,12 +13,20 @@ from bot.domain.policy import Target
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
-from bot.facts.prompts import tell
+from bot.facts.prompts import build_rewriting, tell
 from bot.ports import Transaction
 from bot.votes.prompts import UNCLEAR
 
-_SHOWN_IN = ("vote", "result", "remark")
-"""Messages in whose threads comments belong to a vote."""
+REPLIED = "replied"
+"""The name of the private messages that quote replies."""
+
+_SUBJECTS: Mapping[str, Key] = {
+    Key.VOTE: Key.VOTE,
+    Key.RESULT: Key.VOTE,
+    Key.UPDATE: Key.UPDATE,
+    Key.THREAD: Key.UPDATE,
+}
+"""What people discuss when they answer each kind of message."""
 
 
 def find_who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
@@ -37,55 +47,72 @@ def find_answered(ctx: Context) -> tuple[str, str]:
     return split_key(ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else "")
 
 
-def find_discussed_vote(ctx: Context) -> Vote | None:
+def find_discussed(ctx: Context) -> str:
+    """The key of the vote or update under which the typed words were written; empty if there is none."""
     kind, number = find_answered(ctx)
-    if kind not in _SHOWN_IN:
-        return None
-    remark = ctx.tx.remarks.get(int(number)) if kind == "remark" else None
-    return ctx.tx.votes.get(remark.vote_id if remark else int(number))
+    if kind in _SUBJECTS:
+        return _SUBJECTS[kind].of(number)
+    if kind == Key.REMARK:
+        remark = ctx.tx.remarks.get(int(number))
+    else:  # Teams can quote a member's message
+        quoted = _locate(ctx, ctx.request.answers)
+        remark = ctx.tx.remarks.find_by_message(quoted) if quoted else None
+    return remark.subject if remark else ""
+
+
+def find_discussed_vote(ctx: Context) -> Vote | None:
+    kind, number = split_key(find_discussed(ctx))
+    return ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
 
 
 def find_place(ctx: Context) -> Place | None:
-    conversation = ctx.tx.conversations.get(ctx.request.conversation) if ctx.request.message else None
-    return Place(conversation.id, ctx.request.message) if conversation else None
+    return _locate(ctx, ctx.request.message)
+
+
+def _locate(ctx: Context, message: str) -> Place | None:
+    conversation = ctx.tx.conversations.get(ctx.request.conversation) if message else None
+    return Place(conversation.id, message) if conversation else None
+
+
+def find_place_under(ctx: Context, subject: str) -> Place | None:
+    """The typed message, if everybody can read it in a thread of this vote or update."""
+    return find_place(ctx) if find_discussed(ctx) == subject else None
+
+
+def find_repeated(ctx: Context, earlier: Iterable[Remark], kind: RemarkKind, text: str) -> Remark | None:
+    """The remark with which the writer has just said the same."""
+    recent = (remark for remark in earlier if remark.stands and remark.at > ctx.now - AGAIN)
+    return next((r for r in recent if (r.member_id, r.kind, r.text) == (ctx.member.id, kind, text)), None)
 
 
 def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> None:
     """Stores a comment and shows it under the vote's messages. An edited message changes its comment."""
-    discussed = find_discussed_vote(ctx)
-    place = find_place(ctx) if discussed and discussed.id == vote.id else None
+    place = find_place_under(ctx, Key.VOTE.of(vote.id))
     if place and (existing := ctx.tx.remarks.find_by_message(place)):
         reword_remark(ctx.tx, existing, text)
         return
-    same = ctx.member.id, kind, text
-    recent = (
-        earlier
-        for earlier in ctx.tx.remarks.of_vote(vote.id)
-        if earlier.stands and earlier.at > ctx.now - AGAIN
-    )
-    if place is None and any((earlier.member_id, earlier.kind, earlier.text) == same for earlier in recent):
+    if place is None and find_repeated(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text):
         return
     remark = ctx.tx.remarks.add(vote.id, kind, ctx.member.id, ctx.member.organisation_id, text, place)
     if remark is None:  # the platform delivered it twice
         return
-    _show(ctx.tx, remark)
+    publish_remark(ctx.tx, remark, "commented")
     if kind is RemarkKind.UNCLEAR:
         concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
         tell(ctx.tx, join_key("unclear", remark.id), UNCLEAR, vote.id, concerned, str(remark.id))
-    _log_remark(ctx.tx, remark, "commented")
 
 
 def give_reason(tx: Transaction, vote: Vote, ballot: Ballot, member: Member, text: str) -> Remark:
     """Stores the reason for a ballot; it replaces an earlier one."""
     given = ReasonBallot(ballot.unit, ballot.rank, ballot.choice)
     remark = tx.remarks.set_reason(vote.id, given, member.id, member.organisation_id, text)
-    _show(tx, remark)
-    _log_remark(tx, remark, "reason-given")
+    publish_remark(tx, remark, "reason-given")
     return remark
 
 
 def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:
-    if (text, True) == (remark.text, remark.stands):
+    """A withdrawn remark comes back with any words, a hidden one only with other words."""
+    if text == remark.markdown and (remark.hidden or remark.withdrawn_at is None):
         return remark
     tx.remarks.reword(remark.id, text)
     return _refresh_remark(tx, remark, "remark-edited")
@@ -105,19 +132,34 @@ def hide_remark(tx: Transaction, remark: Remark, reason: str) -> Remark:
 
 
 def _refresh_remark(tx: Transaction, remark: Remark, what: str) -> Remark:
+    """Edits every message that shows a remark."""
     tx.slots.touch(Key.REMARK.of(remark.id))
     _log_remark(tx, remark, what)
+    occasion = join_key(what, remark.id)
+    if remark.update_id:
+        renew_quotes(tx, REPLIED, remark.update_id, occasion)
+    elif remark.kind is RemarkKind.UNCLEAR:
+        renew_quotes(tx, UNCLEAR.name, expect(remark.vote_id), occasion)
     return expect(tx.remarks.get(remark.id))
 
 
-def _show(tx: Transaction, remark: Remark) -> None:
-    """Shows a remark under all messages of the vote, except in the conversation where it was written."""
+def renew_quotes(tx: Transaction, kind: str, subject_id: int, occasion: str) -> None:
+    """Edits the private messages of a kind that quote a member's words, however old they are."""
+    messages = tx.messages.list_about([kind], subject_id)
+    tx.deliveries.plan([build_rewriting(message, join_key(occasion, tx.now), tx.now) for message in messages])
+
+
+def publish_remark(tx: Transaction, remark: Remark, what: str) -> None:
+    """Shows a remark under all messages of its subject, except in the conversation where it was written."""
     said_in = remark.place.conversation_id if remark.place else None
-    for conversation in tx.slots.conversations_showing(Key.VOTE.of(remark.vote_id)):
+    for conversation in tx.slots.conversations_showing(remark.subject):
         if conversation != said_in:
             tx.slots.show(Key.REMARK.of(remark.id), conversation)
+    _log_remark(tx, remark, what)
 
 
 def _log_remark(tx: Transaction, remark: Remark, what: str) -> None:
-    """Logs the change without the text, which must be erasable. This also updates the vote's messages."""
-    tx.log.append(what, Key.VOTE.of(remark.vote_id), {"remark": remark.id}, remark.member_id)
+    """Logs the change without the text, which must be erasable. This also updates a vote's messages."""
+    tx.log.append(what, remark.subject, {"remark": remark.id}, remark.member_id)
+    if remark.update_id:
+        tx.slots.touch(remark.subject)

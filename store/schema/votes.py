@@ -158,7 +158,7 @@ subjects = table(
 remarks = table(
     "remarks",
     number(),
-    Column("vote_id", Id, ForeignKey("votes.id"), nullable=False, index=True),
+    Column("vote_id", Id, ForeignKey("votes.id"), index=True),
     words("kind", RemarkKind),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id")),
@@ -172,12 +172,15 @@ remarks = table(
     Column("choice", Text),
     Column("conversation_id", Id, ForeignKey("conversations.id")),
     Column("message", Text),
+    Column("update_id", Id, ForeignKey("updates.id"), index=True),
+    Column("is_markdown", Flag),
+    CheckConstraint("(vote_id IS NULL) <> (update_id IS NULL)", name="one_subject"),
     UniqueConstraint("vote_id", "unit", "rank"),
     UniqueConstraint("conversation_id", "message"),
     numbered=True,
 )
-"""Remarks about a vote. Reasons have the unit, rank and choice of their ballot. Replies in a chat have their
-conversation and message.
+"""Remarks about a vote, and replies to an update. Reasons have the unit, rank and choice of their ballot. A
+remark from a thread has its conversation and message. Earlier versions stored plain text.
 """
 
 

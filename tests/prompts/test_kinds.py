@@ -100,6 +100,13 @@ class World:
         self.tx.remarks.hide(said.id, hidden)
         return number, str(said.id)
 
+    def reply(self, hidden: str = "") -> tuple[int, str]:
+        """Ben replies to Ana's update. With a reason, his reply is hidden."""
+        update = self.tx.updates.add(self.group.id, self.ana.id, self.home.id, "We met.", None)
+        reply = expect(self.tx.remarks.add_reply(update.id, self.ben.id, self.home.id, "Where?"))
+        self.tx.remarks.hide(reply.id, hidden)
+        return update.id, str(reply.id)
+
     def replied(self) -> int:
         enquiry = self.tx.enquiries.add(self.ana.id, "Who pays?")
         self.tx.enquiries.add_reply(enquiry.id, "We do.", self.ben.id)
@@ -284,6 +291,11 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "retracted": lambda w: w.vote(VoteState.OPEN, StepKind.OBJECTED, StepKind.WITHDREW, **CALL),
     "unclear": lambda w: w.remark(),
     "hidden": lambda w: w.remark("A private matter."),
+    "replied": lambda w: w.reply(),
+    "reply-hidden": lambda w: w.reply("A private matter."),
+    "reply-unconfirmed": lambda w: w.reply(),
+    "remark-cut": lambda _: 1500,
+    "remark-file": lambda _: 0,
     "tie": lambda w: w.vote(VoteState.CLOSED, result=Result.TIED, tie_break=True),
     "lot": lambda w: w.vote(VoteState.CLOSED, result=Result.TIED, kind=Kind.IRV),
     "no-result": lambda w: w.vote(VoteState.CLOSED, result=Result.NO_QUORUM),

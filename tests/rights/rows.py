@@ -294,9 +294,15 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "reason": {
             "ballot": Row((str(votes["training"]), "It helps."), frozenset({"delegate", "alternate"})),
         },
+        "reply update": {"-": Row((str(world.update), "Well done."), SEEING)},
+        "replies": {"-": Row((str(world.update),), SEEING)},
+        "share-message": {"-": Row(("Well done.",), EVERYONE)},  # the thread decides
         "reword": {"own": Row((str(world.remark), "Who pays for it?"), frozenset({"person"}))},
         "unsay": {"own": Row((str(world.remark),), frozenset({"person"}))},
-        "hide": {"-": Row((str(world.remark), "A private matter."), frozenset({"secretary"}))},
+        "hide": {
+            "comment": Row((str(world.remark), "A private matter."), frozenset({"secretary"})),
+            "reply": Row((str(world.reply), "A private matter."), leads["training"]),
+        },
         "retract": {"call": Row((str(world.calls["objected"]),), frozenset({"person", "delegate"}))},
         "move": {"call": Row((str(world.calls["objected"]),), leads["training"])},
         "poll": {

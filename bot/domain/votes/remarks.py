@@ -1,4 +1,7 @@
-"""Comments on a vote, reasons for a ballot, and questions about unclear wording."""
+"""Comments on a vote, reasons for a ballot, and questions about unclear wording.
+
+A reply is a comment on an update.
+"""
 
 from __future__ import annotations
 
@@ -7,8 +10,12 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
+from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Secrecy
+from bot.domain.prose import quote_plain
 from bot.domain.text_limits import check_text
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import LIVE_STATES, UNOPENED_STATES, Ballot, Vote
@@ -29,7 +36,7 @@ LONGEST: Mapping[RemarkKind, int] = {
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A message in a conversation in which somebody commented on a vote."""
+    """A message in a conversation in which somebody wrote a remark."""
 
     conversation_id: int
     message: str
@@ -46,10 +53,11 @@ class ReasonBallot:
 
 @dataclass(frozen=True, slots=True)
 class Remark:
-    """A comment or reason, with its author's organisation at that time."""
+    """A comment, reason or reply, with its author's organisation at that time."""
 
     id: int
-    vote_id: int
+    vote_id: int | None
+    """None for a reply"""
     kind: RemarkKind
     member_id: int
     organisation_id: int | None
@@ -61,6 +69,19 @@ class Remark:
     given: ReasonBallot | None = None
     """only for a reason"""
     place: Place | None = None
+    update_id: int | None = None
+    """only for a reply"""
+    is_markdown: bool = True
+    """False for the plain text of earlier versions"""
+
+    @property
+    def subject(self) -> str:
+        """The key of its vote or update."""
+        return Key.VOTE.of(self.vote_id) if self.vote_id else Key.UPDATE.of(expect(self.update_id))
+
+    @property
+    def markdown(self) -> str:
+        return self.text if self.is_markdown else quote_plain(self.text)
 
     @property
     def stands(self) -> bool:
@@ -78,15 +99,14 @@ def is_discussed(vote: Vote) -> bool:
     return vote.state in (*UNOPENED_STATES, *LIVE_STATES)
 
 
+def find_right_to_hide(group_id: int | None) -> tuple[Action, Target]:
+    """Those who run a group can hide the replies in it. Only the secretariat hides remarks about a vote."""
+    return (Action.RUN_GROUP if group_id else Action.ADMINISTER), Target(group_id=group_id)
+
+
 def check_remark(words: str, kind: RemarkKind) -> str:
     """The text of a remark as it will be stored. Refuses an empty text or one that is too long."""
     return check_text(words, LONGEST[kind])
-
-
-def shorten_comment(words: str) -> str:
-    """Shortens a comment from a conversation, where nobody can be asked to make it shorter."""
-    text, limit = words.strip(), LONGEST[RemarkKind.COMMENT]
-    return text if len(text) <= limit else f"{text[: limit - 1].rstrip()}…"
 
 
 def select_counting_reasons(remarks: Iterable[Remark], ballots: Mapping[str, Ballot]) -> list[Remark]:

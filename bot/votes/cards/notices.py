@@ -17,7 +17,7 @@ from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions
 from bot.votes.cards.ballots import build_ballot_buttons
 from bot.votes.cards.questions import build_details_button, name_question
-from bot.votes.cards.remarks import name_author
+from bot.votes.cards.remarks import name_author, quote_doubt
 from bot.votes.cards.results import say_outcome
 
 
@@ -158,7 +158,9 @@ def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech
         vote,
         speech.words("Question unclear: vote {number}", number=vote.id),
         speech,
-        speech.text("{person}: “{text}”", person=Strong(name_author(tx, remark)), text=remark.text),
+        speech.text(
+            "{person}: “{text}”", person=Strong(name_author(tx, remark)), text=quote_doubt(remark, speech)
+        ),
         Actions(tuple(buttons)),
     )
 
@@ -171,6 +173,6 @@ def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     return speech.card(
         speech.words("Your text is hidden: vote {number}", number=remark.vote_id),
         speech.text("Hidden by the secretariat: {reason}", reason=remark.hidden),
-        speech.paragraph(remark.text, style=Style.MUTED),
+        speech.prose(remark.markdown),
         Actions((edit,)),
     )

@@ -6,13 +6,12 @@ from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.phrases import Speech
-from bot.views import Form, Paragraph
-from bot.votes.cards import questions
+from bot.views import Element, Form, Paragraph
 
 
 def build_reason_field(speech: Speech) -> Paragraph:
     label, limit = speech.words("Add a reason"), LONGEST[RemarkKind.REASON]
-    return Paragraph("reason", label, "", _explain_reason(speech), optional=True, limit=limit)
+    return Paragraph("reason", label, "", _explain_reason(speech), optional=True, limit=limit, shaped=True)
 
 
 def _explain_reason(speech: Speech) -> str:
@@ -42,14 +41,15 @@ def build_remark_form(vote: Vote, kind: RemarkKind, speech: Speech, value: str =
     }[kind]
     doubts = kind is RemarkKind.UNCLEAR
     hint = speech.words("Everybody can read it, and the author gets a message.") if doubts else ""
-    field = Paragraph("text", label, value, hint or _explain_reason(speech), limit=LONGEST[kind])
+    field = Paragraph("text", label, value, hint or _explain_reason(speech), limit=LONGEST[kind], shaped=True)
     args = (("vote", stamp_number(vote)),)
     return Form(title, command, (field,), submit, speech.language, args)
 
 
-def build_rewording_form(vote: Vote, remark: Remark, speech: Speech, value: str) -> Form:
+def build_rewording_form(remark: Remark, subject: Element, speech: Speech, value: str) -> Form:
+    """`subject` says which vote or update the remark is about."""
     label = speech.words("Your text")
-    field = Paragraph("text", label, value, _explain_reason(speech), limit=LONGEST[remark.kind])
+    hint = "" if remark.update_id else _explain_reason(speech)
+    field = Paragraph("text", label, value, hint, limit=LONGEST[remark.kind], shaped=True)
     args = (("remark", str(remark.id)),)
-    intro = (questions.quote_question(vote, speech),)
-    return Form(label, "reword", (field,), speech.words("Save the text"), speech.language, args, intro)
+    return Form(label, "reword", (field,), speech.words("Save the text"), speech.language, args, (subject,))

@@ -1,22 +1,36 @@
-"""Comments and reasons as members read them."""
+"""Comments and reasons as members read them, and the parts that they share with replies."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
+from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Actor, Target, is_allowed
-from bot.domain.votes.remarks import Remark, RemarkKind, is_discussed, select_counting_reasons
+from bot.domain.prose import ProseLine, Run
+from bot.domain.votes.remarks import (
+    LONGEST,
+    Remark,
+    RemarkKind,
+    find_right_to_hide,
+    is_discussed,
+    select_counting_reasons,
+)
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Element, Spans, Strong, Style, Text
+from bot.views import Actions, Button, Card, Element, Prose, Spans, Strong, Style, Text
 from bot.votes.cards.ballots import name_choice
 
 _LABELS = {RemarkKind.REASON: marked("Reason"), RemarkKind.UNCLEAR: marked("Finds the question unclear")}
+_PREFIXES = {
+    RemarkKind.REASON: marked("Reason: {reason}"),
+    RemarkKind.UNCLEAR: marked("Finds the question unclear: {reason}"),
+}
 
 
 def name_author(tx: Transaction, remark: Remark) -> str:
@@ -25,32 +39,46 @@ def name_author(tx: Transaction, remark: Remark) -> str:
     if remark.given is None:
         organisation = name_organisation(tx, remark.organisation_id)
         return f"{name}, {organisation}" if organisation else name
-    if facts.read_vote(tx, remark.vote_id).rule.personal:
+    vote = facts.read_vote(tx, expect(remark.vote_id))
+    if vote.rule.personal:
         return name
-    unit = tx.rolls.get_unit(remark.vote_id, remark.given.unit)
+    unit = tx.rolls.get_unit(vote.id, remark.given.unit)
     unit_name = unit.name if unit else name
     return unit_name if unit_name == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {unit_name}"
 
 
 def render_remark(tx: Transaction, remark: Remark, speech: Speech) -> Card:
-    if not remark.stands or remark.kind not in _LABELS:
-        return speech.card(name_author(tx, remark), _render_text(remark, speech))
-    label = speech.text(_LABELS[remark.kind], Style.MUTED)
-    return speech.card(name_author(tx, remark), label, speech.paragraph(remark.text))
+    """The message in a thread."""
+    has_label = remark.stands and remark.kind in _LABELS
+    label = speech.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
+    return speech.card(name_author(tx, remark), label, render_text(remark, speech))
 
 
-def _render_text(remark: Remark, speech: Speech) -> Text:
-    if remark.withdrawn_at is not None:
+def render_text(remark: Remark, speech: Speech) -> Text | Prose:
+    """What a remark says, or why it is gone."""
+    if remark.withdrawn_at is not None or not remark.text:
         return speech.text("Taken back.", Style.MUTED)
+    if remark.hidden and remark.update_id:
+        return speech.text("Hidden: {reason}", Style.MUTED, reason=remark.hidden)
     if remark.hidden:
         return speech.text("Hidden by the secretariat: {reason}", Style.MUTED, reason=remark.hidden)
-    match remark.kind:
-        case RemarkKind.REASON:
-            return speech.text("Reason: {reason}", reason=remark.text)
-        case RemarkKind.UNCLEAR:
-            return speech.text("Finds the question unclear: {reason}", reason=remark.text)
-        case RemarkKind.COMMENT:
-            return speech.paragraph(remark.text)
+    return speech.prose(remark.markdown)
+
+
+def _render_labelled(remark: Remark, speech: Speech) -> Text | Prose:
+    """The text after the name of its kind, which gets a line of its own above a list or a table."""
+    text = render_text(remark, speech)
+    if not isinstance(text, Prose) or remark.kind not in _LABELS or not text.lines:
+        return text
+    label = Run(speech.words(_PREFIXES[remark.kind], reason=""))
+    first, *others = text.lines
+    if first.marker or first.is_row or first.is_heading:
+        return replace(text, lines=(ProseLine((label,)), *text.lines))
+    return replace(text, lines=(replace(first, runs=(label, *first.runs)), *others))
+
+
+def quote_doubt(remark: Remark, speech: Speech) -> str:
+    return speech.prose(remark.markdown).excerpt(LONGEST[RemarkKind.UNCLEAR])
 
 
 def render_doubts(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ...]:
@@ -65,7 +93,7 @@ def render_doubts(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ..
             "{count} people find the question unclear: “{text}”",
             len({doubt.member_id for doubt in doubts}),
             Style.NOTICE,
-            text=doubts[-1].text,
+            text=quote_doubt(doubts[-1], speech),
         ),
     )
 
@@ -89,8 +117,8 @@ def render_discussion(
     return [
         (
             speech.paragraph(*_say_heading(tx, vote, remark, _find_choice(vote, remark, counted), speech)),
-            _render_text(remark, speech),
-            *(_render_buttons(remark, speech, actor) if actor else ()),
+            _render_labelled(remark, speech),
+            *(render_buttons(remark, speech, actor) if actor else ()),
         )
         for remark in ordered[:most]
     ]
@@ -107,8 +135,7 @@ def _find_place(order: Sequence[str], choice: str) -> int:
 
 def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, speech: Speech) -> Spans:
     who = Strong(name_author(tx, remark))
-    edited = speech.say("edited {at}", at=remark.edited_at) if remark.edited_at else ()
-    when = edited or speech.say("{at}", at=remark.at)
+    when = say_time(remark, speech)
     if not choice or remark.given is None:
         return (who, " · ", *when)
     now = name_choice(vote.rule, choice, speech)
@@ -117,7 +144,18 @@ def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, speec
     return (who, " · ", choices, " · ", *when)
 
 
-def _render_buttons(remark: Remark, speech: Speech, actor: Actor) -> tuple[Actions, ...]:
+def say_time(remark: Remark, speech: Speech) -> Spans:
+    return (
+        speech.say("edited {at}", at=remark.edited_at)
+        if remark.edited_at
+        else speech.say("{at}", at=remark.at)
+    )
+
+
+def render_buttons(
+    remark: Remark, speech: Speech, actor: Actor, group_id: int | None = None
+) -> tuple[Actions, ...]:
+    """The buttons for its author, or for somebody who may hide it. A reply has the group of its update."""
     number = str(remark.id)
     buttons: tuple[Button, ...] = ()
     if is_allowed(actor, Action.EDIT_REMARK, Target(member_id=remark.member_id)):
@@ -125,7 +163,7 @@ def _render_buttons(remark: Remark, speech: Speech, actor: Actor) -> tuple[Actio
             speech.button("Edit", "reword", number, form=True),
             speech.button("Withdraw", "unsay", number),
         )
-    elif remark.stands and is_allowed(actor, Action.ADMINISTER):
+    elif remark.stands and is_allowed(actor, *find_right_to_hide(group_id)):
         buttons = (speech.button("Hide", "hide", number, form=True),)
     return (Actions(buttons),) if buttons else ()
 

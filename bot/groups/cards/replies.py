@@ -1,0 +1,193 @@
+"""Replies to an update or a report: in lists, in its threads, and in private messages."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.domain.expecting import expect
+from bot.domain.groups.updates import Update
+from bot.domain.people.people import Member
+from bot.domain.policy import Actor
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
+from bot.facts.people import name_organisation
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import (
+    Asks,
+    Button,
+    Card,
+    Element,
+    Form,
+    Paragraph,
+    Spans,
+    Strong,
+    Style,
+    Text,
+    TextAnswer,
+    join_facts,
+)
+from bot.votes.cards.remarks import render_buttons, render_text, say_time
+
+REPLY = "reply update"
+"""The command. `reply` alone answers a message to the secretariat."""
+FIRST_WORDS = 60
+"""Characters of an update that remind people which one is meant."""
+MOST_TOLD = 5
+"""Replies in one private message."""
+
+
+def offer_reply(update: Update, speech: Speech) -> Button:
+    return speech.button("Reply", REPLY, str(update.id), form=True)
+
+
+def offer_replies(update: Update, count: int, speech: Speech) -> Button:
+    """“2 replies”, which shows them."""
+    return Button(speech.count_words("{count} reply", "{count} replies", count), "replies", (str(update.id),))
+
+
+def render_replies(
+    tx: Transaction, update: Update, replies: Sequence[Remark], speech: Speech, actor: Actor | None = None
+) -> list[tuple[Element, ...]]:
+    """Each reply with its author and time. An `actor` gets their buttons."""
+    return [
+        (
+            speech.paragraph(*join_facts(_say_author(tx, reply), say_time(reply, speech))),
+            render_text(reply, speech),
+            *(render_buttons(reply, speech, actor, update.group_id) if actor else ()),
+        )
+        for reply in replies
+    ]
+
+
+def _say_author(tx: Transaction, reply: Remark) -> Spans:
+    name = Strong(tx.people.member(reply.member_id).name)
+    organisation = name_organisation(tx, reply.organisation_id)
+    return join_facts((name,), (organisation,) if organisation else ())
+
+
+def name_subject(tx: Transaction, update: Update, speech: Speech) -> Text:
+    """Which update is meant. It quotes nothing, so it may be in an answer that Plenary cannot edit later."""
+    group = tx.groups.get(update.group_id)
+    if update.is_report:
+        return speech.text("About {group}’s report", Style.MUTED, group=group)
+    person = tx.people.member(update.member_id).name
+    return speech.text("About {person}’s update in {group}", Style.MUTED, person=person, group=group)
+
+
+def quote_update(tx: Transaction, update: Update, speech: Speech) -> Text:
+    """How an update begins. A report may have no text."""
+    words = speech.prose(update.markdown).excerpt(FIRST_WORDS)
+    return speech.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, speech)
+
+
+def build_reply_form(tx: Transaction, update: Update, speech: Speech, value: str = "") -> Form:
+    hint = speech.words("All members can read it, with your name.")
+    limit = LONGEST[RemarkKind.COMMENT]
+    field = Paragraph("text", speech.words("Your reply"), value, hint, limit=limit, shaped=True)
+    args = (("update", str(update.id)),)
+    intro = tuple(dict.fromkeys((name_subject(tx, update, speech), quote_update(tx, update, speech))))
+    submit = speech.words("Post the reply")
+    return Form(speech.words("Reply"), REPLY, (field,), submit, speech.language, args, intro)
+
+
+def render_thread_note(update: Update, speech: Speech) -> Card:
+    """What Plenary says once in each thread of an update."""
+    if update.withdrawn_at is not None:
+        return speech.card(speech.words("This thread is closed"), speech.text("I pass no more replies on."))
+    return speech.card(
+        speech.words("Replies here are shared"),
+        speech.text("All members can read what members write in this thread, also outside this channel."),
+    )
+
+
+def render_replied(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+    """The replies of others, from the one that the prompt names until the prompt became due."""
+    update = tx.updates.get(prompt.subject_id)
+    if update is None or update.withdrawn_at is not None:
+        return None
+    gathered = (
+        r for r in tx.remarks.of_update(update.id) if r.id >= int(prompt.unit) and r.at <= prompt.due_at
+    )
+    replies = [reply for reply in gathered if reply.stands and reply.member_id != member.id]
+    if not replies:
+        return None
+    writers = {reply.member_id for reply in replies}
+    body: list[Element] = [quote_update(tx, update, speech)]
+    for reply in replies[:MOST_TOLD]:
+        if len(writers) > 1:
+            body.append(speech.paragraph(*_say_author(tx, reply)))
+        body.append(render_text(reply, speech))
+    card = speech.card(
+        _say_who_replied(tx, update, replies, member, speech),
+        *body,
+        *speech.count_more(len(replies) - MOST_TOLD),
+        offer_reply(update, speech),
+        speech.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
+    )
+    return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
+
+
+def _say_who_replied(
+    tx: Transaction, update: Update, replies: Sequence[Remark], reader: Member, speech: Speech
+) -> str:
+    count = len({reply.member_id for reply in replies})
+    who = speech.join_some([tx.people.member(replies[0].member_id).name], count)
+    if reader.id != update.member_id:
+        group = tx.groups.get(update.group_id)
+        return speech.count_words(
+            "{person} replied in {group}", "{person} replied in {group}", count, person=who, group=group
+        )
+    if update.is_report:
+        return speech.count_words(
+            "{person} replied to your report", "{person} replied to your report", count, person=who
+        )
+    return speech.count_words(
+        "{person} replied to your update", "{person} replied to your update", count, person=who
+    )
+
+
+def render_gone(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    return speech.card(
+        speech.words("No longer posted"), speech.text("The reply or its update was withdrawn or hidden.")
+    )
+
+
+def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+    """It does not repeat the hidden words. *Edit* shows them to their author."""
+    reply = tx.remarks.get(int(prompt.unit))
+    if reply is None or not reply.hidden:
+        return None
+    return speech.card(
+        speech.words("Your reply was hidden"),
+        name_subject(tx, expect(tx.updates.get(prompt.subject_id)), speech),
+        speech.text("Reason: {reason}", reason=reply.hidden),
+        speech.button("Edit", "reword", str(reply.id), form=True),
+    )
+
+
+def render_unconfirmed(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    return speech.card(
+        speech.words("Your reply stays in its thread"),
+        speech.text("I only pass on the replies of confirmed members, and you are not one yet."),
+        speech.button("Home", "home"),
+    )
+
+
+def render_cut(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    """The prompt's subject is the limit."""
+    return speech.card(
+        speech.words("I shared only the beginning of your message"),
+        speech.text(
+            "I pass on {limit} characters of a message in a thread. Write the rest there as another one.",
+            limit=prompt.subject_id,
+        ),
+    )
+
+
+def render_file_left(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    return speech.card(
+        speech.words("Your file stays in its thread"),
+        speech.text("I store no files, so people outside that channel do not get it. Write a link instead."),
+    )

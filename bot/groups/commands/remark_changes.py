@@ -1,0 +1,147 @@
+"""Commands to change, withdraw or hide a comment, a reason or a reply."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.groups.updates import Update
+from bot.domain.keys import join_key
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import Refusal
+from bot.domain.votes.history import check_reason
+from bot.domain.votes.remarks import Remark, check_remark, find_right_to_hide
+from bot.facts.prompts import tell
+from bot.facts.votes import read_vote
+from bot.groups.cards.replies import name_subject
+from bot.groups.commands.replies import show_reply
+from bot.groups.replies import REPLY_HIDDEN
+from bot.requests import Reply
+from bot.views import Form
+from bot.votes import remarks as remark_steps
+from bot.votes.cards import questions, remark_forms
+from bot.votes.commands.remarks import TEXT, describe_saved, show_remark
+from bot.votes.prompts import HIDDEN
+
+router = Router()
+
+REMARK = Param("remark", Takes.NUMBER, "Comment or reason", hint="Its button carries its number.", key=True)
+
+
+def _read_remark(ctx: Context) -> Saved:
+    """Saving a remark that was taken back shows it again. A hidden one needs other words."""
+    remark = _find_own_remark(ctx)
+    return describe_saved(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
+
+
+def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("remark"):
+        return build_form(ctx, ctx.command, values)
+    remark = _find_own_remark(ctx)
+    if update := _find_update(ctx, remark):
+        subject = name_subject(ctx.tx, update, ctx.speech)
+    else:
+        subject = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.speech)
+    return remark_forms.build_rewording_form(remark, subject, ctx.speech, values.get("text", ""))
+
+
+@router.command(
+    "reword",
+    Action.EDIT_REMARK,
+    hidden=True,
+    summary="Change a comment or a reply of yours",
+    example="reword 12 Who pays for fuel and drivers?",
+    params=(REMARK, TEXT),
+    title="Change a comment",
+    submit="Save the text",
+    stored=_read_remark,
+    form=_build_rewording_form,
+    never_asks=True,
+)
+def reword(ctx: Context) -> Reply:
+    remark = _find_own_remark(ctx)
+    if not ctx.text("text"):
+        return Reply(open_form(ctx, ctx.words))
+    changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
+    return _show(
+        ctx, ctx.speech.words("Nothing changed") if changed.hidden else ctx.speech.words("Changed"), changed
+    )
+
+
+@router.command(
+    "unsay",
+    Action.EDIT_REMARK,
+    hidden=True,
+    summary="Take back a comment or a reply of yours",
+    example="unsay 12",
+    params=(replace(REMARK, key=False),),
+    title="Take a comment back",
+    submit="Take it back",
+)
+def unsay(ctx: Context) -> Reply:
+    remark = _find_own_remark(ctx)
+    if remark.withdrawn_at is None:
+        ctx.confirm(
+            ctx.speech.words("Take this back?"),
+            ctx.speech.prose(remark.markdown),
+            yes=ctx.speech.words("Take it back"),
+            erases=True,
+        )
+    return _show(ctx, ctx.speech.words("Taken back"), remark_steps.withdraw_remark(ctx.tx, remark))
+
+
+@router.command(
+    "hide",
+    Action.RUN_GROUP,
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Hide a comment or a reply, with a reason",
+    example="hide 12 It names a private person.",
+    params=(REMARK, Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it.")),
+    title="Hide a comment",
+    submit="Hide it",
+)
+def hide(ctx: Context) -> Reply:
+    remark = _find_remark(ctx)
+    update = _find_update(ctx, remark)
+    ctx.authorise(*find_right_to_hide(update.group_id if update else None))
+    remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
+    key = join_key("hidden", remark.id, ctx.now)
+    subject_id = update.id if update else expect(remark.vote_id)
+    author = {remark.member_id} - {ctx.member.id}
+    tell(ctx.tx, key, REPLY_HIDDEN if update else HIDDEN, subject_id, author, str(remark.id))
+    ctx.confirm(
+        ctx.speech.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
+        ctx.speech.prose(remark.markdown) if remark.withdrawn_at is None else None,
+        ctx.speech.text("Reason: {reason}", reason=remark.hidden),
+        yes=ctx.speech.words("Hide it"),
+        erases=True,
+    )
+    return _show(ctx, ctx.speech.words("Hidden"), remark)
+
+
+def _find_own_remark(ctx: Context) -> Remark:
+    remark = _find_remark(ctx)
+    ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
+    return remark
+
+
+def _find_remark(ctx: Context) -> Remark:
+    remark = ctx.tx.remarks.get(ctx.number("remark"))
+    if remark is None:
+        raise Refusal("I cannot find comment {word}.", word=ctx.text("remark")).offer("See votes", "votes")
+    return remark
+
+
+def _find_update(ctx: Context, remark: Remark) -> Update | None:
+    return ctx.tx.updates.get(remark.update_id) if remark.update_id else None
+
+
+def _show(ctx: Context, title: str, remark: Remark) -> Reply:
+    update = _find_update(ctx, remark)
+    return show_reply(ctx, title, update, remark) if update else show_remark(ctx, title, remark)

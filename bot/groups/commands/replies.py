@@ -1,0 +1,122 @@
+"""Commands to reply to an update or a report, and to read its replies."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.registry import Router
+from bot.domain.groups.updates import Update
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.votes.remarks import Remark
+from bot.groups import replies
+from bot.groups.cards import replies as cards
+from bot.requests import Reply
+from bot.views import Form
+from bot.votes.cards.remarks import render_buttons, render_text
+from bot.votes.commands.remarks import TEXT
+
+router = Router()
+
+PAGE = 10
+"""Replies in one answer."""
+
+UPDATE = Param("update", Takes.NUMBER, "Update", hint="Its button carries its number.", key=True)
+
+
+def _find_update(ctx: Context) -> Update:
+    update = ctx.tx.updates.get(ctx.number("update"))
+    if update is None:
+        refusal = Refusal("“{word}” is not the number of an update.", word=ctx.text("update"))
+        raise refusal.offer("Read updates", "updates")
+    return update
+
+
+def _find_answerable(ctx: Context) -> Update:
+    ctx.authorise(Action.COMMENT, replies.find_who_may_reply(ctx))
+    update = _find_update(ctx)
+    if update.withdrawn_at is not None:
+        refusal = Refusal("This is no longer posted, so you cannot reply to it.")
+        raise refusal.offer("Read updates", "updates")
+    return update
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("update"):
+        return build_form(ctx, ctx.command, values)
+    return cards.build_reply_form(ctx.tx, _find_answerable(ctx), ctx.speech, values.get("text", ""))
+
+
+@router.command(
+    cards.REPLY,
+    Action.COMMENT,
+    hidden=True,
+    summary="Reply to an update or a report",
+    example="reply update 12 I can review it next week.",
+    params=(UPDATE, TEXT),
+    title="Reply",
+    submit="Post the reply",
+    form=_build_form,
+    never_asks=True,
+)
+def reply_to_update(ctx: Context) -> Reply:
+    update = _find_answerable(ctx)
+    text = ctx.text("text")
+    if not text:
+        return Reply(open_form(ctx, ctx.words))
+    speech = ctx.speech
+    ctx.propose(
+        speech.words("Post this reply?"),
+        cards.name_subject(ctx.tx, update, speech),
+        speech.prose(text),
+        yes=speech.words("Post the reply"),
+    )
+    return show_reply(ctx, speech.words("Your reply is posted"), update, replies.add_reply(ctx, update, text))
+
+
+def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply:
+    rows = render_buttons(reply, ctx.speech, ctx.actor, update.group_id) if reply.stands else ()
+    return ctx.show(
+        title,
+        cards.name_subject(ctx.tx, update, ctx.speech),
+        render_text(reply, ctx.speech),
+        *(button for row in rows for button in row.buttons),
+        ctx.button("Read replies", "replies", str(update.id)),
+    )
+
+
+@router.command(
+    "replies",
+    Action.SEE,
+    effect=Effect.READS,
+    hidden=True,
+    summary="The replies to an update or a report",
+    example="replies 12",
+    params=(
+        replace(UPDATE, key=False),
+        Param("before", Takes.NUMBER, "Older than number", optional=True, after="before", typed_only=True),
+    ),
+    title="Read replies",
+)
+def list_replies(ctx: Context) -> Reply:
+    """The latest replies in their order. Those of a withdrawn update stay, so that people can remove them."""
+    update = _find_update(ctx)
+    before = ctx.number("before")
+    earlier = [reply for reply in ctx.tx.remarks.of_update(update.id) if not before or reply.id < before]
+    page = earlier[-PAGE:]
+    rows = cards.render_replies(ctx.tx, update, page, ctx.speech, ctx.actor)
+    older = None
+    if len(earlier) > PAGE:
+        older = ctx.button("Earlier replies", "replies", str(update.id), "before", str(page[0].id))
+    return ctx.done(
+        "Replies",
+        cards.name_subject(ctx.tx, update, ctx.speech),
+        *(part for row in rows for part in row),
+        None if rows else ctx.speech.text("Nobody has said anything yet."),
+        cards.offer_reply(update, ctx.speech) if update.withdrawn_at is None else None,
+        older,
+    )

@@ -1,0 +1,96 @@
+"""Steps that store a reply to an update, show it in the update's threads, and tell people of it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from bot.commands.access import Asker
+from bot.commands.context import Context
+from bot.domain.expecting import expect
+from bot.domain.groups.updates import Update
+from bot.domain.keys import Key, join_key
+from bot.domain.policy import Action, Target, is_allowed
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.remarks import Remark, RemarkKind
+from bot.facts.prompt_kinds import PromptKind
+from bot.groups.cards import replies as cards
+from bot.phrases import marked
+from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
+from bot.votes import remarks
+
+TOGETHER = timedelta(minutes=10)
+"""How long the message about a reply waits for further ones."""
+
+REPLIED = PromptKind(
+    "replied",
+    cards.render_replied,
+    afterwards=cards.render_gone,
+    why=marked("You wrote this update, or replied to it."),
+)
+REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden)
+UNCONFIRMED = PromptKind("reply-unconfirmed", cards.render_unconfirmed)
+CUT = PromptKind("remark-cut", cards.render_cut)
+FILE_LEFT = PromptKind("remark-file", cards.render_file_left)
+
+
+def find_who_may_reply(ctx: Context) -> Target:
+    """Every member may, also from outside the group."""
+    return Target(voters=frozenset({ctx.member.id}))
+
+
+def add_reply(ctx: Context, update: Update, text: str) -> Remark:
+    """Stores a reply, unless the writer has just sent the same. An edited message changes its reply."""
+    tx = ctx.tx
+    tx.groups.lock(update.group_id)  # replies at the same moment must find each other's message
+    place = remarks.find_place_under(ctx, Key.UPDATE.of(update.id))
+    if place and (existing := tx.remarks.find_by_message(place)):
+        return remarks.reword_remark(tx, existing, text)
+    earlier = tx.remarks.of_update(update.id)
+    if place is None and (repeated := remarks.find_repeated(ctx, earlier, RemarkKind.COMMENT, text)):
+        return repeated
+    reply = expect(tx.remarks.add_reply(update.id, ctx.member.id, ctx.member.organisation_id, text, place))
+    _show_note(tx, update)
+    remarks.publish_remark(tx, reply, "replied")
+    _tell_of_reply(tx, update, reply, earlier)
+    return reply
+
+
+def _show_note(tx: Transaction, update: Update) -> None:
+    """Says in each thread of an update that replies are shared, unless that is said already."""
+    key = Key.THREAD.of(update.id)
+    noted = tx.slots.conversations_showing(key)
+    for conversation in tx.slots.conversations_showing(Key.UPDATE.of(update.id)):
+        if conversation not in noted:
+            tx.slots.show(key, conversation)
+
+
+def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequence[Remark]) -> None:
+    """Plans a message for each reader. If one is waiting for them already, the reply joins it."""
+    planned = tx.deliveries.list_about(REPLIED.names, update.id)
+    waiting = {p.prompt.member_id for p in planned if p.state is PromptState.NEW and p.prompt.due_at > tx.now}
+    readers = _list_readers(tx, update, earlier) - waiting - {reply.member_id}
+    due_at = tx.now + TOGETHER
+    tx.deliveries.plan(
+        [
+            Prompt(
+                join_key(REPLIED.name, reply.id, m), REPLIED.name, update.id, due_at, due_at, str(reply.id), m
+            )
+            for m in sorted(readers)
+        ]
+    )
+
+
+def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) -> set[int]:
+    """The author, and people who have replied outside a thread. Slack and Teams tell those in a thread."""
+    repliers = {reply.member_id for reply in replies if reply.stands}
+    in_threads = {reply.member_id for reply in replies if reply.place}
+    members = map(tx.people.member, {update.member_id, *(repliers - in_threads)})
+    return {member.id for member in members if is_allowed(Asker(tx, member, admitted=True), Action.SEE)}
+
+
+def renew_notices(tx: Transaction, update_id: int) -> None:
+    """Edits the messages about the replies to an update, after it was changed, hidden or withdrawn."""
+    tx.slots.touch(Key.THREAD.of(update_id))
+    remarks.renew_quotes(tx, REPLIED.name, update_id, Key.UPDATE.of(update_id))
