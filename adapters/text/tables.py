@@ -51,7 +51,7 @@ def _has_cells(source: str) -> bool:
 def _split_tabs(rows: Sequence[str], *, is_trimmed: bool) -> list[list[str]]:
     """A spreadsheet gives each row as many tabs as the others. People press the key until it looks right."""
     cells = [row.split("\t") for row in rows]
-    aligned = [_TABS.split(row.strip()) for row in rows]
+    aligned = [_TABS.split(row.rstrip()) for row in rows]
     if not _is_even(cells) and _is_even(aligned):
         return aligned
     if is_trimmed:  # the text has lost an empty corner, and the empty cells at its end

@@ -24,6 +24,8 @@ MOST_PADDED = 4
 """A table may grow to this many times its cells when its short rows are filled up."""
 SHORTEST_PART = 80
 """Characters of a later line that are worth showing in an excerpt."""
+LONGEST_WORD = 30
+"""An excerpt may end inside anything longer, because some languages have no spaces."""
 
 _MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
 _ADDRESSES = re.compile(r"https?://\S+", re.IGNORECASE)
@@ -354,9 +356,14 @@ def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:
     kept: list[Run] = []
     for run in runs:
         if len(run.text) > room:
-            words = "" if run.url else run.text[: room + 1].rpartition(" ")[0].rstrip()
-            first = run.text if run.url else run.text[:room]  # some languages have no spaces
+            words = "" if run.url else _cut_words(run.text, room)
+            first = run.text if run.url else run.text[:room]
             return (*kept, replace(run, text=words if kept else words or first))
         kept.append(run)
         room -= len(run.text)
     return tuple(kept)
+
+
+def _cut_words(text: str, room: int) -> str:
+    words, _, rest = text[: room + 1].rpartition(" ")
+    return text[:room] if len(rest) > LONGEST_WORD else words.rstrip()

@@ -108,6 +108,7 @@ def read_cells(markdown: str) -> list[list[str] | str]:
         ("|A|B|\n|—|\t—|\n|1|2|", [["A", "B"], ["1", "2"]]),
         ("May\tJune\nGoma\t1\t2\nDakar\t3", [["", "May", "June"], ["Goma", "1", "2"], ["Dakar", "3", ""]]),
         ("A\tB\tC\n\t\t7\n\t\t\n–\t1\t2", [["A", "B", "C"], ["", "", "7"], ["–", "1", "2"]]),
+        ("\tMay\tJune\nGoma\t1", [["", "May", "June"], ["Goma", "1", ""]]),
         ("Stock\t\t\nA\t\tB\n1\t\t2", ["Stock", ["A", "B"], ["1", "2"]]),
         ("Goma\t\t120\nAddis Ababa\t45", [["Goma", "120"], ["Addis Ababa", "45"]]),
         ('A\tB\tC\r\n1\t"x\n""y"""\t7', [["A", "B", "C"], ["1", 'x "y"', "7"]]),
@@ -224,6 +225,10 @@ def test_an_excerpt_in_one_line_keeps_items_and_cells_apart(markdown: str, excer
 )
 def test_an_excerpt_ends_after_a_line_and_never_inside_a_link(markdown: str, excerpt: str) -> None:
     assert write_plain(Prose(read_markdown(markdown), "en").cut(lines=3, characters=24).lines) == excerpt
+
+
+def test_an_excerpt_of_a_text_without_spaces_is_more_than_its_label() -> None:
+    assert Prose(read_markdown("**Goma:** " + "仓库" * 50), "en").excerpt(66) == f"Goma: {'仓库' * 30} …"
 
 
 def test_an_excerpt_is_more_than_a_greeting() -> None:
