@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from bot.commands.seen_values import SEEN
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Card, Form, Ranking, Several, Style, Typed, ranking_field
 
@@ -55,7 +56,9 @@ def is_ballot(form: Form) -> bool:
 
 def refer_elsewhere(form: Form, speech: Speech, platform: str) -> Card:
     """Says where to fill in a form that is too long for the platform."""
-    typed = " ".join((speech.name("verb", form.command), *(value for _, value in form.args)))
+    typed = " ".join(
+        (speech.name("verb", form.command), *(value for name, value in form.args if name != SEEN))
+    )
     command = form.instead or typed
     too_long = speech.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
     to_type = Typed(command[:LONGEST_COMMAND])
