@@ -17,8 +17,9 @@ from bot import views
 from bot.domain.community import Community, choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
+from bot.domain.links import LONGEST_LINK
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.prose import Lines, read_plain
+from bot.domain.prose import Lines, quote_plain, read_plain
 from bot.domain.refusal import Phrase, ToType
 from bot.domain.spelling import replace_ids
 from bot.domain.vocabulary import NO_WORDS, Vocabulary
@@ -151,6 +152,11 @@ class Speech:
     def prose(self, markdown: str) -> views.Prose:
         """A member's text in its shape. Pass plain text through `quote_plain` first."""
         return views.Prose(self.read_markdown(markdown), self.language)
+
+    def excerpt(self, text: str, characters: int) -> str:
+        """How a plain text begins, in one line and with no address cut."""
+        beginning = replace_ids(text)[: characters + LONGEST_LINK]
+        return self.prose(quote_plain(" ".join(beginning.split()))).excerpt(characters)
 
     def fields(self, pairs: Iterable[tuple[str, Cell]]) -> views.Fields:
         return views.Fields(tuple((label, _fill_cell(cell)) for label, cell in pairs), self.language)

@@ -12,6 +12,7 @@ from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_tex
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
 from adapters.teams.rich_text import read_chosen_message
+from bot.domain.titled_links import spell_out_lines
 from bot.phrases import Speech
 from bot.ports import Gone, Undelivered
 from bot.views import Card, Form
@@ -54,7 +55,10 @@ async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
 
 async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dict[str, Any]:
     """The form for a message. Where we are not in the conversation yet, Teams first adds us."""
-    fields = {"question": " ".join(read_chosen_message(message).line.split()), "link": _read_link(message)}
+    fields = {
+        "question": " ".join(spell_out_lines(read_chosen_message(message).lines).split()),
+        "link": _read_link(message),
+    }
     if await _is_absent(arrival, handlers):
         dialog = write_dialog(arrival, _ask_to_install(fields, handlers.get_speech(arrival)), handlers)
         card = dialog["task"]["value"]["card"]["content"]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from bot.domain.titled_links import TITLED_LINK
 from bot.requests import Args
 
 _WITH_SCHEME = re.compile(r"\S*://\S+")
@@ -25,6 +26,8 @@ def complete_address(words: str) -> str:
 
 
 def find_address(args: Args, end: int) -> int | None:
-    """The place of the first address before `end`. A quoted one only counts if there is no other."""
+    """The place of the first address before `end`. One in quotation marks or with a title comes last."""
     places = [at for at in range(end) if is_address(args.tokens[at])]
-    return min(places, key=args.is_quoted, default=None)
+    return min(
+        places, key=lambda at: (args.is_quoted(at), bool(TITLED_LINK.search(args.tokens[at]))), default=None
+    )

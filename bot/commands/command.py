@@ -81,7 +81,7 @@ class Param:
     typed_only: bool = False
     """whether people can only give it by typing. A form has an input for it only if they have done so"""
     shaped: bool = False
-    """whether the handler gets the text as Markdown, with its lines, lists, emphasis, links and files"""
+    """whether the handler gets the text as Markdown, with its lines, lists, tables, links and files"""
     limit: int = LIMIT
     """the greatest number of characters that a form accepts for this text"""
 

@@ -19,6 +19,7 @@ from bot.domain.dates import find_dates, read_hours
 from bot.domain.groups.groups import find_group
 from bot.domain.instants import is_exact
 from bot.domain.spelling import fold_text
+from bot.domain.titled_links import keep_titles
 from bot.domain.typed_words import split_texts
 from bot.domain.zones import find_zones
 from bot.requests import Args, split_command
@@ -114,6 +115,7 @@ class Fitter:
 
     def accepts(self, command: Command, param: Param, words: str) -> bool:
         """Whether `words` fit the parameter, for example as a group or a date."""
+        words = keep_titles(words)
         has_rest = split_leftovers(self.ctx, command, {param.name: words}, ())[1]
         return not has_rest and self._is_of_kind(command, param, words)
 

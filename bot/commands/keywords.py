@@ -36,6 +36,8 @@ def read_keywords(
         words = [args.tokens[at] for at in range(keyword.value_at, end) if at != skipped]
         is_flag = keyword.param.takes is Takes.FLAG
         values[keyword.param.name] = keyword.param.after if is_flag else " ".join(words)
+        if keyword.param.shaped and len(words) > 1:
+            values[keyword.param.name] = args.join(range(keyword.value_at, end))
         left += words if is_flag else ()
     return values, starts[0], left
 

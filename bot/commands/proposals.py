@@ -17,7 +17,9 @@ ONCE = "asked-in"
 LONGEST_ONCE = 8
 SHOWN = "shown"
 """The value with a digest of a question, so that its button does only what it has said."""
-AGREEMENT = (SURE, ONCE, SHOWN)
+LEFT_OUT = "left-out"
+"""The value that names what the command cannot keep of the message."""
+AGREEMENT = (SURE, ONCE, SHOWN, LEFT_OUT)
 EDIT = "open-form"
 """The value with which a button asks for the command's form, with the other values filled in."""
 

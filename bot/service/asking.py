@@ -12,10 +12,12 @@ from dataclasses import replace
 from bot.commands.command import Takes
 from bot.commands.context import Context, Value
 from bot.commands.forms import describe_values, name_act, name_form
+from bot.commands.left_out import carry_left_out
 from bot.commands.proposals import (
     AGREEMENT,
     CONFIRMED,
     EDIT,
+    LEFT_OUT,
     LONGEST_ONCE,
     ONCE,
     PROPOSED,
@@ -94,11 +96,13 @@ def ask_first(ctx: Context, proposal: Proposal) -> Reply:
     agreed = {
         SURE: CONFIRMED if proposal.is_warning else PROPOSED,
         ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE],
+        **carry_left_out(ctx),
     }
     texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
     others = [part for part in proposal.body if isinstance(part, Button)]
     body = (*texts, *_describe_readers(ctx, proposal))
-    if proposal.inputs or sum(map(len, values.values())) > LONGEST_ARGUMENT:
+    size = sum(map(len, values.values())) + len(agreed.get(LEFT_OUT, ""))
+    if proposal.inputs or size > LONGEST_ARGUMENT:
         return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
     if proposal in ctx.proposals or (proposal.is_warning and SHOWN not in ctx.request.args.by_name):
         agreed[SHOWN] = _digest(proposal)

@@ -8,10 +8,11 @@ from dataclasses import replace
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import open_form, read_saved
+from bot.commands.left_out import note_left_out
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
 from bot.commands.proposals import AGREEMENT, EDIT
-from bot.commands.rich_text import shape_values
+from bot.commands.rich_text import check_lengths, shape_values
 from bot.commands.seen_values import SEEN
 from bot.commands.unused_words import Watched, split_leftovers
 from bot.commands.values import measure_names, resolve_values
@@ -19,7 +20,7 @@ from bot.domain.policy import can_be_allowed
 from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import stamps
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.service.refusals import list_offers
 from bot.service.saved_forms import find_conflict, is_untouched, merge_with_saved, note_seen
 from bot.views import Element, Form, Style, join_sentences
@@ -45,11 +46,12 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
             return ctx.show(ctx.speech.words("Nothing changed"))
         ctx.request = replace(ctx.request, args=replace(args, fields=merge_with_saved(ctx, saved)))
         raw, left = _place_words(ctx, keywords)
+    raw = shape_values(ctx, raw)
+    ctx.words = raw
     try:
-        raw = shape_values(ctx, raw)
+        check_lengths(ctx.command, raw)
     except Refusal as refusal:
         return _ask_to_shorten(ctx, raw, refusal)
-    ctx.words = raw
     is_complete = all(raw.get(param.name, "").strip() for param in ctx.command.required)
     if not is_complete or left or EDIT in args.by_name:
         _refuse_form(ctx)
@@ -105,11 +107,21 @@ def ask_about_unused(ctx: Context) -> Reply | None:
 def _show_form(ctx: Context, raw: Mapping[str, str], left: str) -> Reply:
     intro = _describe_vote(ctx, raw.get("vote", ""))
     if left:
-        notice = ctx.speech.text(
-            "I do not understand “{words}” here.", Style.NOTICE, words=left[:LONGEST_QUOTE]
-        )
+        words = ctx.speech.excerpt(left, LONGEST_QUOTE)
+        notice = ctx.speech.text("I do not understand “{words}” here.", Style.NOTICE, words=words)
         intro = (notice, *intro)
-    return Reply(_open_form(ctx, raw, intro), refused=bool(left))
+    return complete_reply(ctx, Reply(_open_form(ctx, raw, intro), refused=bool(left)))
+
+
+def complete_reply(ctx: Context, reply: Reply) -> Reply:
+    """Names what is left out of the message. The button that opens a form gets the shape of its text."""
+    line = ctx.request.written.line if ctx.request.written else ""
+    if line and isinstance(reply.view, Form):
+        words = dict(ctx.words)
+        if any(param.shaped and words.get(param.name, "") not in line for param in ctx.command.params):
+            only_opens = {EDIT: "yes"} if reply.refused or ctx.request.is_guess else {}
+            reply = replace(reply, opens=(ctx.command.name, *Args.from_names(words | only_opens).to_button()))
+    return note_left_out(ctx, reply)
 
 
 def _open_form(ctx: Context, raw: Mapping[str, str], intro: tuple[Element, ...]) -> Form:
@@ -173,7 +185,6 @@ def _ask_to_shorten(ctx: Context, raw: Mapping[str, str], too_long: Refusal) -> 
     if not (ctx.in_chat and fields) or len(raw[too_long.about]) > LONGEST_SHAPE:
         raise too_long
     _refuse_form(ctx)
-    ctx.words = raw
     notice = ctx.speech.paragraph(*ctx.speech.phrase(too_long.phrase), style=Style.NOTICE)
     form = _open_form(ctx, raw, (notice,))
     asked_for = {field.name for field in form.inputs}

@@ -18,7 +18,9 @@ from typing import TypeVar
 from bot.commands.access import Asker, find_actor
 from bot.commands.command import Command
 from bot.commands.context import Context
+from bot.commands.left_out import note_left_out
 from bot.commands.registry import Registry
+from bot.commands.rich_text import insert_links
 from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.home.commands.start import add_introduction
@@ -91,7 +93,7 @@ class Dispatcher:
 
     async def __call__(self, request: Request) -> Reply:
         """The answer; raises `Overloaded`, and `NotForUs` if nobody asked. A refusal changes nothing."""
-        reply = await self._reply(_unpack_typed_line(request))
+        reply = await self._reply(insert_links(_unpack_typed_line(request)))
         if self._has_pages(request):
             return reply
         return replace(
@@ -185,7 +187,9 @@ class Dispatcher:
         except Refusal as refusal:
             understood = answer_refusal(refusal, ctx.speech)
         if isinstance(understood, Reply):
-            return Reading("home", Args()) if is_new else add_introduction(ctx, understood)
+            return (
+                Reading("home", Args()) if is_new else add_introduction(ctx, note_left_out(ctx, understood))
+            )
         is_known = self.registry.resolve(understood.command, understood.args)[0] is not None
         return understood if is_known or not is_new else Reading("home", Args())
 
@@ -229,7 +233,7 @@ class Dispatcher:
                 nearest = [
                     near for near in self.registry.find_nearest(request.command) if is_listed(tx, near)
                 ]
-                return answer_unknown(request, nearest, ctx.speech)
+                return note_left_out(ctx, answer_unknown(request, nearest, ctx.speech))
             reply = run_reading(ctx, self.registry.keywords)
             if isinstance(reply, Reply) and command.reads and ctx.in_chat and not ctx.has_pages:
                 return show_in_parts(ctx, reply)

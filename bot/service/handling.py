@@ -9,15 +9,15 @@ from dataclasses import dataclass
 
 from bot.commands.command import Command, Effect
 from bot.commands.context import Context
+from bot.commands.left_out import note_left_out
 from bot.commands.proposals import LONGEST_ONCE, ONCE, MustAsk
-from bot.commands.rich_text import note_files
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
 from bot.requests import Reply, decode_reply, encode_reply
 from bot.service.asking import ask_first, find_proposal
-from bot.service.command_values import ask_about_unused, fill_values, show_refused_form
+from bot.service.command_values import ask_about_unused, complete_reply, fill_values, show_refused_form
 from bot.service.last_questions import is_private_message
 from bot.service.refusals import answer_refusal
 
@@ -45,9 +45,9 @@ def catch_refusals(ctx: Context) -> Iterator[None]:
         yield
     except Refusal as refusal:
         reply = show_refused_form(ctx, refusal) or add_introduction(ctx, answer_refusal(refusal, ctx.speech))
-        raise Unchanged(reply) from None
+        raise Unchanged(note_left_out(ctx, reply)) from None
     except MustAsk as question:
-        raise Unchanged(note_files(ctx, ask_first(ctx, question.proposal))) from None
+        raise Unchanged(note_left_out(ctx, ask_first(ctx, question.proposal))) from None
 
 
 def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
@@ -91,7 +91,7 @@ def _call_handler(ctx: Context) -> Reply:
     has_changed = ctx.tx.changes > changes_before and not reply.is_question
     if proposal := find_proposal(ctx, has_changed=has_changed):
         raise MustAsk(proposal)
-    return add_introduction(ctx, note_files(ctx, reply))
+    return add_introduction(ctx, complete_reply(ctx, reply))
 
 
 def _identify_request(ctx: Context) -> str:

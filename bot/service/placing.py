@@ -89,7 +89,7 @@ def _ends_step(reply: Reply, request: Request, command: Command | None) -> bool:
 def _adapt_to_typing(reply: Reply, request: Request, line: str) -> Reply:
     """Typed words may press a button, but have no message that its answer could replace, and open no form."""
     if isinstance(reply.view, Form):
-        return replace(reply, opens=_write_opener(request, line))
+        return replace(reply, opens=reply.opens or _write_opener(request, line))
     if request.is_edit:  # the answer to its earlier words can be replaced
         return reply
     return replace(reply, replaces=False) if reply.replaces and request.conversation.personal else reply

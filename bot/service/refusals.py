@@ -8,13 +8,13 @@ from dataclasses import replace
 from bot.commands.command import Command
 from bot.commands.proposals import ONCE
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.spelling import replace_ids
 from bot.people.cards.enquiries import offer_secretariat
 from bot.phrases import Speech
 from bot.requests import LONGEST_LINE, Reply, Request
 from bot.views import Actions, Button, Card, Element, Style, Text
 
 LONGEST_TITLE = 90
+LONGEST_QUOTE = 60
 
 
 def answer_refusal(refusal: Refusal, speech: Speech) -> Reply:
@@ -39,7 +39,7 @@ def list_offers(refusal: Refusal, speech: Speech) -> tuple[Button, ...]:
 
 
 def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech) -> Reply:
-    refusal = Refusal("I do not know “{word}”.", word=replace_ids(request.command)[:60])
+    refusal = Refusal("I do not know “{word}”.", word=speech.excerpt(request.command, LONGEST_QUOTE))
     for command in similar:
         refusal.offer(phrase("{name}", name=speech.name("verb", command.name)), command.name)
     return answer_refusal(offer_secretariat(refusal.offer("Help", "help"), request.args.line), speech)

@@ -10,9 +10,10 @@ from bot.commands.command import Saved
 from bot.commands.context import Context
 from bot.commands.forms import describe_values, open_form, read_saved
 from bot.commands.seen_values import SEEN, Comparison, compare_with_seen, write_seen
+from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal
 from bot.requests import Args, Reply
-from bot.views import Style, Text
+from bot.views import Element, Prose, Style, Text, plain
 
 LONGEST_VERSION = 1500
 """Characters of the other person's text that the form shows."""
@@ -52,13 +53,20 @@ def merge_with_saved(ctx: Context, saved: Saved) -> dict[str, str]:
 
 def _show_both_versions(ctx: Context, saved: Saved, mine: Mapping[str, str], compared: Comparison) -> Reply:
     """The form again, with the stored version above the writer's own text."""
-    theirs = {name: saved.values[name][:LONGEST_VERSION] for name in compared.overtaken}
+    theirs = describe_values(ctx, {name: saved.values[name] for name in compared.overtaken})
     args = Args.from_form({**mine, SEEN: write_seen(saved.values)})
     form = open_form(replace(ctx, request=replace(ctx.request, args=args)), mine)
-    intro = (_say_who_saved(ctx, saved), *describe_values(ctx, theirs), ctx.muted("Your text is kept below."))
+    versions = (_cut_version(ctx, element) for element in theirs)
+    intro = (_say_who_saved(ctx, saved), *versions, ctx.muted("Your text is kept below."))
     submit = ctx.speech.words("Replace it with mine")
     keep = ctx.button("Keep that version", "never mind")
     return Reply(replace(form, intro=intro, submit=submit, others=(keep,)), refused=True)
+
+
+def _cut_version(ctx: Context, element: Element) -> Element:
+    if isinstance(element, Text) and len(text := plain(element.spans)) > LONGEST_VERSION:
+        element = ctx.speech.prose(quote_plain(text))
+    return element.cut(characters=LONGEST_VERSION) if isinstance(element, Prose) else element
 
 
 def _say_who_saved(ctx: Context, saved: Saved) -> Text:

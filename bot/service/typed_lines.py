@@ -15,6 +15,7 @@ from bot.commands.fitting import FREE, Attempt, Fitter
 from bot.commands.forms import name_act, name_form
 from bot.commands.proposals import EDIT
 from bot.commands.registry import Registry
+from bot.commands.rich_text import shape_words
 from bot.domain.policy import can_be_allowed
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.home.reading.guesses import Guess
@@ -160,9 +161,13 @@ def _offer_command_too(understood: Understood, line: Line, exact: Attempt) -> Un
     ctx = line.ctx
     if not isinstance(understood, Reading):
         return understood
-    if not _may_run(line, exact) or len(line.text) > LONGEST_ARGUMENT:
+    typed = line.text
+    for words in (exact.values[param.name] for param in exact.given if param.shaped):
+        head, found, tail = typed.rpartition(words)
+        typed = f"{head}{shape_words(ctx, words)}{tail}" if found else typed
+    if not _may_run(line, exact) or len(typed) > LONGEST_ARGUMENT:
         return replace(understood, is_certain=False)
-    button = Button(_name_command(exact.command, ctx), PROPOSE, (line.text,))
+    button = Button(_name_command(exact.command, ctx), PROPOSE, (typed,))
     return replace(understood, is_certain=False, others=(button, *understood.others))
 
 
@@ -222,8 +227,8 @@ def _read_attempt(line: Line, attempt: Attempt | None) -> Reading | None:
     if attempt is None:
         return None
     reading = Reading(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
-    text = attempt.args.source
-    if any(param.leads_text for param in attempt.wrong) and len(text) <= LONGEST_ARGUMENT:
+    is_unknown_group = any(param.leads_text for param in attempt.wrong)
+    if is_unknown_group and len(text := shape_words(line.ctx, attempt.args.source)) <= LONGEST_ARGUMENT:
         whole = Args.from_names({"text": text}).to_button()
         return replace(reading, others=(line.ctx.button("It is all text", "preview-update", *whole),))
     return reading

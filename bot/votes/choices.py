@@ -95,7 +95,7 @@ def _read_exactly(ctx: Context, vote: Vote, words: str) -> str:
         key = _find_option(ctx, vote.rule, word)
         if key is not None:
             return key
-        echo = word if len(word) <= LONGEST_ECHO else f"{word[:LONGEST_ECHO]}…"
+        echo = ctx.speech.excerpt(word, LONGEST_ECHO)
         refusal = Refusal("“{choice}” is not one of the options.", choice=echo)
         raise _offer_options(
             ctx, vote, refusal, guess_choice(ctx, vote.rule, words) if ctx.request.args.line else ""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
@@ -27,6 +28,8 @@ router = Router()
 
 EDIT = "edit"
 """This word instead of a link opens the form. As a field, it marks a form of an earlier version."""
+LONGEST_QUOTE = 60
+_IN_BRACKETS = re.compile(r"^\((.+)\)[.,;]?$")
 LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a title, then the address")
 
 
@@ -55,9 +58,9 @@ def show_or_add_links(ctx: Context) -> Reply:
     if words == EDIT:
         return Reply(open_other_form(ctx, "edit links", {"group": group.slug}))
     if is_old_form:
-        _replace_links(ctx, group, _read_links(words))
+        _replace_links(ctx, group, _read_links(ctx, words))
     elif words:
-        added = _read_links(words)
+        added = _read_links(ctx, words)
         _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *added])
         ctx.propose(
             ctx.speech.words("Add to the links of {group}?", group=group),
@@ -101,7 +104,7 @@ def edit_links(ctx: Context) -> Reply:
     if "links" not in ctx.request.args.fields:
         lines = (_write_links(ctx.tx.groups.links(group.id)), ctx.text("links"))
         return Reply(open_form(ctx, {"group": group.slug, "links": "\n".join(filter(None, lines))}))
-    _replace_links(ctx, group, _read_links(ctx.text("links")))
+    _replace_links(ctx, group, _read_links(ctx, ctx.text("links")))
     return _show_links(ctx, group)
 
 
@@ -138,20 +141,20 @@ def _store_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     ctx.log("links-changed", Key.GROUP.of(group.id), links=len(by_address))
 
 
-def _read_links(text: str) -> list[GroupLink]:
-    return [_read_link(line) for line in text.splitlines() if line.strip()]
+def _read_links(ctx: Context, text: str) -> list[GroupLink]:
+    return [_read_link(ctx, line) for line in text.splitlines() if line.strip()]
 
 
-def _read_link(line: str) -> GroupLink:
+def _read_link(ctx: Context, line: str) -> GroupLink:
     """A line with one address. The other words are its title; without any, the host is."""
     words = Args.from_text(line).tokens
     addresses = [word for word in words if "://" in word]
     if len(addresses) != 1:
         raise Refusal(
             "“{line}” needs exactly one address.",
-            line=line.strip()[:60],
+            line=ctx.speech.excerpt(line, LONGEST_QUOTE),
             remedy=phrase("Write a title, then the whole address, one link per line."),
         )
-    url = check_link(addresses[0])
+    url = check_link(_IN_BRACKETS.sub(r"\1", addresses[0]))
     title = " ".join(word for word in words if word not in addresses).strip(" :-–•")
     return GroupLink(check_output_title(title or urlsplit(url).netloc), url)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.proposals import EDIT
+from bot.commands.rich_text import shape_words
 from bot.domain.policy import Action
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.phrases import Speech, marked
@@ -352,6 +353,8 @@ def build_button(
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
     label = ctx.speech.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
     command = ctx.commands[offer.command]
+    if any(param.shaped for param in command.params):
+        values = {**values, **{kind: shape_words(ctx, values[kind]) for kind in {"text", "told"} & {*values}}}
     params = _find_params(offer, command, values)
     named = {
         param.name: _choose_value(kind, param, command, values) for kind, param in sorted(params.items())

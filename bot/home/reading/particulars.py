@@ -13,6 +13,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.instants import write_moment
 from bot.domain.periods import Period, PeriodReader
 from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.titled_links import TITLED_LINK
 from bot.reading.line import Line
 from bot.votes.reading.ballots import find_likely_vote
 
@@ -20,7 +21,7 @@ _AFTER = {"after", "apres", "despues"}
 """These belong to a date, and also stay in the sentence: “no messages after 7pm” is no pause until then."""
 _SOON = timedelta(weeks=2)
 """An apology that names nothing may be for a call within this time."""
-_LINK = re.compile(r"https?://\S+")
+_LINK = re.compile(rf"{TITLED_LINK.pattern}|https?://\S+")
 _LATEST_UPDATES = 50
 _LONGEST_OPENING = 9
 _LONGEST_SEARCHED = 30
@@ -42,12 +43,12 @@ class Particulars:
         self.opening = at
         """how many words come before a text for others"""
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
-        if len(text := shape_words(ctx, typed)) <= LONGEST_ARGUMENT:
-            self.values["text"] = text
-            self.values["words"] = " ".join(_LINK.sub("", text).split())
+        if max(len(typed), len(shape_words(ctx, typed))) <= LONGEST_ARGUMENT:
+            self.values["text"] = typed
+            self.values["words"] = " ".join(_LINK.sub("", typed).split())
             if tells and at <= _LONGEST_OPENING and is_opened and len(news.split()) > 2:
                 self._words[at:] = line.texts[at:]
-                self._take("told", range(at, len(line.words)), shape_words(ctx, news))
+                self._take("told", range(at, len(line.words)), news)
         self._take_names()
         self._take_dates()
         for number in line.numbers:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from textwrap import shorten
 from urllib.parse import urlencode
 
 from bot.commands.command import Effect, Param, Takes
@@ -10,6 +9,7 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.meetings.search import Wanted
 from bot.domain.policy import Action
+from bot.domain.titled_links import keep_titles
 from bot.meetings.cards.search import Hit, list_hits, read_search
 from bot.requests import Reply
 from bot.views import Element, Link, Style, plain
@@ -33,15 +33,15 @@ LONGEST, LONGEST_IN_LINK = 40, 200
     submit="Search",
 )
 def find(ctx: Context) -> Reply:
-    typed = ctx.request.args.source or ctx.text("text")  # as typed, with quotation marks
-    short_text = shorten(ctx.text("text"), LONGEST, placeholder=" …")
+    typed = keep_titles(ctx.request.args.source) or ctx.text("text")  # as typed, with quotation marks
+    short_text = ctx.speech.excerpt(ctx.text("text"), LONGEST)
     wanted = read_search(ctx.tx, typed, ctx.speeches)
     count = ctx.tx.archive.count(wanted)
     if not count and (fewer := _drop_terms(ctx, wanted)):
         wanted = fewer
         count = ctx.tx.archive.count(wanted)
         typed = " ".join(word for term in wanted.terms for word in term.words)
-        short_text = shorten(typed, LONGEST, placeholder=" …")
+        short_text = ctx.speech.excerpt(typed, LONGEST)
     if not count:
         return ctx.show(
             ctx.speech.words("Nothing found for “{text}”", text=short_text),

@@ -125,13 +125,13 @@ def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: 
 def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]], speech: Speech) -> Form:
     """Asks how to put a message to a vote. The message is the question, and the link leads back to it."""
     room = LONGEST_QUESTION - len(link) - 1
-    text = question if len(question) <= room else f"{question[: room - 1].rstrip()}…"
+    text = question if len(question) <= room else speech.excerpt(question, room - len(" …"))
     options = "\n".join(speech.name("choice", key).capitalize() for key in (YES, NO))
     return Form(
         speech.words("Put to a vote"),
         "putvote",
         (
-            Paragraph("question", speech.words("Question"), text, limit=room),
+            Paragraph("question", speech.words("Question"), text, limit=max(room, len(text))),
             Choice("asked", speech.words("Asked as"), tuple(ways), ways[0][0]),
             Paragraph(
                 "options",
