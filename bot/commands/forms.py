@@ -92,10 +92,14 @@ def _has_input(param: Param, values: Mapping[str, str]) -> bool:
     return not (param.key or param.name == "yes") and (param.name in values or not param.typed_only)
 
 
+def _has_lines(param: Param) -> bool:
+    return param.shaped or param.takes in (Takes.TEXT, Takes.LINES)
+
+
 def describe_values(ctx: Context, values: Mapping[str, Value]) -> Iterator[Element]:
     """The values of the running command in words: short ones with their labels, and then its texts."""
     given = [param for param in ctx.command.params if values.get(param.name) and param.name != "yes"]
-    short = [param for param in given if param.takes not in (Takes.TEXT, Takes.LINES)]
+    short = [param for param in given if not _has_lines(param)]
     if short:
         yield ctx.speech.fields(
             (ctx.speech.words(p.label), _name_value(ctx, p, values[p.name])) for p in short
@@ -132,7 +136,7 @@ def _build_input(ctx: Context, param: Param, value: str) -> Input:
         if not known and value and param.optional and ctx.words.get(param.name):
             known, options = value, ((value, value), *options)  # the command reads or refuses these words
         return Choice(param.name, label, options, known, hint, param.optional)
-    if param.takes in (Takes.TEXT, Takes.LINES):
+    if _has_lines(param):
         return Paragraph(param.name, label, value, hint, param.optional, param.limit, param.shaped)
     return Line(param.name, label, value, hint, param.optional, _find_format(param))
 

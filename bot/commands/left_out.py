@@ -13,7 +13,7 @@ from bot.commands.unused_words import Watched
 from bot.domain.prose import Lines
 from bot.domain.titled_links import has_title, spell_out
 from bot.requests import Reply, Written
-from bot.views import Card, Prose, Text
+from bot.views import Card, Form, Line, Paragraph, Prose, Text
 
 LONGEST_QUOTE = 60
 LONGEST_CARRIED = 150
@@ -49,8 +49,11 @@ def carry_left_out(ctx: Context) -> dict[str, str]:
 
 
 def _list_kept(ctx: Context, reply: Reply) -> Iterable[str]:
-    """The values that the handler has used. Without a command, the buttons that ask for one have them."""
-    if not ctx.words and isinstance(reply.view, Card):
+    """The values in the form, or those that the handler has used. Without a command, buttons have them."""
+    if isinstance(reply.view, Form):
+        texts = (field.value for field in reply.view.inputs if isinstance(field, Line | Paragraph))
+        return (*texts, *dict(reply.view.args).values())
+    if not ctx.words:
         return (word for button in reply.view.buttons for word in button.args)
     if isinstance(ctx.words, Watched) and not reply.refused:
         return [ctx.words[name] for name in ctx.words.used & {*ctx.words}]
@@ -64,8 +67,11 @@ def _write_notes(ctx: Context, remains: Remains, *, is_refused: bool) -> Iterato
     if remains.lost_files:
         yield ctx.speech.text("I store no files, so I left out {files}.", files=", ".join(remains.lost_files))
     if remains.lost_texts:
-        parts = ", ".join(remains.lost_texts)
-        yield ctx.speech.text("I cannot keep everything here, so I left out {parts}.", parts=parts)
+        yield say_left_out(ctx, remains.lost_texts)
+
+
+def say_left_out(ctx: Context, parts: Iterable[str]) -> Text:
+    return ctx.speech.text("I cannot keep everything here, so I left out {parts}.", parts=", ".join(parts))
 
 
 def _find_remains(ctx: Context, values: Iterable[str]) -> Remains:

@@ -16,6 +16,7 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.fitting import FREE
 from bot.commands.params import write_example
 from bot.commands.parsing import NameLength, place_words, write_tokens
+from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run
@@ -200,6 +201,24 @@ def test_the_button_that_opens_a_form_keeps_the_shape_of_its_text(hall: Office) 
     assert read_untouched(as_form(hall.asks("Ana", command, Args.from_button(*args)).view))["text"] == text
 
 
+def test_a_reason_after_its_keyword_keeps_its_shape(hall: Office) -> None:
+    hall.open_motion("Ana", "training “Adopt it?”")
+    reason = f"“the list” is **wrong**:\n- see {LINK}\n- and ours\n{TABLE}"
+
+    answer = write(hall, f"vote 1 no because {reason}")
+
+    assert [remark.markdown for remark in hall.do(lambda tx: tx.remarks.of_vote(1))] == [reason]
+    assert "Reason: “the list” is wrong:\nsee Minutes" in read(answer)
+
+
+def test_a_background_keeps_its_shape(hall: Office) -> None:
+    hall.says("Ana", "motion training “Adopt it?”")
+
+    write(hall, f"background vote 1 Read {LINK}\n{TABLE}")
+
+    assert hall.do(lambda tx: tx.backgrounds.get(About.VOTE, 1)).text == f"Read {LINK}\n{TABLE}"
+
+
 def _is_address(param: Param) -> bool:
     return param.name in ("link", "address")
 
@@ -256,6 +275,8 @@ def write_with_link(office: Office, command: Command, name: str) -> str:
             values[name] = LINK if _is_address(param) else f"{values.get(name, 'Read')} {LINK}"
         elif not param.after and values.get(param.name, "").replace(".", "").isdecimal():
             values[param.name] = NUMBERS.get(command.name, "1")
+    if name == "reason":
+        values.pop("report", None)  # a group that closes gives one or the other
     tokens = write_tokens(command, values)
     return " ".join((command.name, *(f"“{t}”" if " " in t and t != LINK else t for t in tokens)))
 

@@ -11,6 +11,7 @@ from bot.domain.counting.motion import ABSTAIN, NO
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Kind, Secrecy
+from bot.domain.prose import ProseLine, Run
 from bot.domain.votes import stamps
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.rule import Rule
@@ -96,8 +97,7 @@ def build_confirmation_form(
                     options=shared,
                 )
             )
-        if ballot.reason.strip():
-            intro.append(speech.fields(((speech.words("Reason"), ballot.reason),)))
+        intro += render_reason(ballot.reason, speech)
     orders = alone and ballots[0].vote.rule.kind.ballot_form is BallotForm.ORDER
     return views.Form(
         speech.words("Your ranking") if orders else speech.words("Your votes"),
@@ -193,6 +193,18 @@ def _build_inputs(vote: Vote, unit: Unit, current: str, speech: Speech, *, alone
     elif alone and takes_reasons(vote.rule):
         inputs.append(replace(remark_forms.build_reason_field(speech), name=f"{REASON}{vote.id}"))
     return inputs
+
+
+def render_reason(markdown: str, speech: Speech) -> tuple[views.Prose, ...]:
+    """The reason for a ballot after its label, if there is one."""
+    reason = speech.prose(markdown)
+    if not reason.lines:
+        return ()
+    first, *others = reason.lines
+    label = Run(speech.words("Reason: {reason}", reason=""))
+    if first.marker or first.is_row or first.is_heading:
+        return (replace(reason, lines=(ProseLine((label,)), *reason.lines)),)
+    return (replace(reason, lines=(ProseLine((label, *first.runs)), *others)),)
 
 
 def _ask_for_ranking(vote: Vote, unit: Unit, speech: Speech) -> str:

@@ -10,6 +10,7 @@ from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.params import VOTE
 from bot.commands.registry import Router
+from bot.commands.rich_text import shape_words
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action
@@ -84,7 +85,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
 def cast_(ctx: Context) -> Reply:
     """Casts all ballots of a form, in the order of the votes' numbers. Each gets its own answer."""
     ctx.authorise(Action.SEE)
-    choices = _read_ballots(ctx.request.args.fields)
+    choices = _read_ballots(ctx)
     if not choices:
         numbers = ctx.request.args.fields.get(FIELD, "").split()
         again = numbers if len(numbers) == 1 else ()  # otherwise all that wait
@@ -134,10 +135,11 @@ def _render_refusal(ctx: Context, number: int, refusal: Refusal) -> list[Element
     ]
 
 
-def _read_ballots(fields: Mapping[str, str]) -> dict[int, tuple[str, str]]:
+def _read_ballots(ctx: Context) -> dict[int, tuple[str, str]]:
     """Choice and reason by vote number, in order."""
+    fields = ctx.request.args.fields
     choices = {
-        int(match[1]): (text, fields.get(f"{cards.REASON}{match[1]}", ""))
+        int(match[1]): (text, shape_words(ctx, fields.get(f"{cards.REASON}{match[1]}", "")))
         for name, text in fields.items()
         if (match := _BALLOT.fullmatch(name)) and text.strip()
     }
