@@ -190,6 +190,7 @@ minutes = table(
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant("at"),
     Column("item_id", Id, ForeignKey("agenda_items.id")),
+    Column("markdown_from", Integer),
     UniqueConstraint("meeting_id", "kind", "number"),
     numbered=True,
 )

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from bot.domain.prose import quote_plain
+
 
 class EntryKind(StrEnum):
     DECISION = "decision"
@@ -26,6 +28,16 @@ class Entry:
     item_id: int | None = None
     version: int = 1
     """above 1 after a correction"""
+    markdown_from: int | None = None
+    """its first version that is Markdown. Decisions are plain text, and so are notes from earlier releases"""
+
+    def is_markdown(self, version: int) -> bool:
+        return self.markdown_from is not None and version >= self.markdown_from
+
+    @property
+    def editable_text(self) -> str:
+        """Its text as the form for a correction takes it: plain for a decision, otherwise as Markdown."""
+        return self.text if self.is_decision or self.is_markdown(self.version) else quote_plain(self.text)
 
     @property
     def is_decision(self) -> bool:

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
+from bot.commands.left_out import say_left_out
 from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.policy import Action
+from bot.domain.prose import Run
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
+from bot.domain.titled_links import has_title, spell_out
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import read_minutes_state
 from bot.meetings.cards import minutes_persons
@@ -24,7 +27,7 @@ from bot.meetings.jobs import open_job_form
 from bot.meetings.minutes import keep_version
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Card, Element, Form, Paragraph, Style
+from bot.views import Card, Element, Form, Paragraph, Prose, Style, Text
 from bot.votes.cards.endorsements import link_minutes
 
 router = Router()
@@ -200,6 +203,7 @@ def _save_corrections(
     for part, text in changes.items():
         drafted = write_part(replace(content, corrections={}).part(part, language))
         corrections[part, language] = check_length(text, _find_limit(drafted), too_long)
+    before = content
     content = replace(content, corrections={k: text for k, text in corrections.items() if text != AS_DRAFTED})
     corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
     new_text: list[Element] = []
@@ -215,6 +219,7 @@ def _save_corrections(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=corrected.latest.number),
         *new_text,
+        _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
         ctx.muted("It says the same as before in: {languages}.", languages=rest) if rest else None,
         ctx.button("Read it", "note", number),
         *(
@@ -222,3 +227,19 @@ def _save_corrections(
             for code, name in others.items()
         ),
     )
+
+
+def _name_lost_links(ctx: Context, parts: Iterable[tuple[Card, Card]]) -> Text | None:
+    """A corrected part is plain text, so a note that was reworded there loses what is behind its titles."""
+    lost = [
+        ctx.speech.words("the link {link}", link=spell_out(link))
+        for before, after in parts
+        for link in _list_titled_links(before)
+        if link not in _list_titled_links(after) and link.url not in write_part(after)
+    ]
+    return say_left_out(ctx, lost) if lost else None
+
+
+def _list_titled_links(card: Card) -> list[Run]:
+    lines = (line for element in card.body if isinstance(element, Prose) for line in element.lines)
+    return [run for line in lines for run in line.runs if has_title(run)]
