@@ -26,6 +26,7 @@ from bot.facts.hall import find_minuted_presences
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.groups.cards.reports import name_state, render_text_and_links
 from bot.meetings.cards import agenda, decisions
+from bot.meetings.cards.decisions import render_text
 from bot.meetings.cards.minutes_persons import keep_for_members, keep_person, keep_voters, mark_persons
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
@@ -230,7 +231,7 @@ def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[El
     for minuted in list_minuted_items(tx, meeting, speech):
         purpose = speech.words("for {purpose}", purpose=speech.name("item kind", minuted.item.kind.value))
         body += _render_reports(tx, minuted.heading, purpose, minuted.reports, speech)
-        body += [speech.paragraph(point.text) for point in minuted.discussion]
+        body += [render_text(point, speech) for point in minuted.discussion]
     return body
 
 
