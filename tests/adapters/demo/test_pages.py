@@ -166,6 +166,22 @@ def test_a_typed_poll_appears_in_the_channel_and_counts_presses(demo: Website, p
     assert "1 answer" in browser.get(CHANNEL + program).text
 
 
+@pytest.mark.parametrize("program", ["slack", "teams"])
+def test_a_members_tables_headings_and_boxes_are_drawn(demo: Website, program: str) -> None:
+    browser, _ = become(demo, 3)
+    tables = (
+        "Depot\tTents\nGoma\t120\n\nDepot\tVans\nJuba\t45\n\n" + "Warehouse\t" * 5 + "\nKisumu" + "\t7" * 4
+    )
+    browser.says(f"update training Stock\n## Depots\n{tables}\n- [x] Counted")
+    demo.wait(demo.duties.tick())
+
+    page = browser.get(CHANNEL + program)
+
+    assert re.search(r"<td[^>]*>\s*<p[^>]*>(<span[^>]*>)?120<", page.html)
+    assert all(word in page.text for word in ("Depots", "Juba", "Kisumu", "☑ Counted"))
+    assert "##" not in page.text
+
+
 def test_every_conversation_can_be_drawn_as_in_both_programs(demo: Website) -> None:
     for number in range(1, len(CAST) + 1):
         browser, _ = become(demo, number)
