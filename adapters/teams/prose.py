@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from adapters.teams.lines import Block, render_heading, render_line
 from adapters.teams.tables import fits_phone, render_facts, render_grid
-from adapters.text.prose import draw_lines, show_hosts
+from adapters.text.blocks import draw_lines, show_hosts
 from bot.domain.prose import Lines, ProseLine, Run
 
 EMPTY_CELL = (Run("–"),)

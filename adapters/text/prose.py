@@ -12,7 +12,6 @@ from dataclasses import replace
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING
 
-from adapters.text.blocks import Block, draw_lines, nest_blocks, show_hosts, write_plain  # noqa: F401
 from adapters.text.tables import find_table
 from bot.domain.prose import BOX, BULLET, DEEPEST, TICKED, Lines, ProseLine, Run, join_lines, make_table
 
