@@ -108,8 +108,13 @@ class Remarks(Subject):
     def count_replies(self, update_ids: Collection[int]) -> Mapping[int, int]:
         """How many replies to each update everybody can read."""
         shown = remarks.c.update_id.in_(update_ids), _IS_LISTED, remarks.c.hidden == ""
-        query = select(remarks.c.update_id, func.count()).where(*shown).group_by(remarks.c.update_id)
-        return dict.fromkeys(update_ids, 0) | dict(self._sql.execute(query).tuples().all())
+        query = (
+            select(remarks.c.update_id, func.count().label("replies"))
+            .where(*shown)
+            .group_by(remarks.c.update_id)
+        )
+        counted = {row.update_id: row.replies for row in self._sql.execute(query)}
+        return {update_id: counted.get(update_id, 0) for update_id in update_ids}
 
     def _new(
         self, kind: RemarkKind, member_id: int, organisation_id: int | None, text: str

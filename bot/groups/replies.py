@@ -17,7 +17,6 @@ from bot.facts.prompt_kinds import PromptKind
 from bot.groups.cards import replies as cards
 from bot.phrases import marked
 from bot.ports import Transaction
-from bot.ports.outgoing import PromptState
 from bot.votes import remarks
 
 TOGETHER = timedelta(minutes=10)
@@ -69,7 +68,7 @@ def _show_note(tx: Transaction, update: Update) -> None:
 def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequence[Remark]) -> None:
     """Plans a message for each reader. If one is waiting for them already, the reply joins it."""
     planned = tx.deliveries.list_about(REPLIED.names, update.id)
-    waiting = {p.prompt.member_id for p in planned if p.state is PromptState.NEW and p.prompt.due_at > tx.now}
+    waiting = {p.prompt.member_id for p in planned if p.prompt.due_at > tx.now}
     readers = _list_readers(tx, update, earlier) - waiting - {reply.member_id}
     due_at = tx.now + TOGETHER
     tx.deliveries.plan(

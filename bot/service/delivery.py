@@ -158,7 +158,7 @@ class Deliverer:
             await self.patient.run(lambda tx: tx.slots.discard(slot))
         except Refusal as refusal:
             reason = refusal.phrase.message
-            await self.patient.run(lambda tx: tx.slots.park(slot, reason))
+            await self.patient.run(lambda tx: tx.slots.park(slot, reason, alone=True))
         else:
             if parcel:
                 await self.sender.send(parcel, claimed)

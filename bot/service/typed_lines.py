@@ -18,6 +18,7 @@ from bot.commands.registry import Registry
 from bot.commands.rich_text import shape_words
 from bot.domain.policy import can_be_allowed
 from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.groups.reading import read_under_notice, read_under_update
 from bot.home.reading.guesses import Guess
 from bot.meetings.reading import read_new_date
 from bot.people.reading import read_invitation
@@ -56,7 +57,7 @@ _LONGEST_WISH = 9
 def read_line(typed: str, ctx: Context, registry: Registry) -> Understood:
     line = put_deadline_last(Line(_STRAW.sub("", typed), Fitter(ctx, registry)))
     guess = Guess(line, typed)
-    if understood := read_courtesy(line):
+    if understood := read_under_notice(typed, ctx) or read_courtesy(line):
         return understood
     if typed.lstrip().startswith(">"):  # a quotation, as in mails
         return read_text_answer(typed, line) or guess.ask()
@@ -190,7 +191,7 @@ def _read_sentence(typed: str, line: Line, guess: Guess, *, as_command: bool = T
             return _offer_wish_too(answer, wished, line)
         if answer.command == "preview-update" or not guess.asks_for_command:
             return replace(answer, others=guess.offer_commands())
-    understood = wished or mistaken or read_comment(typed, line.ctx)
+    understood = wished or mistaken or read_comment(typed, line.ctx) or read_under_update(typed, line.ctx)
     return understood or (_read_mistake(line, guess) if as_command else None) or _guess(typed, line, guess)
 
 

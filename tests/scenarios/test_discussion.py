@@ -5,11 +5,14 @@ from __future__ import annotations
 import pytest
 
 from tests.rigs.waiting import until
+from tests.scenarios.authors import Authors
 from tests.scenarios.circle import Circle
 from tests.scenarios.people import counted, tidy
+from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.town import CHANNEL, Town
 
 DATABASES = ("sqlite", "postgres")
+ADDRESS = "https://example.org/d/7"
 
 
 def test_what_one_says_everybody_reads(stage: Town, circle: Circle, platform: str) -> None:
@@ -88,3 +91,19 @@ def test_what_people_say_elsewhere_is_neither_kept_nor_answered(stage: Town, cir
     assert told.ok
     assert answer.ok
     assert secret not in stage.server.log.read_text("utf-8")
+
+
+def write_with_link(person: TeamsPerson, before: str, title: str) -> None:
+    """Teams has the address of such a link only in the HTML of the message."""
+    html = f'<p>{before} <a href="{ADDRESS}">{title}</a></p>'
+    person.says(
+        f"{before} {title}", activity={"attachments": [{"contentType": "text/html", "content": html}]}
+    )
+
+
+def test_a_comment_keeps_the_address(stage: Town, authors: Authors) -> None:
+    number = stage.opens("training", "Do we sell the van?")
+
+    write_with_link(authors.teams, f"comment {number} Please read", "Prices.xlsx")
+
+    assert ADDRESS in authors.web.opens(f"/votes/{number}").html

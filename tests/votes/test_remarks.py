@@ -12,10 +12,12 @@ from bot.domain.people.people import Platform
 from bot.domain.profiles import Secrecy
 from bot.ports import Transaction
 from bot.ports.outgoing import Slot
-from bot.requests import ConversationKey
+from bot.requests import Args, ConversationKey
 from bot.sending import Parcel
 from bot.service.message_builder import MessageBuilder
-from tests.rigs.office import WORDS
+from bot.views import Paragraph, Prose
+from store.schema.votes import remarks
+from tests.rigs.office import WORDS, as_card, as_form
 from tests.rigs.timely import Timely
 
 
@@ -185,6 +187,35 @@ def test_a_veto_has_its_reason_once(debate: Timely) -> None:
 
     assert "it harms" not in debate.reads("cleo", "comments 2")
     assert not debate.do(lambda tx: tx.remarks.of_vote(2))
+
+
+def test_a_plain_remark_of_an_earlier_version_shows_every_character_also_after_an_edit(
+    debate: Timely,
+) -> None:
+    plain = "2*3*4 is _not_ [a](b)\n- 5\n# 6"
+    debate.says("cleo", "comment 1 Who drives?")
+    debate.do(lambda tx: tx.remarks._sql.update(remarks, 1, text=plain, is_markdown=None))
+    assert plain in debate.reads("ana", "comments 1")
+
+    (field,) = as_form(debate.asks("cleo", "reword", Args.from_button("1")).view).inputs
+    assert isinstance(field, Paragraph)
+    debate.fills("cleo", "reword", {"remark": "1", "text": f"{field.value} **or 7**"})
+
+    assert f"{plain} or 7" in debate.reads("ana", "comments 1")
+
+
+def test_a_reason_keeps_its_list_below_its_label(debate: Timely) -> None:
+    debate.says("ana", "vote 1 yes")
+    debate.fills("ana", "reason", {"vote": "1", "text": "- trucks\n- [fuel](https://example.org/fuel)"})
+
+    card = as_card(debate.asks("cleo", "comments", Args.from_button("1")).view)
+    (reason,) = (part for part in card.body if isinstance(part, Prose))
+    assert [(line.marker, line.words) for line in reason.lines] == [
+        ("", "Reason: "),
+        ("•", "trucks"),
+        ("•", "fuel"),
+    ]
+    assert reason.lines[-1].runs[0].url == "https://example.org/fuel"
 
 
 def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:

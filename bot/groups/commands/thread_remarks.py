@@ -84,7 +84,7 @@ def _share_reply(ctx: Context, update_id: int) -> None:
 
 
 def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
-    whole = shape_words(ctx, ctx.words.get("text", ""))
+    whole = shape_words(ctx, ctx.request.args.by_name.get("text", ""))
     text = _cut_markdown(whole, LONGEST[kind], ctx.speech)
     if text:
         keep(text)

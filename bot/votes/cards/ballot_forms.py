@@ -11,9 +11,8 @@ from bot.domain.counting.motion import ABSTAIN, NO
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Kind, Secrecy
-from bot.domain.prose import ProseLine, Run
 from bot.domain.votes import stamps
-from bot.domain.votes.remarks import takes_reasons
+from bot.domain.votes.remarks import RemarkKind, takes_reasons
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.votes import find_own_ballot
@@ -23,6 +22,7 @@ from bot.ports.votes import CastingFacts
 from bot.votes.cards import backgrounds, endorsements, remark_forms
 from bot.votes.cards.ballots import name_choice, name_options, name_with_letter
 from bot.votes.cards.questions import name_vote, say_numbered_question, say_question
+from bot.votes.cards.remarks import add_label
 from bot.votes.cards.rule_words import say_straw, say_voting_for
 
 BALLOT, REASON = "vote", "reason"
@@ -198,13 +198,7 @@ def _build_inputs(vote: Vote, unit: Unit, current: str, speech: Speech, *, alone
 def render_reason(markdown: str, speech: Speech) -> tuple[views.Prose, ...]:
     """The reason for a ballot after its label, if there is one."""
     reason = speech.prose(markdown)
-    if not reason.lines:
-        return ()
-    first, *others = reason.lines
-    label = Run(speech.words("Reason: {reason}", reason=""))
-    if first.marker or first.is_row or first.is_heading:
-        return (replace(reason, lines=(ProseLine((label,)), *reason.lines)),)
-    return (replace(reason, lines=(ProseLine((label, *first.runs)), *others)),)
+    return (add_label(reason, RemarkKind.REASON, speech),) if reason.lines else ()
 
 
 def _ask_for_ranking(vote: Vote, unit: Unit, speech: Speech) -> str:

@@ -66,11 +66,15 @@ def render_text(remark: Remark, speech: Speech) -> Text | Prose:
 
 
 def _render_labelled(remark: Remark, speech: Speech) -> Text | Prose:
-    """The text after the name of its kind, which gets a line of its own above a list or a table."""
     text = render_text(remark, speech)
-    if not isinstance(text, Prose) or remark.kind not in _LABELS or not text.lines:
+    return add_label(text, remark.kind, speech) if isinstance(text, Prose) else text
+
+
+def add_label(text: Prose, kind: RemarkKind, speech: Speech) -> Prose:
+    """The text after the name of its kind, which gets a line of its own above a list or a table."""
+    if kind not in _PREFIXES or not text.lines:
         return text
-    label = Run(speech.words(_PREFIXES[remark.kind], reason=""))
+    label = Run(speech.words(_PREFIXES[kind], reason=""))
     first, *others = text.lines
     if first.marker or first.is_row or first.is_heading:
         return replace(text, lines=(ProseLine((label,)), *text.lines))

@@ -1,0 +1,324 @@
+"""Replies to an update: who may write them, who hears of them, and how they leave every message again."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bot.domain.people.people import IdentityKey, Platform
+from bot.domain.people.retention import COOLING, PERIODS, YEAR
+from bot.domain.prose import Run, read_plain
+from bot.ports import Address, Spoilt
+from bot.requests import ConversationKey, Reply, Request, Written, encode_reply, split_command
+from bot.service.dispatch import NotForUs
+from bot.views import Card
+from tests.rigs.club import Club
+from tests.rigs.office import Office, as_card
+from tests.rigs.timely import Timely
+
+pytestmark = pytest.mark.slow
+
+UPDATE = "The module is live. The French translation needs a reviewer, about two days of work."
+
+
+def read(card: Card) -> str:
+    return encode_reply(Reply(card))
+
+
+class Chat:
+    """A Slack workspace whose channel follows a group. It keeps every message as it is now."""
+
+    def __init__(self, office: Office, group: str = "training") -> None:
+        self.office = office
+        self.messages: dict[str, tuple[Address, Card]] = {}
+        self.refused = ""
+        """words that make the platform refuse a message"""
+        self._numbers = count(1)
+        office.connect({(Platform.SLACK, "T1"): self}, lambda: office.now.timestamp())  # noqa: PLW0108 - the time changes
+        for name in ("ana", "ben", "eva", "dan"):
+            office.chats(name, "me")
+        office.chats("ana", f"follow {group} in en", "C1")
+        office.chats("ben", f"update {group}: {UPDATE}")
+        self.waits(minutes=1)
+
+    async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
+        if self.refused and self.refused in read(card):
+            raise Spoilt("invalid_blocks")
+        reference = f"m{next(self._numbers)}"
+        self.messages[reference] = address, card
+        return reference
+
+    async def edit(self, address: Address, reference: str, card: Card) -> None:
+        self.messages[reference] = self.messages[reference][0], card
+
+    async def find(self, address: Address, mark: str) -> str:
+        return ""
+
+    def waits(self, **span: float) -> None:
+        """Also lets the rate limits pass, and the wait for the message that another one answers."""
+        self.office.now += timedelta(**span)
+        for _ in range(3):
+            self.office.ticks()
+            self.office.now += timedelta(seconds=2)
+
+    def locate(self, words: str) -> str:
+        return next(reference for reference, (_, card) in self.messages.items() if words in read(card))
+
+    def list_private(self, name: str, title: str = "replied") -> list[Card]:
+        own = (
+            card for to, card in self.messages.values() if to.person and to.person.user == self.key(name).user
+        )
+        return [card for card in own if title in card.title]
+
+    def list_thread(self) -> list[Card]:
+        return [card for to, card in self.messages.values() if to.under]
+
+    def shows(self, words: str) -> bool:
+        return any(words in read(card) for _, card in self.messages.values())
+
+    @staticmethod
+    def key(name: str) -> IdentityKey:
+        return IdentityKey(Platform.SLACK, "T1", name)
+
+    def writes(self, name: str, text: str, channel: str = "", **more: Any) -> Reply:
+        here = ConversationKey(Platform.SLACK, "T1", channel or f"D{name}", personal=not channel)
+        request = Request(f"r{next(self._numbers)}", self.key(name), here, *split_command(text))
+        return self.office.replies(replace(request, **{"written": Written(text, read_plain(text)), **more}))
+
+    def talks(self, name: str, text: str, message: str = "own", **more: Any) -> None:
+        """Writes to the others in the thread of the update. Plenary never answers there."""
+        place = {"answers": self.locate(" in Training"), "message": message, "unasked": True}
+        with pytest.raises(NotForUs):
+            self.writes(name, text, "C1", **(place | more))
+        self.waits()
+
+    def replies(self, name: str, text: str) -> None:
+        assert self.office.chats(name, f"reply update 1 “{text}”").title == "Your reply is posted"
+        self.waits()
+
+    def does(self, name: str, text: str) -> None:
+        button = self.office.chats(name, text).buttons[0]
+        self.office.chats(name, button)
+        self.waits()
+
+    def list_texts(self) -> list[str]:
+        return [reply.text for reply in self.office.do(lambda tx: tx.remarks.of_update(1))]
+
+
+@pytest.fixture
+def chat(timely: Timely, training: int) -> Chat:
+    """Ana leads Training, and Ben has posted an update there. Eva and Dan are not in the group."""
+    timely.member("dan")
+    return Chat(timely)
+
+
+def test_replies_within_ten_minutes_reach_the_author_in_one_message(chat: Chat) -> None:
+    chat.replies("eva", "I can review it.")
+    chat.waits(minutes=9)
+    chat.talks("dan", "So can I.")
+    assert chat.list_private("ben") == []
+
+    chat.waits(minutes=1)
+    chat.replies("eva", "Next week, that is.")
+    chat.waits(minutes=10)
+
+    first, second = chat.list_private("ben")
+    assert (first.title, second.title) == (
+        "eva and 1 more replied to your update",
+        "eva replied to your update",
+    )
+    assert all(words in read(first) for words in ("The module is live.", "I can review it.", "So can I."))
+    assert "two days of work" not in read(first)
+    assert ("Next week" in read(second), "I can review it." in read(second)) == (True, False)
+    assert [button.label for button in second.buttons] == ["Reply"]
+
+
+def test_people_who_have_replied_hear_of_later_replies_unless_they_are_in_the_thread(chat: Chat) -> None:
+    chat.replies("eva", "I can review it.")
+    chat.talks("dan", "So can I.")
+    chat.waits(minutes=11)
+    chat.replies("ben", "Thank you both.")
+    chat.waits(minutes=11)
+
+    assert [card.title for card in chat.list_private("eva")] == [
+        "dan replied in Training",
+        "ben replied in Training",
+    ]
+    assert chat.list_private("dan") == chat.list_private("ana") == []
+    assert len(chat.list_private("ben")) == 1
+
+
+@pytest.mark.parametrize(
+    ("words", "is_quoting"),
+    [("Thank you, I will send it on Monday.", False), ("Thanks a lot!", True), ("When?", True)],
+)
+def test_a_typed_answer_to_the_message_is_proposed_as_a_reply(
+    chat: Chat, words: str, is_quoting: bool
+) -> None:
+    chat.replies("eva", "I can review it.")
+    chat.waits(minutes=10)
+
+    answers = chat.locate("replied to your update") if is_quoting else ""
+    proposal = as_card(chat.writes("ben", words, answers=answers).view)
+    assert (proposal.title, chat.list_texts()[1:]) == ("Post this reply?", [])
+
+    chat.office.chats("ben", proposal.buttons[0])
+    assert chat.list_texts()[1:] == [words]
+
+
+def test_a_thread_says_once_that_replies_are_shared_and_repeats_none_of_its_own(chat: Chat) -> None:
+    assert chat.list_thread() == []
+    chat.talks("dan", "So can I.")
+    chat.talks("dan", "So can I.")
+    chat.replies("eva", "I can review it.")
+    chat.replies("eva", "I can review it.")
+
+    assert [card.title for card in chat.list_thread()] == [
+        "Replies here are shared",
+        "eva, Blue Ridge Relief",
+    ]
+    assert chat.list_texts() == ["So can I.", "I can review it."]
+
+
+def test_a_mention_in_the_thread_is_a_reply_that_follows_its_message(chat: Chat) -> None:
+    place = {"answers": chat.locate(" in Training"), "message": "own", "is_addressed": True}
+
+    assert (
+        chat.writes("eva", "I can do the French in May.", "C1", **place).view.title == "Your reply is posted"
+    )
+    chat.writes("eva", "I can do the French in June.", "C1", is_edit=True, **place)
+
+    assert chat.list_texts() == ["I can do the French in June."]
+
+
+@pytest.mark.parametrize(
+    ("name", "line"),
+    [("eva", "unsay 1"), ("ana", "hide 1 It names a private person."), ("eva", "reword 1 Call me")],
+)
+def test_the_words_of_a_reply_leave_the_thread_and_old_messages(chat: Chat, name: str, line: str) -> None:
+    chat.replies("eva", "Call Tom at home")
+    chat.waits(minutes=10)
+    assert "Call Tom" in read(chat.list_private("ben")[0])
+    chat.office.now += timedelta(days=61)
+
+    chat.does(name, line)
+
+    assert not chat.shows("Call Tom")
+    assert "Call Tom" not in read(chat.office.chats("dan", "replies 1"))
+
+
+def test_a_hidden_reply_comes_back_only_with_other_words(chat: Chat) -> None:
+    chat.talks("eva", "Call Tom at home")
+    assert "Only for: the lead" in read(chat.office.chats("dan", "hide 1 Private."))
+    chat.does("ana", "hide 1 Private.")
+    assert "Private." in read(chat.list_private("eva", "Your reply was hidden")[0])
+
+    chat.talks("eva", "Call Tom at home", is_edit=True)
+    chat.waits(minutes=10)
+    assert chat.list_private("ben") == []
+    assert chat.office.do(lambda tx: tx.remarks.count_replies([1])) == {1: 0}
+
+    chat.talks("eva", "Call the office", is_edit=True)
+    assert "Call the office" in read(chat.office.chats("dan", "replies 1"))
+
+
+@pytest.mark.parametrize(("name", "line"), [("ben", "withdraw 1"), ("ana", "hide update 1 Not public yet.")])
+def test_an_update_that_is_gone_is_quoted_nowhere_and_takes_no_replies(
+    chat: Chat, name: str, line: str
+) -> None:
+    thread = chat.locate(" in Training")
+    chat.replies("eva", "I can review it.")
+    chat.waits(minutes=10)
+
+    chat.does(name, line)
+    chat.talks("dan", "So can I.", answers=thread)
+
+    assert not chat.shows("The module is live")
+    assert chat.list_thread()[0].title == "This thread is closed"
+    assert "no longer posted" in chat.office.chats("dan", "reply update 1").title
+    assert chat.list_texts() == ["I can review it."]
+
+
+def test_somebody_who_is_not_confirmed_is_not_shared_and_hears_that_once(chat: Chat) -> None:
+    chat.writes("nadia", "me")
+
+    for message in ("first", "second"):
+        chat.talks("nadia", "Can I help?", message)
+    chat.talks("a stranger", "Can I help?", "third")
+
+    assert chat.list_texts() == []
+    assert [card.title for card in chat.list_private("nadia", "")] == ["Your reply stays in its thread"]
+
+
+def test_the_writer_hears_what_is_not_shared_of_a_message_in_a_thread(chat: Chat) -> None:
+    files = (Run("Plan.pdf", url="https://example.org/plan"), Run("photo.png"))
+    chat.talks("eva", "a * b " * 400, "long")
+    chat.talks("dan", "", "files", written=Written("", (), files))
+
+    long, linked = chat.list_texts()
+    assert (1400 < len(long) <= 1500, long[-1]) == (True, "…")
+    assert len(chat.list_private("eva", "I shared only the beginning")) == 1
+    assert linked == "[Plan.pdf](https://example.org/plan)"
+    assert len(chat.list_private("dan", "Your file stays")) == 1
+
+
+def test_a_reply_under_a_refused_message_does_not_silence_the_channel(chat: Chat) -> None:
+    chat.refused = "Unwelcome"
+    chat.office.chats("ben", "update training: Unwelcome news")
+    chat.waits()
+    chat.office.chats("eva", "reply update 2 “Why?”")
+    chat.waits()
+
+    chat.office.chats("ben", "edit 1 “The module has moved.”")
+    chat.waits()
+
+    assert chat.shows("The module has moved.")
+
+
+def test_a_long_discussion_is_read_in_parts(chat: Chat) -> None:
+    chat.office.do(lambda tx: [tx.remarks.add_reply(1, 1, None, f"Thought {n}.") for n in range(1, 13)])
+
+    latest = chat.office.chats("dan", "replies 1")
+    earlier = chat.office.presses("dan", latest, "Earlier replies")
+
+    assert [f"Thought {n}." in read(latest) for n in (2, 3, 12)] == [False, True, True]
+    assert [f"Thought {n}." in read(earlier) for n in (1, 2, 3)] == [True, True, False]
+    assert "not the number of an update" in chat.office.chats("dan", "replies 9").title
+
+
+def test_replies_are_downloaded_erased_and_expire_like_comments(chat: Chat) -> None:
+    office = chat.office
+    chat.replies("eva", "Call Tom at home")
+    chat.replies("dan", "So can I.")
+    chat.waits(minutes=10)
+    (eva,) = office.do(lambda tx: tx.people.find_by_name("eva"))
+    assert "Call Tom" in office.do(lambda tx: repr([*tx.personal_data.list_rows(eva.id)]))
+
+    office.chats("eva", "forget me yes")
+    office.now += COOLING
+    office.forget()
+    chat.waits()
+    assert (chat.shows("Call Tom"), chat.list_texts()) == (False, ["So can I."])
+
+    office.now += 5 * YEAR
+    office.do(lambda tx: tx.retention.prune(PERIODS, 1000))
+    assert chat.list_texts() == []
+
+
+def test_in_a_community_of_people_a_reply_has_only_a_name(tmp_path: Path) -> None:
+    with Club(tmp_path) as club:
+        club.member("ana", "secretary")
+        club.members("ben", "eva", "dan")
+        club.says("ben", "join woodwork")
+        chat = Chat(club, "woodwork")
+
+        chat.replies("eva", "I can review it.")
+        chat.waits(minutes=10)
+
+        assert chat.list_thread()[1].title == "eva"
+        assert len(chat.list_private("ben", "eva replied to your update")) == 1
