@@ -91,11 +91,13 @@ def _find_next(typed: str, word: str, at: int) -> range | None:
 
 def list_additions(written: Written, pieces: list[Piece]) -> Lines:
     """What follows the typed words in the shape, such as a pasted table."""
+    if not written.line.strip():
+        return written.lines
     return written.lines[pieces[-1].line + 1 :] if pieces else ()
 
 
 def cut_shape(written: Written, pieces: list[Piece], typed: range) -> Lines:
-    """The shape of a part of the plain line. None if it lacks these words, or they begin within a table."""
+    """The shape of a part of the plain line. Empty if it lacks these words, or they begin in a table."""
     inside = [at for at, piece in enumerate(pieces) if piece.typed.stop > typed.start]
     inside = [at for at in inside if pieces[at].typed.start < typed.stop]
     if not inside:
