@@ -86,7 +86,7 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
         "A > B > A": "You named an option twice",
         ">": "You have ranked nobody",
         "A > abstain": "or together with an abstention",
-        "A > " + "x" * 10_000: f"“{'x' * 80}…” is not one of the options",
+        "A > " + "x" * 10_000: f"“{'x' * 80} …” is not one of the options",
     }
     with stage.unchanged(but={"requests", "conversations", "identities"}):
         for words, said in refused.items():
