@@ -30,8 +30,8 @@ from bot.domain.titled_links import (
 )
 from bot.requests import Args, Request, Written, split_command
 
-_UNNAMED = re.compile(r"<@\w+\|…>")
-"""A mention for which the platform gave no name."""
+_UNNAMED = re.compile(r"<@(\w+)\\?\|…>")
+"""A mention for which the platform gave no name. In a table its pipe is escaped."""
 _ADDRESSES = ("link", "address")
 _NAMES = (
     "called", "choice", "code", "languages", "lasts", "list", "mail", "name", "options", "session", "sites",
@@ -116,7 +116,7 @@ def shape_words(ctx: Context, words: str) -> str:
     if written := ctx.request.written:
         words = _add_files(_find_shape(written, words), written.files)
     linked = TITLED_LINK.sub(lambda word: write_markdown((ProseLine((read_link(word),)),)), words)
-    named = _UNNAMED.sub(lambda mention: f"@{replace_mentions(ctx, mention[0])}", linked)
+    named = _UNNAMED.sub(lambda mention: f"@{replace_mentions(ctx, f'<@{mention[1]}|…>')}", linked)
     return replace_ids(mend_paste(named)).strip()
 
 
