@@ -95,7 +95,7 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
     text = message.get("text")
     if message.get("bot_id") or message.get("user") == bot or not isinstance(text, str):
         return None
-    if not (text.strip() or message.get("files") or message.get("attachments") or write_pasted(message)):
+    if _is_empty(message, text):
         return None
     channel = identifier_at(event, "channel")
     here = ConversationKey(Platform.SLACK, ours.team, channel, personal=True)
@@ -122,7 +122,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
     if not isinstance(text, str):
         return None
     names_us = isinstance(bot, str) and f"<@{bot}" in text
-    if kind in _NEW_MESSAGE and (names_us or not (text.strip() or write_pasted(message))):
+    if kind in _NEW_MESSAGE and (names_us or _is_empty(message, text)):
         return None
     text = drop_mention(text, bot) if names_us else text
     channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
@@ -148,6 +148,10 @@ def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
         if has_same_text and write_pasted(message) == write_pasted(before):
             return None  # Slack has added the preview of a link, or counted a reply
     return message if isinstance(message, dict) else None
+
+
+def _is_empty(message: Payload, text: str) -> bool:
+    return not (text.strip() or message.get("files") or message.get("attachments") or write_pasted(message))
 
 
 def _build_mention(request: Request, thread: str, message: Payload, text: str) -> Mention:

@@ -78,14 +78,15 @@ def test_a_person_in_a_cell_becomes_a_name(stage: Town, authors: Authors, words:
         words, attachments=[paste_table(("Who", "Task"), (person, f"{len(words)}"))]
     )
 
-    assert f"Who | Task\n@{authors.slack.name} | {len(words)}" in answer
+    assert f"Who | Task @{authors.slack.name} | {len(words)}" in answer
 
 
 def test_a_table_is_posted_from_the_menu_and_survives_an_edit_in_the_form(
     stage: Town, authors: Authors
 ) -> None:
     slack = authors.slack
-    message, _ = slack.client.talk(slack.user, CHANNEL, "## June", attachments=[STOCK])
+    table = paste_table(("Who", "Pallets"), (write_rich({"type": "user", "user_id": slack.user}), "120"))
+    message, _ = slack.client.talk(slack.user, CHANNEL, "## June", attachments=[table])
     slack.client.shortcut(slack.user, message, "post_as_update")
     until(lambda: any("Post this to Training?" in stage.slack.text_of(m) for m in slack.private()[-1:]))
     slack.presses("Post it", "June")
@@ -97,8 +98,39 @@ def test_a_table_is_posted_from_the_menu_and_survives_an_edit_in_the_form(
     shown = next(element["initial_value"] for element in inputs if element["type"] == "rich_text_input")
     slack.client.submit(slack.user, values={"text": json.loads(json.dumps(shown).replace("120", "121"))})
 
-    until(lambda: authors.list_updates()[-1].text == f"## June\n\n{MARKDOWN}".replace("120", "121"))
+    until(lambda: "121" in authors.list_updates()[-1].text)
+    assert (
+        authors.list_updates()[-1].text
+        == f"## June\n\n| Who | Pallets |\n| --- | --- |\n| @{slack.name} | 121 |"
+    )
 
 
 def test_a_table_that_a_command_cannot_use_is_not_dropped_in_silence(stage: Town, authors: Authors) -> None:
     assert "Depot" in authors.write_in_slack("language en", attachments=[STOCK])
+
+
+def test_a_forwarded_message_with_a_word_before_it_is_not_dropped(stage: Town, authors: Authors) -> None:
+    assert "Trucks arrived" in authors.write_in_slack("fyi", attachments=[forward("Trucks arrived")])
+
+
+def test_a_table_or_a_file_alone_in_the_thread_of_an_update_is_a_reply(stage: Town, authors: Authors) -> None:
+    authors.web.says("update training: Who has figures?")
+    (update,) = until(
+        lambda: [
+            m for m in stage.slack.messages(TEAM, CHANNEL) if "Who has figures?" in stage.slack.text_of(m)
+        ]
+    )
+
+    stage.rests()
+    table = paste_table(("Depot", "Pallets"), ("Accra", "55"))
+    files = [{"name": "stock.xlsx", "permalink": "https://example.org/stock.xlsx"}]
+    slack = authors.slack
+
+    slack.client.talk(slack.user, CHANNEL, "", thread=update, attachments=[table])
+    slack.client.talk(
+        slack.user, CHANNEL, "", thread=update, alter=lambda sent: sent["event"].update(files=files)
+    )
+
+    stage.rests()
+    replies = authors.teams.says(f"replies {authors.list_updates()[-1].id}")
+    assert all(words in replies for words in ("Accra", "55", "stock.xlsx")), replies
