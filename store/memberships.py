@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import Any
@@ -39,6 +39,12 @@ class Memberships(Subject):
         count = select(func.count(memberships.c.organisation_id.distinct()))
         held = count.filter_by(group_id=group_id, role=Role.REPRESENTATIVE, until=None)
         return self._sql.execute(held).scalar() or 0
+
+    def count_people(self, group_ids: Collection[int]) -> Mapping[int, int]:
+        """How many people each of these groups has now."""
+        count = select(memberships.c.group_id, func.count(memberships.c.member_id.distinct()))
+        held = count.where(memberships.c.group_id.in_(group_ids), memberships.c.until.is_(None))
+        return dict(self._sql.execute(held.group_by(memberships.c.group_id)).all())
 
     def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
         """Memberships that ended at `since` or later, in the order of their end."""
