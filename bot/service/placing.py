@@ -47,13 +47,14 @@ def _is_step(reply: Reply, card: Card, command: Command | None) -> bool:
         return True
     if command is None or command.reads or command.casts:
         return False
-    return command.only_shows or _is_preview(card)
+    has_one_row = sum(isinstance(part, Actions) for part in card.body) == 1
+    return has_one_row and (command.only_shows or _is_preview(card))
 
 
 def _is_preview(card: Card) -> bool:
-    """Whether it has one row of buttons, which begins with a filled one or with several answers."""
+    """Whether its buttons begin with a filled one or with several answers."""
     first, *others = card.buttons
-    if sum(isinstance(part, Actions) for part in card.body) > 1 or any(b.url for b in card.buttons):
+    if any(b.url for b in card.buttons):
         return False
     if alike := [button for button in others if button.command == first.command]:
         return len(first.args) > 1 and all(button.args[:1] == first.args[:1] for button in alike)
