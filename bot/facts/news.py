@@ -2,46 +2,87 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 
 from bot.domain.groups.groups import Group
-from bot.domain.groups.memberships import Membership
+from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
+from bot.domain.instants import add_by_clock, from_local, to_local
 from bot.domain.meetings.actions import ActionPoint, sort_own_first
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
+from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts.prompts import build_rewriting
 from bot.ports import Transaction
+
+WEEKLY = "news"
+"""The kind of message with a group's week."""
 
 
 @dataclass(frozen=True, slots=True)
 class Week:
     group: Group
     updates: Sequence[Update]
-    """with a text, newest first"""
+    """newest first"""
+    outputs: Sequence[Output]
     closed: Sequence[Vote]
-    joined: Sequence[Membership]
-    """one for each person who is new"""
-    earlier: frozenset[int]
-    """the organisations that were in the group before"""
 
 
-def collect_week(tx: Transaction, group_id: int, since: datetime, until: datetime) -> Week:
-    members = tx.memberships.of_group(group_id)
-    before = [held for held in (*members, *tx.memberships.list_ended(group_id, since)) if held.since < since]
-    known = {held.member_id for held in before}
+def find_week_start(tx: Transaction, at: datetime) -> datetime:
+    """When the week of an instant has begun. A week ends when Friday begins."""
+    day = to_local(at, tx.community.zone).date()
+    friday = day - timedelta(days=(day.weekday() - FRIDAY) % 7)
+    return from_local(datetime.combine(friday, time()), tx.community.zone)
+
+
+def add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
+    return add_by_clock(at, timedelta(weeks=weeks), tx.community.zone)
+
+
+def _find_week(tx: Transaction, deadline: datetime) -> tuple[datetime, datetime]:
+    """The start and the end of the week whose news can be sent until `deadline`."""
+    return add_weeks(tx, deadline, -2), add_weeks(tx, deadline, -1)
+
+
+def collect_week(tx: Transaction, group_id: int, deadline: datetime) -> Week:
+    since, until = _find_week(tx, deadline)
     over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
-    posted = tx.updates.since(since - datetime.resolution, [group_id])
+    outputs = tx.outputs.list_latest(group_id)
     return Week(
         tx.groups.get(group_id),
-        [update for update in reversed(posted) if update.text and update.posted_at < until],
+        list_updates_of_week(tx, [group_id], deadline),
+        [output for output in outputs if any(since <= version.at < until for version in output.versions)],
         [vote for vote in over if vote.group_id == group_id and since <= vote.ended_at < until],
-        [*{m.member_id: m for m in members if m.since < until and m.member_id not in known}.values()],
-        frozenset(held.organisation_id for held in before),
     )
+
+
+def list_updates_of_week(tx: Transaction, group_ids: Collection[int], deadline: datetime) -> list[Update]:
+    since, until = _find_week(tx, deadline)
+    posted = _list_updates(tx, group_ids, since - datetime.resolution)
+    return [update for update in posted if update.posted_at < until]
+
+
+def _list_updates(tx: Transaction, group_ids: Collection[int], after: datetime) -> list[Update]:
+    """Newest first, without a member's “nothing to report”."""
+    posted = reversed(tx.updates.since(after, group_ids))
+    return [update for update in posted if update.text or update.is_report]
+
+
+def renew_weekly_news(tx: Transaction, update: Update) -> None:
+    """Edits the messages with the week of an update that has changed, however old they are."""
+    if update.posted_at >= find_week_start(tx, tx.now):
+        return
+    weeks = (
+        (message, *_find_week(tx, prompt.deadline))
+        for message in tx.messages.list_about((WEEKLY,), update.group_id)
+        for prompt in message.prompts
+    )
+    quoting = (message for message, since, until in weeks if since <= update.posted_at < until)
+    tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in quoting])
 
 
 FIRST_LOOK = timedelta(weeks=4)
@@ -64,6 +105,7 @@ class News:
     actions: Sequence[ActionPoint]
     """given or done; the member's own come first"""
     updates: Sequence[Update]
+    """newest first"""
 
 
 def collect_news(tx: Transaction, member: Member, at: datetime) -> News:
@@ -76,5 +118,5 @@ def collect_news(tx: Transaction, member: Member, at: datetime) -> News:
         closed=[v for v in over if v.group_id in groups and v.closed_at and v.closed_at > at],
         decisions=tx.decisions.since(at),
         actions=sort_own_first(tx.actions.changed_since(at), member.id),
-        updates=tx.updates.since(at, groups),
+        updates=_list_updates(tx, groups, at),
     )

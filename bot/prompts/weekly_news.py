@@ -1,44 +1,31 @@
-"""The week's news of a group, for its leads and for people whom its channels do not reach."""
+"""The week's news of a group, for the people whom its channels do not reach."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import datetime, time, timedelta
 
-from bot.domain.instants import add_by_clock, from_local, to_local
 from bot.domain.people.people import Member
-from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.prompts.prompts import Deadline, Prompt
 from bot.facts.groups import list_lead_ids, list_without_channel
-from bot.facts.news import Week, collect_week
+from bot.facts.news import WEEKLY, add_weeks, collect_week, find_week_start, list_updates_of_week
 from bot.facts.prompt_kinds import Recipient, Reminder
 from bot.facts.prompts import list_available
+from bot.groups.cards.update_lists import ROOM
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
+from bot.prompts.cards.reminders import MOST_PARTS
 from bot.views import Card, Text
-
-WEEK = timedelta(weeks=1)
-
-
-def _add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
-    return add_by_clock(at, weeks * WEEK, tx.community.zone)
 
 
 def _list_weeks(tx: Transaction) -> Iterator[Deadline]:
-    """A week ends when Friday begins, and its news can be sent until the next one ends."""
-    today = to_local(tx.now, tx.community.zone).date()
-    friday = today - timedelta(days=(today.weekday() - FRIDAY) % 7)
-    ended = from_local(datetime.combine(friday, time()), tx.community.zone)
+    """The news of a week can be sent until the next one ends."""
+    ended = find_week_start(tx, tx.now)
     for group in tx.groups.all():
         if group.id != tx.groups.plenary.id:
             yield from (
-                Deadline(group.id, _add_weeks(tx, ended, n), _add_weeks(tx, ended, n + 1)) for n in (0, 1)
+                Deadline(group.id, add_weeks(tx, ended, n), add_weeks(tx, ended, n + 1)) for n in (0, 1)
             )
-
-
-def _collect_week(tx: Transaction, group_id: int, deadline: datetime) -> Week:
-    return collect_week(tx, group_id, _add_weeks(tx, deadline, -2), _add_weeks(tx, deadline, -1))
 
 
 def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
@@ -47,16 +34,21 @@ def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[R
     }
     if not people:
         return
-    week = _collect_week(tx, deadline.subject_id, deadline.at)
-    if week.updates or week.closed or week.joined:
-        leads = people & list_lead_ids(tx, deadline.subject_id)
-        yield from list_available(tx, leads | list_without_channel(tx, deadline.subject_id, people))
+    week = collect_week(tx, deadline.subject_id, deadline.at)
+    if week.updates or week.outputs or week.closed:
+        yield from list_available(tx, list_without_channel(tx, deadline.subject_id, people))
 
 
 def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
-    week = _collect_week(tx, prompt.subject_id, prompt.deadline)
-    leads = list_lead_ids(tx, prompt.subject_id)
-    return render_week(tx, week, member, speech, is_lead=member.id in leads)
+    """The weeks of a reader's groups come in one message, so they share its room."""
+    updates = list_updates_of_week(tx, tx.memberships.list_group_ids(member.id), prompt.deadline)
+    busy = {update.group_id for update in updates if update.member_id != member.id} | {prompt.subject_id}
+    week = collect_week(tx, prompt.subject_id, prompt.deadline)
+    return render_week(tx, week, member, speech, ROOM // min(len(busy), MOST_PARTS))
+
+
+def _render_emptied(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    return speech.card(_name_week(tx, prompt, speech), speech.text("There is nothing to show here any more."))
 
 
 def _explain(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
@@ -71,8 +63,9 @@ def _name_week(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
 
 
 WEEKLY_NEWS = Reminder(
-    "news",
+    WEEKLY,
     _render_news,
+    afterwards=_render_emptied,
     topic=_name_week,
     deadlines=_list_weeks,
     readers=_list_readers,

@@ -16,20 +16,35 @@ def test_news_come_once_and_not_to_their_author_or_in_a_quiet_week(timely: Timel
     ((name, text),) = pass_week(timely)
 
     assert name == "ben"
-    assert text.startswith("Training this week\nBlue Ridge Relief: The pilot in Dakar is finished.")
+    assert text.startswith(
+        "Training this week: 1 update\nana · Blue Ridge Relief\nThe pilot in Dakar is finished."
+    )
+    assert "not endorsed" not in text
     assert not pass_week(timely)
 
 
-def test_a_channel_replaces_the_news_except_for_leads_who_also_hear_who_joined(timely: Timely) -> None:
+def test_a_channel_replaces_the_news_also_for_leads(timely: Timely) -> None:
     timely.chats("ana", "follow training", "C1")
     timely.chats("ben", "calls")
     timely.chats("eva", "join training")
     timely.chats("eva", "update training The pilot in Dakar is finished.")
 
+    assert not pass_week(timely)
+
+
+def test_a_new_member_alone_is_no_news(timely: Timely) -> None:
+    timely.chats("eva", "join training")
+
+    assert not pass_week(timely)
+
+
+def test_an_output_is_news(timely: Timely) -> None:
+    timely.says("ana", "output training “Common glossary” https://example.org/glossary")
+
     ((name, text),) = pass_week(timely)
 
-    assert name == "ana"
-    assert "eva has joined." in text
+    assert name == "ben"
+    assert text.startswith("Training this week\nPublished: Common glossary")
 
 
 def test_fewer_messages_ends_the_news(timely: Timely) -> None:

@@ -132,6 +132,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "report-from": reports("update", str(world.update)),
         "ask for news": reports(),
         "history": {"-": Row((str(world.update),), EVERYONE)},
+        "read-update": {"-": Row((str(world.update),), EVERYONE)},
         "digest": {"-": Row((), EVERYONE)},
         "catch up": {"-": Row((), SEEING)},
         "agenda": {"-": Row((), SEEING)},

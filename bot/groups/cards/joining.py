@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from textwrap import shorten
 
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
@@ -13,6 +12,7 @@ from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
+from bot.domain.prose import quote_plain
 from bot.domain.votes.rolls import find_top_organisation
 from bot.facts.groups import find_lead, list_held_roles
 from bot.facts.people import list_confirmers, mention
@@ -57,7 +57,7 @@ def render_choice(
         posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, with_news=True)}
         groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
     for group in groups[:MOST_GROUPS]:
-        purpose = shorten(find_purpose(tx, group, speech), LONGEST_PURPOSE, placeholder="…")
+        purpose = speech.prose(quote_plain(find_purpose(tx, group, speech))).excerpt(LONGEST_PURPOSE)
         about = speech.words("you are in it") if group.id in own else purpose
         yield speech.paragraph(Strong(group.title_in(speech.language)), *((" · ", about) if about else ()))
         yield Actions((build_group_button(group, own, speech),))

@@ -8,13 +8,12 @@ from dataclasses import replace
 from bot.domain.community import choose_name
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_organisation
 from bot.facts.to_do import list_waiting_votes
 from bot.groups.cards import joining
-from bot.groups.cards.updates import shorten_update
+from bot.groups.cards.update_lists import PAGE, point_at, render_list
 from bot.home.cards.to_do import render_duty
 from bot.meetings.cards import meetings
 from bot.meetings.cards.sign_ups import render_participation
@@ -27,10 +26,8 @@ from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, questions, votes
 
 MOST_VOTES = 5
-MOST_NEWS = 3
-"""How many updates the start page shows."""
-EXCERPT = 140
-"""How many characters of each update it shows."""
+NEWS_ROOM = 5000
+"""How much of the start page its updates can fill."""
 
 
 def render_start(
@@ -68,29 +65,18 @@ def render_start(
 
 
 def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
-    """The button for an update, and how the latest ones of the member's groups begin."""
+    """The button for an update, and the latest ones of the member's groups."""
     groups = tx.memberships.list_group_ids(member.id)
     if not groups:
         return []
-    news = (
-        update
-        for group_id in groups
-        for update in tx.updates.list_news(group_id, BEGINNING_OF_TIME, MOST_NEWS)
-    )
-    lines = [
-        speech.paragraph(
-            Strong(tx.groups.get(update.group_id).name_in(speech.language)),
-            f" · {tx.organisations.get(update.organisation_id).name} · ",
-            shorten_update(update, EXCERPT, speech),
-        )
-        for update in sorted(news, key=lambda update: update.id, reverse=True)[:MOST_NEWS]
-    ]
-    read = [speech.button("Read updates", "updates")] if lines else []
+    news, rest = render_list(tx, tx.updates.list_of_groups(groups, PAGE + 1), speech, NEWS_ROOM)
+    older = [Actions((speech.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
     return [
         Divider(),
         speech.text("Latest updates", Style.HEADING),
-        *([*lines, *endorsements.render_shared(tx, speech)] if lines else [speech.text("No updates yet.")]),
-        Actions((speech.button("Write an update", "update"), *read)),
+        Actions((speech.button("Write an update", "update"),)),
+        *(news or [speech.text("No updates yet.")]),
+        *older,
     ]
 
 

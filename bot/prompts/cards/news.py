@@ -1,28 +1,27 @@
-"""Short lists of what is new: since a member's last visit, and in a group's week."""
+"""What is new: since a member's last visit, and in a group's week."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import datetime
-from textwrap import shorten
 from typing import TypeVar
 
-from bot.domain.groups.updates import Update
+from bot.domain.groups.outputs import Output
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
+from bot.domain.prose import quote_plain
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import Week, collect_news
-from bot.groups.cards.updates import name_source
+from bot.groups.cards.update_lists import render_news_of
 from bot.meetings.cards.actions import name_action
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Spans, Strong, Style, plain
+from bot.views import Card, Element, Link, Spans, Style, plain
 from bot.votes.cards import questions, votes
-from bot.votes.cards.endorsements import render_shared
 from bot.votes.cards.results import name_outcome
 
 T = TypeVar("T")
@@ -31,7 +30,9 @@ Describe = Callable[[Transaction, T, Speech], Spans]
 MOST = 5
 """Most lines under a heading."""
 LONGEST = 140
-"""Longest text, in code points."""
+"""Longest text of such a line, in code points."""
+BELOW_LISTS = 5000
+"""The room for updates in a message that also has these lines."""
 
 
 def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> Card:
@@ -51,44 +52,39 @@ def render_news_lists(tx: Transaction, member: Member, at: datetime, speech: Spe
     new = collect_news(tx, member, at)
 
     def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
-        lines = _render_lines(tx, entries, describe, speech)
+        return add_heading(heading, _render_lines(tx, entries, describe, speech))
+
+    def add_heading(heading: str, lines: Sequence[Element]) -> list[Element]:
         return [speech.paragraph(heading, style=Style.HEADING), *lines] if lines else []
 
+    updates = render_news_of(tx, new.updates, speech, BELOW_LISTS)
     return [
         *render(speech.words("New date for the meeting"), new.moves, _describe_move),
         *render(speech.words("Votes opened"), new.opened, _describe_opened),
         *render(speech.words("Votes closed"), new.closed, _describe_closed),
         *render(speech.words("Decisions of the room"), new.decisions, _describe_decision),
         *render(speech.words("Actions given or done"), new.actions, _describe_action),
-        *render(speech.words("Updates"), new.updates, _describe_update),
+        *add_heading(speech.words("Updates"), updates),
     ]
 
 
-def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, *, is_lead: bool) -> Card | None:
-    """What others have done in a group; None if nothing. Only leads hear of each person who joins."""
+def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, room: int) -> Card | None:
+    """What others have done in a group; None if nothing."""
     updates = [update for update in week.updates if update.member_id != reader.id]
-    joined = [held for held in week.joined if held.member_id != reader.id]
-    new = {held.organisation_id for held in joined} - week.earlier - {reader.organisation_id}
-    names = sorted(tx.organisations.get(organisation).name for organisation in new)
-    if is_lead:
-        names += [tx.people.member(held.member_id).name for held in joined if held.organisation_id not in new]
+    outputs = [output for output in week.outputs if output.latest.member_id != reader.id]
     # Voters have seen their request turn into the result, and people with only mail have got it by mail.
     is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()
     closed = [vote for vote in week.closed if not is_mailed and not tx.voters.find_unit_of(vote, reader.id)]
-    if not (updates or closed or names):
+    if not (updates or outputs or closed):
         return None
-    have_joined = speech.count_text(
-        "{names} has joined.",
-        "{names} have joined.",
-        len(names),
-        names=speech.join_some(names[:MOST], len(names)),
-    )
+    title = speech.words("{group} this week", group=week.group)
+    if updates:
+        title += speech.words(": ") + speech.count_words("{count} update", "{count} updates", len(updates))
     return speech.card(
-        speech.words("{group} this week", group=week.group),
-        *_render_lines(tx, updates, _describe_posted, speech),
+        title,
+        *_render_lines(tx, outputs, _describe_output, speech),
         *_render_lines(tx, closed, _describe_closed, speech),
-        have_joined if names else None,
-        *(render_shared(tx, speech) if updates or closed else ()),
+        *render_news_of(tx, updates, speech, room, week.group),
         speech.button("Show the group", "show", week.group.slug),
         speech.button("Fewer messages", "fewer"),
     )
@@ -118,11 +114,11 @@ def _describe_closed(_: Transaction, vote: Vote, speech: Speech) -> Spans:
 
 
 def _name_vote(vote: Vote, speech: Speech) -> Spans:
-    return (_shorten(plain(questions.say_numbered_question(vote, speech))),)
+    return (speech.prose(quote_plain(plain(questions.say_numbered_question(vote, speech)))).excerpt(LONGEST),)
 
 
-def _describe_decision(_: Transaction, decision: Entry, __: Speech) -> Spans:
-    return (f"{decision.reference} ", _shorten(decision.text))
+def _describe_decision(_: Transaction, decision: Entry, speech: Speech) -> Spans:
+    return (f"{decision.reference} ", speech.prose(decision.text).excerpt(LONGEST))
 
 
 def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
@@ -132,19 +128,9 @@ def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Sp
         if action.done_at
         else speech.say("{owner}, until {at}", owner=name, at=action.due_at)
     )
-    return (*name_action(action, speech, _shorten(action.text)), " — ", *words)
+    return (*name_action(action, speech, speech.prose(action.text).excerpt(LONGEST)), " — ", *words)
 
 
-def _describe_update(tx: Transaction, update: Update, speech: Speech) -> Spans:
-    group = tx.groups.get(update.group_id).name_in(speech.language)
-    text = _shorten(speech.prose(update.markdown).words) or speech.words("Nothing to report.")
-    return (f"{update.id}. ", Strong(group), speech.words(": "), text)
-
-
-def _describe_posted(tx: Transaction, update: Update, speech: Speech) -> Spans:
-    source = name_source(tx, update, speech)
-    return (Strong(source), speech.words(": "), _shorten(speech.prose(update.markdown).words))
-
-
-def _shorten(text: str) -> str:
-    return shorten(text, LONGEST, placeholder=" …")
+def _describe_output(_: Transaction, output: Output, speech: Speech) -> Spans:
+    address = output.latest.url
+    return speech.say("Published: {title}", title=Link(output.title, address) if address else output.title)

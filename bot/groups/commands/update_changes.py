@@ -1,0 +1,273 @@
+"""Commands to change, withdraw or hide an update."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.params import I_AM_SURE
+from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.registry import Router
+from bot.domain.community import choose_name
+from bot.domain.groups.groups import Group
+from bot.domain.groups.updates import Update
+from bot.domain.keys import join_key
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.history import check_reason
+from bot.domain.votes.votes import Vote
+from bot.facts.groups import find_objectives
+from bot.facts.prompts import tell
+from bot.groups import prompts, publishing
+from bot.groups.cards import updates as cards
+from bot.groups.cards.reports import render_text
+from bot.groups.commands import reports
+from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, read_update, show_posted
+from bot.groups.commands.updates import find_update
+from bot.requests import IN_PLACE, Args, Reply
+from bot.views import Element, Form
+
+router = Router()
+
+EXCERPT = 66
+"""How many characters of an update a question shows. They fill two lines."""
+MOST_OFFERED = 20
+IN_OPTION = 45
+"""How many characters of an update an option in a form shows."""
+
+
+def _describe_updates(ctx: Context, updates: Iterable[Update]) -> list[tuple[str, str]]:
+    """Updates as the options of a form: their group, and how they begin."""
+    named = ((update, ctx.tx.groups.get(update.group_id).name_in(ctx.language)) for update in updates)
+    return [(str(u.id), f"{group}: {cards.shorten_update(u, IN_OPTION, ctx.speech)}") for u, group in named]
+
+
+def _list_own(ctx: Context) -> list[tuple[str, str]]:
+    return _describe_updates(ctx, ctx.tx.updates.list_by_author(ctx.member.id, MOST_OFFERED))
+
+
+def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
+    groups = (group for group in ctx.tx.groups.all() if ctx.may_run(group.id))
+    latest = (
+        u for group in groups for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, with_news=True)
+    )
+    shown = sorted((u for u in latest if u.withdrawn_at is None), key=lambda update: -update.id)
+    return _describe_updates(ctx, shown[:MOST_OFFERED])
+
+
+def _list_objectives(ctx: Context) -> list[tuple[str, str]]:
+    """The objectives of the group whose update is edited."""
+    update = ctx.tx.updates.get(ctx.number("update"))
+    stated = find_objectives(ctx.tx, ctx.tx.groups.get(update.group_id), ctx.now) if update else {}
+    return [(str(n), f"{n}. {choose_name(goal.texts, ctx.language)}") for n, goal in stated.items()]
+
+
+OWN_UPDATE = Param("update", Takes.WORD, "Which update?", options=_list_own)
+EDITED_OBJECTIVE = replace(OBJECTIVE, hint="", options=_list_objectives)
+
+
+def _find_editable(ctx: Context) -> Update:
+    update = _find_own_update(ctx)
+    if update.withdrawn_at is not None:
+        raise Refusal("Update {number} was withdrawn.", number=update.id, remedy="Write a new one instead.")
+    if update.is_report:
+        group = ctx.tx.groups.get(update.group_id)
+        reports.refuse_late_change(group, update.meeting_id, reports.find_open_meeting(ctx, group))
+    return update
+
+
+def _has_report_form(update: Update) -> bool:
+    """False for an update, also if it counts as the report."""
+    return update.is_report and bool(update.state or not update.text)
+
+
+def _read_saved_update(ctx: Context) -> Saved | None:
+    """None for a report, whose form belongs to another command."""
+    update = _find_editable(ctx)
+    if _has_report_form(update):
+        return None
+    objective = str(update.objective)
+    values = {
+        "text": update.markdown or ctx.speech.name("update", "nothing to report"),
+        "objective": objective if objective in dict(_list_objectives(ctx)) else "",
+    }
+    earlier = ctx.tx.updates.earlier_wordings(update.id)
+    return Saved(values, ctx.member.name, earlier[-1].until if earlier else None)
+
+
+def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if "update" not in ctx.values:
+        return build_form(ctx, ctx.command, values)
+    update = _find_editable(ctx)
+    if _has_report_form(update):
+        return reports.open_report_form(ctx, ctx.tx.groups.get(update.group_id), values.get("text", ""))
+    objective = (EDITED_OBJECTIVE,) if _list_objectives(ctx) else ()
+    params = (replace(OWN_UPDATE, key=True), TEXT, *objective)
+    return build_form(ctx, replace(ctx.command, params=params), values)
+
+
+@router.command(
+    "edit",
+    Action.EDIT_UPDATE,
+    Action.REPORT,
+    summary="Change one of your updates. The old text is kept",
+    example="edit 12 The module was tested in Dakar and Nairobi.",
+    params=(replace(OWN_UPDATE, key=True), EDITED_OBJECTIVE, replace(TEXT, optional=True)),
+    title="Edit an update",
+    submit="Save the update",
+    stored=_read_saved_update,
+    form=_build_edit_form,
+    never_asks=True,
+)
+def edit_update(ctx: Context) -> Reply:
+    before = _find_editable(ctx)
+    if not ctx.text("text"):
+        return Reply(open_form(ctx, ctx.words))
+    group = ctx.tx.groups.get(before.group_id)
+    if _has_report_form(before):
+        return _edit_report(ctx, before, group)
+    text, objective = read_update(ctx, group, ctx.text("text"), ctx.text("objective"))
+    if objective is None and not ctx.request.args.fields:
+        objective = before.objective  # a typed command without an objective does not change it
+    ctx.propose(
+        ctx.speech.words("Change your update?"),
+        ctx.muted("Before: {text}", text=cards.shorten_update(before, EXCERPT, ctx.speech)),
+        render_text(text, ctx.speech),
+        yes=ctx.speech.words("Save the update"),
+    )
+    edited = publishing.edit_update(ctx, before, text, objective)
+    return ctx.show(
+        ctx.speech.words("Update changed"),
+        *cards.render_body(ctx.tx, edited, ctx.speech),
+        *offer_changes(ctx, edited),
+        ctx.button("Earlier versions", "history", str(edited.id)),
+    )
+
+
+def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
+    """Changes only its text. The earlier one stays among its versions."""
+    content = reports.drop_nothing(ctx, replace(report.content, text=ctx.text("text")))
+    meeting = reports.find_open_meeting(ctx, group)
+    return show_posted(ctx, publishing.send_report(ctx, group, meeting, content, [report.content]))
+
+
+@router.command(
+    "withdraw",
+    Action.EDIT_UPDATE,
+    summary="Withdraw an update of yours",
+    example="withdraw 12",
+    params=(OWN_UPDATE, I_AM_SURE),
+    title="Withdraw an update",
+    submit="Withdraw the update",
+)
+def withdraw_update(ctx: Context) -> Reply:
+    """Asks first, because its text is erased. Its number stays, with its author and a note."""
+    draft = _find_own_draft(ctx)
+    discard = phrase("Discard draft {number}", number=draft.id) if draft else None
+    try:
+        update = _find_own_update(ctx)
+    except Refusal as refusal:
+        if draft and discard:
+            refusal.offer(discard, "discard", str(draft.id))
+        raise
+    if update.withdrawn_at is None:
+        _confirm_withdrawal(ctx, update, draft)
+        publishing.withdraw_update(ctx, update)
+    group = ctx.tx.groups.get(update.group_id)
+    return ctx.done(
+        "Withdrawn",
+        ctx.speech.text(
+            "Update {number} is withdrawn. Its text is gone, its number stays.", number=update.id
+        ),
+        ctx.button("Write an update", "update", group.slug),
+        ctx.button("Read updates", "updates", group.slug),
+    )
+
+
+def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> None:
+    """Shows the update. The number may be meant for a draft of a vote, which is offered too."""
+    slug = ctx.tx.groups.get(update.group_id).slug
+    back = ctx.button("Read updates", "updates", slug)
+    if IN_PLACE in ctx.request.args.by_name:
+        args = Args.from_names({"update": str(update.id), IN_PLACE: "yes"})
+        back = ctx.button("Keep it", "read-update", *args.to_button())
+    ctx.confirm(
+        ctx.speech.words("Withdraw update {number}?", number=update.id),
+        *cards.render_body(ctx.tx, update, ctx.speech),
+        ctx.muted("Its text will be gone. You cannot undo this."),
+        ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
+        back,
+        yes=ctx.speech.words("Yes, withdraw it"),
+        erases=True,
+    )
+
+
+def _find_own_draft(ctx: Context) -> Vote | None:
+    drafts = ctx.tx.votes.drafts_of(ctx.member.id)
+    return next((vote for vote in drafts if vote.id == ctx.number("update")), None)
+
+
+def _find_hideable(ctx: Context) -> Update:
+    update = find_update(ctx)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=update.group_id))
+    return update
+
+
+def _warn_of_hiding(ctx: Context, update: Update) -> tuple[Element, ...]:
+    text = ctx.speech.paragraph(cards.shorten_update(update, 3 * EXCERPT, ctx.speech))
+    warning = ctx.muted("Its text will be gone. You cannot undo this.")
+    return (cards.render_author(ctx.tx, update, ctx.speech), text, warning)
+
+
+def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """It contains the warning, so that sending it needs no further question."""
+    if "update" not in ctx.values:
+        return build_form(ctx, ctx.command, values)
+    update = _find_hideable(ctx)
+    if update.withdrawn_at is not None:
+        raise Refusal("Update {number} was withdrawn.", number=update.id)
+    form = build_form(ctx, ctx.command, values, _warn_of_hiding(ctx, update))
+    return replace(form, args=(*form.args, (SURE, CONFIRMED)))
+
+
+@router.command(
+    "hide update",
+    Action.RUN_GROUP,
+    summary="Hide an update of your group, with a reason",
+    example="hide update 12 It names a private person.",
+    params=(
+        replace(OWN_UPDATE, options=_list_hideable, key=True),
+        Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it."),
+    ),
+    title="Hide an update",
+    submit="Hide the update",
+    form=_build_hiding_form,
+)
+def hide_update(ctx: Context) -> Reply:
+    update = _find_hideable(ctx)
+    if update.withdrawn_at is None:
+        reason = check_reason(ctx.text("reason"))
+        ctx.confirm(
+            ctx.speech.words("Hide this update?"),
+            *_warn_of_hiding(ctx, update),
+            ctx.speech.text("Everybody reads your reason: {reason}", reason=reason),
+            yes=ctx.speech.words("Hide the update"),
+            erases=True,
+        )
+        publishing.withdraw_update(ctx, update, reason)
+        author = {update.member_id} - {ctx.member.id}
+        tell(ctx.tx, join_key("update-hidden", update.id), prompts.UPDATE_HIDDEN, update.id, author)
+    return ctx.show(
+        ctx.speech.words("Hidden"),
+        *cards.render_body(ctx.tx, find_update(ctx), ctx.speech),
+        ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug),
+    )
+
+
+def _find_own_update(ctx: Context) -> Update:
+    update = find_update(ctx)
+    ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
+    return update
