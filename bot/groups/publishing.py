@@ -22,6 +22,7 @@ from bot.facts.groups import (
     list_roles,
 )
 from bot.facts.meetings import find_coming_meeting, is_asked_for
+from bot.facts.news import renew_weekly_news
 from bot.facts.prompts import renew_requests, tell
 from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts
@@ -30,6 +31,7 @@ from bot.groups.chat_updates import DELETED
 from bot.groups.lifecycle import wake_group
 from bot.groups.replies import renew_notices
 from bot.groups.report_drafts import list_saved
+from bot.ports import Transaction
 
 _REPLACED = "replaces"
 """The value with which a question's button says which texts the reader has agreed to lose."""
@@ -70,8 +72,7 @@ def edit_update(ctx: Context, update: Update, text: str, objective: int | None) 
     if (text, objective) == (update.markdown, update.objective):
         return update
     edited = ctx.tx.updates.edit(update.id, text, objective, ctx.member.id)
-    ctx.tx.slots.touch(Key.UPDATE.of(update.id))
-    renew_notices(ctx.tx, update.id)
+    _show_change(ctx.tx, update)
     ctx.log("update-edited", Key.UPDATE.of(update.id), version=edited.version)
     return edited
 
@@ -79,8 +80,7 @@ def edit_update(ctx: Context, update: Update, text: str, objective: int | None) 
 def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> None:
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
     ctx.tx.updates.withdraw(update.id, hidden)
-    ctx.tx.slots.touch(Key.UPDATE.of(update.id))
-    renew_notices(ctx.tx, update.id)
+    _show_change(ctx.tx, update)
     noun = "report" if update.is_report else "update"
     ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
     if ctx.request.is_deleted:
@@ -88,6 +88,14 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     if update.is_report:
         renew_requests(ctx.tx, prompts.REPORT_DUE, update.group_id)
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
+
+
+def _show_change(tx: Transaction, update: Update) -> None:
+    """Edits the messages that show or quote an update."""
+    tx.slots.touch(Key.UPDATE.of(update.id))
+    renew_notices(tx, update.id)
+    renew_weekly_news(tx, update)
+    renew_requests(tx, prompts.JOINED, update.group_id)
 
 
 def keep_draft(
@@ -174,7 +182,7 @@ def send_report(
         tx.updates.edit(update.id, content.text, update.objective, ctx.member.id)
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
-    tx.slots.touch(Key.UPDATE.of(report.id))
+    _show_change(tx, report)
     renew_notices(tx, report.id)
     _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
