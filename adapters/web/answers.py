@@ -22,6 +22,8 @@ class Answer:
     """the page where the reader was before"""
     unsent: tuple[str, Mapping[str, str]] = field(default_factory=lambda: ("", {}))
     """the command and the fields of a refused form that is part of that page"""
+    update: int = 0
+    """the update on that page below which the form was"""
 
     @property
     def asks(self) -> bool:

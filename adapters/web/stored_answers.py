@@ -43,6 +43,7 @@ def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
         "about": answer.reply.about,
         "back": answer.back,
         "unsent": answer.unsent,
+        "update": answer.update,
     }
     sealed = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(content).encode())).decode()
     lasts = FILLED_IN if answer.asks or answer.unsent[0] else READ
@@ -65,7 +66,8 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
     reply = replace(from_json(content["reply"]), about=content.get("about", ""))
     back = content.get("back", "")
     unsent = tuple(content.get("unsent", ("", {})))
-    return Answer(reply, from_json(content["form"]), content["vote"], content["typed"], back, unsent)
+    update = content.get("update", 0)
+    return Answer(reply, from_json(content["form"]), content["vote"], content["typed"], back, unsent, update)
 
 
 def _name_reader(visit: Visit) -> list[str]:

@@ -25,10 +25,12 @@ from adapters.web.site import Site
 from adapters.web.visits import HERE, Visit, own_path
 from bot.commands.proposals import EDIT, SURE
 from bot.domain.groups.groups import ACTIVE_STATES
+from bot.domain.spelling import read_number
 from bot.domain.votes import stamps
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import UNOPENED_STATES
 from bot.facts import votes as facts
+from bot.groups.cards.replies import REPLY
 from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
 from bot.phrases import Speech
 from bot.ports import Overloaded, Transaction
@@ -91,7 +93,7 @@ async def carry_out(
         is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.by_name
         if is_sent and back in ("", "/chat", "/desk"):
             return site.redirect("/desk")  # the desk shows the progress
-        if page := _find_report_page(asked, reply):
+        if page := _find_report_page(asked, reply) or _find_update_page(asked, reply, visit):
             return site.redirect(page)
         if after.session:
             answer = await site.store.read(lambda tx: _build_answer(tx, reply, asked, at, after, typed))
@@ -104,6 +106,8 @@ async def carry_out(
             if back and answer.news and not typed and not (command and command.reads):
                 if reply.refused and asked.args.fields:
                     answer = Answer(reply, back=back, unsent=(asked.command, dict(asked.args.fields)))
+                if asked.command == REPLY:
+                    answer = replace(answer, update=read_number(asked.args.by_name.get("update", "")))
                 return await redirect_to_answer(site, after, answer, at, goes_back=True)
             return await redirect_to_answer(site, after, answer, at)
     except Exception:  # the request was successful, and an error page would deny it
@@ -197,13 +201,20 @@ async def open_link(site: Site, visit: Visit, press: str) -> Response:
         if group and group.state in ACTIVE_STATES:
             return site.redirect(f"/groups/{group.slug}")
     reply = await site.dispatch(asked)
-    if page := _find_report_page(asked, reply):
+    if page := _find_report_page(asked, reply) or _find_update_page(asked, reply, visit):
         return site.redirect(page)
     return await show_answer(site, visit, Answer(reply), f"{_LINK}{press}")
 
 
 def _parse_link(press: str, visit: Visit) -> Request:
     return replace(visit.request("", *forms.parse_button(press)), is_link=True)
+
+
+def _find_update_page(asked: Request, reply: Reply, visit: Visit) -> str:
+    """The page of the update that a button shows, because people can reply there."""
+    is_shown = asked.command == "read-update" and visit.sees and not reply.refused
+    number = read_number(" ".join(asked.args.tokens))
+    return f"/updates/{number}" if is_shown and number else ""
 
 
 def _find_report_page(asked: Request, reply: Reply) -> str:

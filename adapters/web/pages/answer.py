@@ -56,7 +56,8 @@ async def redirect_to_answer(
         return await show_answer(site, visit, answer)
     if goes_back:
         separator = "&" if "?" in answer.back else "?"
-        return site.redirect(f"{answer.back}{separator}{stored_answers.DONE}={token}")
+        place = "#answer" if answer.update else ""
+        return site.redirect(f"{answer.back}{separator}{stored_answers.DONE}={token}{place}")
     return site.redirect(f"/{at}?answer={token}" if starts and answer.form else f"/answers/{token}")
 
 

@@ -85,8 +85,8 @@ def routes(site: Site) -> list[Route]:
             visit, "decisions.html", lambda tx: _build_page(tx, query, visit, site.speeches)
         )
 
-    # Votes have pages of their own.
-    pieces = [kind for kind in PieceKind if kind is not PieceKind.VOTE]
+    # Votes and updates have pages of their own.
+    pieces = [kind for kind in PieceKind if kind not in (PieceKind.VOTE, PieceKind.UPDATE)]
     return [
         Route("/decisions", decisions),
         *(Route(f"/{kind}s/{{number:int}}", _show_piece(site, kind)) for kind in pieces),

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime, time, timedelta
+from datetime import datetime, time
 from itertools import islice
 from zoneinfo import ZoneInfo
 
 from starlette.routing import Route
 
-from adapters.text.times import format_day, format_day_of, format_distance
+from adapters.text.times import format_day, format_distance
 from adapters.web.pages.new_vote import list_doors
-from adapters.web.pages.report import TONES, describe_progress, find_working_group
+from adapters.web.pages.report import describe_progress, find_working_group
+from adapters.web.parts.posts import PAGE, format_age, list_posts, read_before
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
@@ -19,26 +20,21 @@ from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEA
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.groups.outputs import Output
-from bot.domain.groups.updates import Update
-from bot.domain.spelling import read_number
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
 from bot.facts.people import name_organisation
 from bot.facts.votes import list_open_votes
-from bot.groups.cards import lifecycle, overview, updates
+from bot.groups.cards import lifecycle, overview
 from bot.groups.cards.joining import find_purpose
 from bot.groups.cards.mandates import choose_text
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Prose, plain
+from bot.views import plain
 from bot.votes.cards import endorsements
 
-MOST_NEWS, MOST_OUTPUTS, MOST_FACES = 6, 3, 5
-LINES, CHARACTERS = 12, 900
-"""How much of an update the page shows."""
-RECENT = timedelta(days=7)
-"""Newer posts say how long ago they were written, older ones on which day."""
+MOST_OUTPUTS = 3
+MOST_FACES = 5
 
 Measure = tuple[str, int, int]
 """A bar: its meaning in words, and its done and late parts in per cent of its length."""
@@ -85,7 +81,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "limit": LIMIT,
         "channels": len(tx.conversations.followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
-        **_list_news(tx, group, visit, runs=runs),
+        **_list_news(tx, group, visit),
         "call": call,
         "call_is_in": format_distance(call.starts_at, tx.now, speech.language) if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
@@ -98,64 +94,22 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     }
 
 
-def _list_news(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
+def _list_news(tx: Transaction, group: Group, visit: Visit) -> Content:
     """A page of updates, newest first. The first page also has the latest outputs."""
-    before = read_number(visit.query.get("before", ""))
-    latest = tx.updates.list_latest(group.id, MOST_NEWS + 1, before or None, with_news=True)
-    visible = (update for update in latest[:MOST_NEWS] if update.hidden or update.withdrawn_at is None)
+    before = read_before(visit)
+    latest = tx.updates.list_latest(group.id, PAGE + 1, before, with_news=True)
+    news = list_posts(tx, latest, visit, names_group=False)
     outputs = () if before else tx.outputs.list_latest(group.id)[:MOST_OUTPUTS]
-    news = [
-        *(_describe_update(tx, update, visit, runs=runs) for update in visible),
-        *(_describe_output(tx, output, visit) for output in outputs),
-    ]
-    return {
-        "news": sorted(news, key=lambda post: post["at"], reverse=True),
-        "older": latest[MOST_NEWS - 1].id if len(latest) > MOST_NEWS else 0,
-    }
-
-
-def _describe_update(tx: Transaction, update: Update, visit: Visit, *, runs: bool) -> Content:
-    speech, is_shown = visit.speech, update.withdrawn_at is None
-    is_own = visit.member is not None and update.member_id == visit.member.id
-    content = updates.render_content(tx, update, speech)
-    excerpt = [
-        part.cut(lines=LINES, characters=CHARACTERS) if isinstance(part, Prose) else part for part in content
-    ]
-    home = update.author_organisation_id
-    about = (
-        name_organisation(tx, home) if home else updates.name_source(tx, update, speech),
-        _format_age(update.posted_at, tx.now, visit),
-        speech.words("edited") if update.version > 1 else "",
-    )
-    return {
-        "at": update.posted_at,
-        "number": update.id,
-        "author": tx.people.member(update.member_id).name,
-        "about": " · ".join(filter(None, about)),
-        "report": updates.name_update(tx, update, speech) if update.is_report else "",
-        "tone": TONES.get(update.state, "") if is_shown else "",
-        "content": excerpt,
-        "has_more": is_shown and (excerpt != content or update.is_report),
-        "edits": is_shown and is_own,
-        "hides": is_shown and runs and not is_own,
-    }
+    posts = [*news["posts"], *(_describe_output(tx, output, visit) for output in outputs)]
+    return news | {"posts": sorted(posts, key=lambda post: post["at"], reverse=True)}
 
 
 def _describe_output(tx: Transaction, output: Output, visit: Visit) -> Content:
     return {
         "at": output.latest.at,
-        "about": _format_age(output.latest.at, tx.now, visit),
+        "about": format_age(output.latest.at, tx.now, visit),
         "content": endorsements.render_output(tx, output, visit.speech, HERE),
     }
-
-
-def _format_age(at: datetime, now: datetime, visit: Visit) -> str:
-    language = visit.speech.language
-    if now - at < timedelta(minutes=1):
-        return visit.speech.words("just now")
-    return (
-        format_distance(at, now, language) if now - at < RECENT else format_day_of(at, visit.zone, language)
-    )
 
 
 def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Speech) -> Content:

@@ -1,8 +1,8 @@
-"""A member's home page: waiting votes by deadline, duties, and everything else below."""
+"""A member's home page: waiting votes by deadline, duties, the news of their groups, and what comes up."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
 from functools import partial
 from urllib.parse import urlencode
@@ -15,12 +15,17 @@ from adapters.text.times import format_distance
 from adapters.web import unsent_forms
 from adapters.web.pages import fewer_mails
 from adapters.web.pages.answer import redirect_to_answer
+from adapters.web.parts.posts import PAGE, list_posts, read_before
 from adapters.web.parts.vote_panel import list_panels, select_waiting
 from adapters.web.site import Site
 from adapters.web.submissions import build_unsent_answer, open_link
 from adapters.web.visits import HERE, Content, Visit
+from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
+from bot.domain.groups.calls import Call
+from bot.domain.groups.groups import OVER, Group
 from bot.domain.people.people import Member
+from bot.domain.text_limits import LIMIT
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
@@ -39,7 +44,9 @@ from bot.votes.new_votes import list_askable_groups, may_start
 
 FRESH = timedelta(weeks=2)
 """How long a result counts as news."""
-MOST_RESULTS, MOST_POLLS = 3, 5
+MOST_RESULTS = 3
+MOST_POLLS = 5
+MOST_CALLS = 2
 
 
 def routes(site: Site) -> list[Route]:
@@ -74,9 +81,17 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
     claim = None if visit.sees else find_claim(tx, member)
     awaited = render_waiting(tx, claim, speech) if claim else None
     calm = awaited.title if awaited else speech.words("Nothing to do")
+    own = tx.memberships.list_group_ids(member.id) if visit.sees else set()
+    open_groups = (g for g in tx.groups.all() if g.state not in OVER and g.kind is not GroupKind.PLENARY)
+    groups = [group for group in open_groups if group.id in own]
     return {
         "heading": heading if number else calm,
         "awaited": awaited,
+        "is_older": read_before(visit) is not None,
+        "groups": _list_groups(tx, groups, speech),
+        "limit": LIMIT,
+        "news": render_part(lambda: _list_news(tx, groups, visit), None) if groups else None,
+        "calls": render_part(lambda: _list_calls(tx, groups, speech), []),
         **select_waiting(open_votes, speech),
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": duties,
@@ -87,7 +102,7 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
         "meeting": render_part(lambda: _describe_meeting(tx, member, visit, duties, busy=number > 0), None),
         "starts": may_start(asker),
         "asks": bool(list_askable_groups(tx, asker)),
-        "more": () if awaited else _list_buttons(visit, duties, several=len(waiting) > 1),
+        "more": () if awaited else _list_buttons(visit, several=len(waiting) > 1),
         "fingerprint": fingerprint_home(tx, member, (panel["number"] for panel in open_votes)),
     }
 
@@ -99,6 +114,26 @@ def fingerprint_home(tx: Transaction, member: Member, open_votes: Iterable[int])
     newest = max((*sent, *asked), default=None)
     numbers = "-".join(map(str, sorted(open_votes)))
     return f"{numbers or 'none'}_{int(newest.timestamp()) if newest else 0}"
+
+
+def _list_groups(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[tuple[str, str, Spans]]:
+    """The slug, the name and the size of each group."""
+    sizes = tx.memberships.count_people([group.id for group in groups])
+    return [
+        (g.slug, g.name_in(speech.language), speech.count("{count} person", "{count} people", sizes[g.id]))
+        for g in groups
+    ]
+
+
+def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Content:
+    latest = tx.updates.list_of_groups([group.id for group in groups], PAGE + 1, read_before(visit))
+    return list_posts(tx, latest, visit, names_group=True)
+
+
+def _list_calls(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[tuple[Call, str]]:
+    """The next calls, each with its name."""
+    calls = tx.calls.list_coming([group.id for group in groups])[:MOST_CALLS]
+    return [(call, speech.words("{group}’s call", group=tx.groups.get(call.group_id))) for call in calls]
 
 
 def _render_polls(tx: Transaction, member: Member, speech: Speech) -> list[Card]:
@@ -147,15 +182,13 @@ def _has_button(duties: Iterable[Card], command: str) -> bool:
     return any(button.command == command for card in duties for button in card.buttons)
 
 
-def _list_buttons(visit: Visit, duties: Iterable[Card], *, several: bool) -> tuple[Button, ...]:
+def _list_buttons(visit: Visit, *, several: bool) -> tuple[Button, ...]:
     speech = visit.speech
     if visit.member and visit.member.organisation_id is None:
         return (speech.button("My organisation", "organisation"), speech.button("Help", "help"))
     at_once = (speech.button("Vote on all", "fill"),) if several else ()
-    update = () if _has_button(duties, "update") else (speech.button("Write an update", "update"),)
     return (
         *at_once,
-        *update,
         speech.button("What is new", "catch up"),
         speech.button("Actions", "actions"),
         speech.button("Help", "help"),

@@ -173,7 +173,7 @@ class Browser:
                 else:
                     self.cookies.pop(name, None)
         if follow and page.status == 303:
-            return self.get(page.headers["location"], accept_language=self.language)
+            return self.get(page.headers["location"].partition("#")[0], accept_language=self.language)
         return page
 
     def says(self, words: str) -> Page:
