@@ -208,7 +208,8 @@ class _Reader(HTMLParser):
 
     def _end_cell(self) -> None:
         """Words outside the cells, such as a caption, go above the table."""
-        self._end_line()
+        self._end_words()
+        self._item = ProseLine(())
         table = self._tables[-1]
         lines = join_lines(self._lines)
         if table.cell:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from adapters.teams.lines import Block, render_heading, render_line
 from adapters.teams.tables import fits_phone, render_facts, render_grid
 from adapters.text.blocks import draw_lines, show_hosts
-from bot.domain.prose import Lines, ProseLine, Run
+from bot.domain.prose import Lines, ProseLine, Run, split_tables
 
 EMPTY_CELL = (Run("–"),)
 
@@ -26,32 +26,26 @@ def write_prose(lines: Lines, *, is_compact: bool) -> list[Block]:
     return blocks
 
 
-def _split_parts(lines: Lines) -> Iterator[list[ProseLine]]:
+def _split_parts(lines: Lines) -> Iterator[Lines]:
     """The rows of each table together, and every other line alone."""
-    part: list[ProseLine] = []
-    for line in lines:
-        if part and not (line.is_row and part[-1].is_row and not line.gap):
-            yield part
-            part = []
-        part.append(line)
-    if part:
-        yield part
+    for passage in split_tables(lines):
+        yield from [passage] if passage[0].is_row else ((line,) for line in passage)
 
 
-def _render_part(part: Sequence[ProseLine], *, is_compact: bool) -> list[Block]:
+def _render_part(part: Lines, *, is_compact: bool) -> list[Block]:
     """Markers are text, because Teams would number the items of a list again."""
     if part[0].is_heading:
         return render_heading(show_hosts(part[0].runs), "Default")
     if len(part) > 1 and not is_compact:
         return _render_table(part)
-    lines = [row.inline for row in part] if part[0].is_row else draw_lines((part[0],))
-    first, *others = (block for runs in lines for block in render_line(show_hosts(runs), {}))
+    first, *others = (block for runs in draw_lines(part) for block in render_line(show_hosts(runs), {}))
     return [first, *(block | {"spacing": "None"} for block in others)]
 
 
-def _render_table(lines: Sequence[ProseLine]) -> list[Block]:
-    header, *rows = ([show_hosts(cell) for cell in line.cells] for line in lines)
+def _render_table(lines: Lines) -> list[Block]:
+    header, *rows = (tuple(map(show_hosts, line.cells)) for line in lines)
     if fits_phone([header, *rows]):
         return [render_grid(header, rows)]
     # Facts leave out an empty cell with its label, and a member's first row need not be a header.
-    return [block for row in rows for block in render_facts(header, [cell or EMPTY_CELL for cell in row])]
+    filled = (tuple(cell or EMPTY_CELL for cell in row) for row in rows)
+    return [block for row in filled for block in render_facts(header, row)]

@@ -18,6 +18,7 @@ from bot.requests import LONGEST_LINE, Written
 from bot.views import Prose
 
 LONGEST_HTML = 2 * LONGEST_LINE  # Teams sends messages of up to 100 KB
+MOST_TAGS = 10_000  # more would keep others waiting for seconds
 LONGEST_QUOTE = 40  # characters by which we name a quoted message
 
 _SHAPE = re.compile(r"<(?!/?(?:div|span|at)\b)|schema\.skype\.com/(?!Mention)")
@@ -72,7 +73,7 @@ def _read_shape(html: str, attachments: Sequence[Json], tags: Mapping[str, str],
             html = _insert_forwarded(html, forwarded, as_text(attachment.get("id")))
         else:
             others.append(attachment)
-    if len(html) > LONGEST_HTML:
+    if len(html) > LONGEST_HTML or html.count("<") > MOST_TAGS:
         return Shape((), (*_list_files(others, Reading()), Run("")))
     reading = read_html(html, tags) if is_needed or _SHAPE.search(html) else Reading()
     return Shape(reading.lines, tuple(_list_files(others, reading)), _BEYOND_TEXT.search(html) is not None)

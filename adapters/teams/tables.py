@@ -8,22 +8,21 @@ from dataclasses import replace
 from adapters.teams.lines import Block, render_line
 from adapters.teams.markdown import can_escape, write_line
 from adapters.teams.spans import SpanWriter
-from bot.domain.prose import Run
+from bot.domain.prose import Cells, Run, find_figures, join_words
 from bot.views import Table
 
 LINE = 34  # characters in the width of a phone
 GAP = 2  # between two columns, in characters
 
 Cell = tuple[Run, ...]
-Row = Sequence[Cell]
 
 
 def write_table(table: Table, writer: SpanWriter) -> Iterator[Block]:
     """Renders one of our tables; nothing without a header."""
     if not table.header:
         return
-    header = [writer.list_runs((label,), table.language) for label in table.header]
-    rows = [[writer.list_runs(cell, table.language) for cell in row] for row in table.rows]
+    header = tuple(writer.list_runs((label,), table.language) for label in table.header)
+    rows = [tuple(writer.list_runs(cell, table.language) for cell in row) for row in table.rows]
     if fits_phone([header, *rows]):
         yield render_grid(header, rows)
         return
@@ -31,21 +30,20 @@ def write_table(table: Table, writer: SpanWriter) -> Iterator[Block]:
         yield from render_facts(header, row)
 
 
-def fits_phone(rows: Sequence[Row]) -> bool:
+def fits_phone(rows: Sequence[Cells]) -> bool:
     return sum(_measure_widths(rows)) <= LINE
 
 
-def render_grid(header: Row, rows: Sequence[Row]) -> Block:
-    return {
-        "type": "Table",
-        "columns": [{"width": width} for width in _measure_widths([header, *rows])],
-        "rows": [_render_row(row) for row in ([*map(_make_bold, header)], *rows)],
-    }
+def render_grid(header: Cells, rows: Sequence[Cells]) -> Block:
+    cells = [tuple(map(_make_bold, header)), *rows]
+    sides = ({"horizontalCellContentAlignment": "Right"} if right else {} for right in find_figures(cells))
+    columns = [{"width": width, **side} for width, side in zip(_measure_widths(cells), sides, strict=True)]
+    return {"type": "Table", "columns": columns, "rows": [*map(_render_row, cells)]}
 
 
-def render_facts(header: Row, row: Row) -> list[Block]:
+def render_facts(header: Cells, row: Cells) -> list[Block]:
     """Each filled cell after its label. Facts are Markdown, so some rows must be lines instead."""
-    pairs = [(label, cell) for label, cell in zip(header, row, strict=True) if _join_words(cell).strip()]
+    pairs = [(label, cell) for label, cell in zip(header, row, strict=True) if join_words(cell).strip()]
     if not pairs:
         return []
     if all(can_escape(label) and can_escape(cell) for label, cell in pairs):
@@ -56,9 +54,9 @@ def render_facts(header: Row, row: Row) -> list[Block]:
     return [first | {"separator": True}, *(block | {"spacing": "None"} for block in others)]
 
 
-def _measure_widths(rows: Sequence[Row]) -> list[int]:
+def _measure_widths(rows: Sequence[Cells]) -> list[int]:
     """Gives each column space for its longest word, and the rest of the line to columns that would wrap."""
-    columns = [[*map(_join_words, cells)] for cells in zip(*rows, strict=True)]
+    columns = [[*map(join_words, cells)] for cells in zip(*rows, strict=True)]
     widths = [max(map(len, " ".join(texts).split()), default=1) + GAP for texts in columns]
     left = LINE - sum(widths)
     for at, texts in enumerate(columns):
@@ -68,14 +66,10 @@ def _measure_widths(rows: Sequence[Row]) -> list[int]:
     return widths
 
 
-def _join_words(cell: Cell) -> str:
-    return "".join([run.text for run in cell])
-
-
 def _make_bold(cell: Cell) -> Cell:
     return tuple(replace(run, bold=True) for run in cell)
 
 
-def _render_row(cells: Row) -> Block:
+def _render_row(cells: Cells) -> Block:
     blocks = [{"type": "TableCell", "items": render_line(cell, {})} for cell in cells]
     return {"type": "TableRow", "cells": blocks}

@@ -126,6 +126,7 @@ def test_headings_boxes_and_a_narrow_table_keep_their_shape() -> None:
 
     heading, _, _, first, second = card["body"]
     assert (heading["style"], first["type"], second["type"]) == ("heading", "Table", "Table")
+    assert [column.get("horizontalCellContentAlignment") for column in first["columns"]] == [None, "Right"]
     assert text_of(card).splitlines()[:6] == [
         "Stock", "☑ counted", "☐ sent", "Depot | Pallets", "Goma (example.org) | 120", "  | 7",
     ]  # fmt: skip

@@ -145,6 +145,10 @@ def test_whatever_is_not_kept_is_named_once(
     assert (written.line, list(written.files)) == ("News", files)
 
 
+def test_a_message_with_too_many_elements_is_named_and_not_cut() -> None:
+    assert choose("<p>a</p>" * 6000) == Written("", (), (Run(""),))
+
+
 def test_the_typed_line_has_the_cells_and_the_forwarded_words_but_no_quote(
     teams: Client, bot: Bot, ann: User
 ) -> None:
