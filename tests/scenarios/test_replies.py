@@ -20,7 +20,7 @@ PRICES = "https://example.org/d/7"
 
 def await_update(circle: Circle) -> None:
     until(lambda: circle.in_slack(NEWS) and circle.in_teams(NEWS))
-    circle.town.settle()
+    circle.town.rests()
 
 
 def read_threads(circle: Circle) -> tuple[str, str]:
@@ -45,6 +45,7 @@ def test_an_author_in_teams_hears_of_a_reply_in_slack_and_answers_it(stage: Town
     until(lambda: "I read it in May" in read_threads(circle)[1])
     stage.later(seconds=601)
     until(lambda: f"{circle.slack.name} replied to your update" in circle.teams.reads()[-1])
+    stage.rests()
     assert "Post this reply?" in circle.teams.writes("Thank you, I will send it on Monday.")
     assert "Your reply is posted" in circle.teams.presses("Post the reply")
     until(lambda: all("send it on Monday" in thread for thread in read_threads(circle)))
