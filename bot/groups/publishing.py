@@ -183,7 +183,6 @@ def send_report(
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
     _show_change(tx, report)
-    renew_notices(tx, report.id)
     _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
     renew_requests(tx, prompts.REPORT_DUE, group.id)
