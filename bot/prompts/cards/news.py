@@ -114,11 +114,12 @@ def _describe_closed(_: Transaction, vote: Vote, speech: Speech) -> Spans:
 
 
 def _name_vote(vote: Vote, speech: Speech) -> Spans:
-    return (speech.prose(quote_plain(plain(questions.say_numbered_question(vote, speech)))).excerpt(LONGEST),)
+    return (_shorten(plain(questions.say_numbered_question(vote, speech)), speech),)
 
 
 def _describe_decision(_: Transaction, decision: Entry, speech: Speech) -> Spans:
-    return (f"{decision.reference} ", speech.prose(decision.text).excerpt(LONGEST))
+    markdown = decision.text if decision.is_markdown(decision.version) else quote_plain(decision.text)
+    return (f"{decision.reference} ", speech.prose(markdown).excerpt(LONGEST))
 
 
 def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
@@ -128,9 +129,13 @@ def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Sp
         if action.done_at
         else speech.say("{owner}, until {at}", owner=name, at=action.due_at)
     )
-    return (*name_action(action, speech, speech.prose(action.text).excerpt(LONGEST)), " — ", *words)
+    return (*name_action(action, speech, _shorten(action.text, speech)), " — ", *words)
 
 
 def _describe_output(_: Transaction, output: Output, speech: Speech) -> Spans:
     address = output.latest.url
     return speech.say("Published: {title}", title=Link(output.title, address) if address else output.title)
+
+
+def _shorten(words: str, speech: Speech) -> str:
+    return speech.prose(quote_plain(words)).excerpt(LONGEST)
