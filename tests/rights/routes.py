@@ -109,6 +109,7 @@ BOARD = (
 HOME = (
     page("/chat", 'name="text"', SIGNED_IN),
     part("/chat", c.OPEN_VOTE, CONFIRMED),
+    part("/chat", c.UPDATE, IN_GROUP),
     part('/chat?press=["votes"]', c.OPEN_VOTE, CONFIRMED),
     form("/chat", {"text": "update training: We are ready."}, "updates", IN_GROUP),
     form("/chat", {"text": "vote {open_vote} yes"}, "ballots", DELEGATE),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 
 import pytest
 
@@ -25,6 +26,15 @@ def post(site: Website, text: str) -> int:
         return tx.updates.add(find_group(tx).id, author.id, expect(author.organisation_id), text, None).id
 
     return site.run(add)
+
+
+def add_replies(site: Website, number: int, texts: Iterable[str]) -> None:
+    def add(tx: Transaction) -> None:
+        reader = tx.people.find_by_name(READER)[0]
+        for text in texts:
+            tx.remarks.add_reply(number, reader.id, reader.organisation_id, text)
+
+    site.run(add)
 
 
 def reply(browser: Browser, page: Page, number: int, text: str) -> Page:
@@ -96,8 +106,7 @@ def test_long_updates_are_on_several_small_pages(site: Website, path: str, text:
     ana = site.member(READER)
     for step in range(8):
         number = post(site, f"Step {step}.\n\n{text}")
-        for answer in range(4 * (step % 2)):
-            ana.says(f"reply update {number} Answer {answer}. {STORY[:1400]}")
+        add_replies(site, number, [STORY[:1500]] * 4 * (step % 2))
 
     pages = [ana.get(path)]
     while older := re.search(r'href="([^"]*)">Older news', pages[-1].html):
@@ -110,8 +119,7 @@ def test_long_updates_are_on_several_small_pages(site: Website, path: str, text:
 def test_an_updates_page_leads_through_all_of_its_replies(site: Website) -> None:
     number = post(site, STORY)
     ana = site.member(READER)
-    for answer in range(30):
-        ana.says(f"reply update {number} Answer {answer}. {STORY[:1400]}")
+    add_replies(site, number, (f"Answer {answer}. {STORY[:1400]}" for answer in range(30)))
     assert f'/updates/{number}">30 replies' in ana.get("/chat").html
 
     pages = [ana.get(f'/chat?press=["read-update","{number}"]')]
@@ -143,7 +151,7 @@ def test_the_page_of_a_report_leads_through_its_updates(site: Website) -> None:
 
 def test_visitors_read_neither_an_update_nor_a_reply(site: Website) -> None:
     number = post(site, "Call 555 0100.")
-    site.member(READER).says(f"reply update {number} Or 555 0199.")
+    add_replies(site, number, ["Or 555 0199."])
 
     for path in (*PAGES, f"/updates/{number}", f"/groups/training?before={number + 1}", "/"):
         assert "555 01" not in site.visitor().get(path).html
