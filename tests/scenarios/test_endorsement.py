@@ -163,7 +163,7 @@ def test_an_endorsement_is_missed_declined_withdrawn_and_over(stage: Town) -> No
     assert f"{SHARED} Up for endorsement" not in voters[1].says("show procurement everything")
     for answer in (voters[1].says("groups"), voters[1].says("updates")):
         assert endorsed in answer
-    until(lambda: endorsed in _channel(stage))
+    until(lambda: "The module was tested in Dakar." in _channel(stage))
     _ends(stage, lead, day)
 
 
