@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.rigs.finding import find_in
-from tests.scenarios.people import Person, told
+from tests.scenarios.people import Person, sure, told
 from tests.scenarios.town import Town
 
 FORM = "https://forms.example.org/apply"
@@ -45,7 +45,7 @@ def test_a_hidden_update_leaves_the_weeks_news(stage: Town) -> None:
     stage.later(days=4, hours=3)
     told(reader, "Training this week", "driver was arrested")
 
-    assert "Hidden" in lead.says(f"hide update {number} It puts a person at risk.")
+    assert "Hidden" in sure(lead, lead.says(f"hide update {number} It puts a person at risk."))
     stage.later(hours=1)
     stage.rests()
 
