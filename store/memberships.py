@@ -42,9 +42,9 @@ class Memberships(Subject):
 
     def count_people(self, group_ids: Collection[int]) -> Mapping[int, int]:
         """How many people each of these groups has now."""
-        count = select(memberships.c.group_id, func.count(memberships.c.member_id.distinct()))
+        count = select(memberships.c.group_id, func.count(memberships.c.member_id.distinct()).label("people"))
         held = count.where(memberships.c.group_id.in_(group_ids), memberships.c.until.is_(None))
-        return dict(self._sql.execute(held.group_by(memberships.c.group_id)).all())
+        return {row.group_id: row.people for row in self._sql.execute(held.group_by(memberships.c.group_id))}
 
     def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
         """Memberships that ended at `since` or later, in the order of their end."""

@@ -94,7 +94,7 @@ def describe_reply(
 ) -> Content:
     """A list cuts a long reply, and only has buttons for its author."""
     speech = visit.speech
-    content = [render_text(reply, speech)]
+    content: list[Element] = [render_text(reply, speech)]
     shown = fit_content(content, REPLY_ROOM, weigh_html) if is_listed else content
     has_buttons = not is_listed or reply.member_id == expect(visit.member).id
     rows = render_buttons(reply, speech, actor, update.group_id) if has_buttons else ()
