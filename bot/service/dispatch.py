@@ -235,7 +235,7 @@ class Dispatcher:
                 ]
                 return note_left_out(ctx, answer_unknown(request, nearest, ctx.speech))
             reply = run_reading(ctx, self.registry.keywords)
-            is_read_here = ctx.in_chat and (not ctx.has_pages or command.name == "read-update")
+            is_read_here = ctx.in_chat and (not ctx.has_pages or command.name in ("updates", "read-update"))
             if isinstance(reply, Reply) and command.reads and is_read_here:
                 return show_in_parts(ctx, reply)
             return reply

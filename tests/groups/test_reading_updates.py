@@ -13,6 +13,7 @@ from adapters.teams.render import render_view, summarise_view
 from adapters.teams.spans import Reader
 from bot.domain.groups.groups import Role
 from bot.groups.cards.update_lists import PAGE
+from bot.requests import IN_PLACE, Args
 from bot.views import Button, Card
 from tests.rigs.office import WORDS
 from tests.rigs.room import DAY, Room, words
@@ -83,6 +84,7 @@ def test_channel_and_lists_count_the_replies(room: Room) -> None:
     assert "So can I." in repr(room.office.presses("lead", room.office.chats("lead", "updates"), "2 replies"))
 
 
+@pytest.mark.slow
 def test_read_all_goes_on_in_parts_if_one_message_is_too_small(room: Room) -> None:
     room.says("ana", "update training: " + "\n".join(f"- w{n}" for n in range(400)))
 
@@ -129,6 +131,7 @@ def test_no_platform_has_to_cut_a_list_of_long_updates(room: Room, text: str) ->
         assert {"Older updates", "Older news", "Read all"} & set(list_labels(card)), command
 
 
+@pytest.mark.slow
 def test_older_updates_lead_through_all_of_a_group_once(room: Room) -> None:
     room.office.joins("ana", Role.REPRESENTATIVE, group="procurement")
     for number in range(8):
@@ -178,3 +181,13 @@ def test_keep_it_puts_the_update_back_in_place_of_the_question(room: Room) -> No
 
     assert "Tested in Dakar." in words(kept.body)
     assert list_labels(kept) == ["Reply", "Edit", "Withdraw"]
+
+
+def test_keep_it_in_an_old_question_shows_only_its_update(room: Room) -> None:
+    room.says("ana", "update training: Earlier.")
+    room.says("ana", "update training: Tested in Dakar.")
+    args = Args.from_names({"group": "training", "before": "3", IN_PLACE: "yes"})
+
+    kept = room.office.chats("ana", Button("Keep it", "updates", args.to_button()))
+
+    assert words(kept.body)[1:] == ["Tested in Dakar."]
