@@ -586,7 +586,7 @@ prompts:
     whom: voters
   update-due:                         # leads whose group has no update for the meeting yet
     about: update
-    before: [8 weeks, 4 weeks, 2 weeks, 1 week]
+    before: [8 weeks, 4 weeks, 16 days, 1 week]
     whom: leads
     then: [co-lead, focal-point, secretary]  # one more with each prompt after two unanswered ones
   registration-due:                   # everybody whose organisation has not said whether it comes
