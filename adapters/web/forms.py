@@ -22,7 +22,7 @@ LARGEST_RETURNED = 4 * LARGEST
 MOST_FIELDS = 1000
 _ONCE = re.compile(r"[0-9a-f]{16}")
 _OF_PAGE = ("token", "once", "at", "back")
-_TICK = re.compile(r"tick-[0-9]+-(.*)", re.DOTALL)
+_TICK = re.compile(r"(tick|except)-[0-9]+-(.*)", re.DOTALL)
 
 
 def is_too_long(request: HttpRequest) -> bool:
@@ -96,6 +96,7 @@ def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
     """Merges hidden values, inputs and ticked boxes, in this order.
 
     Boxes are called tick-NUMBER-FIELD, so that their names are unique. Each adds its value to the field.
+    A box called except-NUMBER-FIELD takes its value out of the field instead.
     """
     carried = {name.removeprefix("arg-"): value for name, value in form.items() if name.startswith("arg-")}
     filled = {
@@ -105,7 +106,8 @@ def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
     }
     for name, value in form.items():
         if tick := _TICK.fullmatch(name):
-            filled[tick[1]] = ",".join(filter(None, (filled.get(tick[1]), value)))
+            others = [other for other in filled.get(tick[2], "").split(",") if other != value]
+            filled[tick[2]] = ",".join(filter(None, (*others, value if tick[1] == "tick" else "")))
     return read_values(carried | filled)
 
 

@@ -40,7 +40,7 @@ def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting) -> bool:
 def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
     """The groups that have something to report. At meetings from before reports, any update was enough."""
     reports = (report for report in tx.updates.list_reports(meeting_id) if report.withdrawn_at is None)
-    return {report.group_id for report in reports if report.text or not report.is_report}
+    return {report.group_id for report in reports if not (report.is_report and report.is_nothing)}
 
 
 def suggest_items(tx: Transaction, meeting_id: int) -> None:

@@ -65,6 +65,13 @@ def list_attached(tx: Transaction, report: Update) -> list[Update]:
     return [update for update in posted if update.id not in report.left_out]
 
 
+def find_covering_report(tx: Transaction, update: Update) -> Update | None:
+    """The report for the first meeting after an update."""
+    later = (m for m in tx.meetings.all() if m.starts_at > update.posted_at and m.dropped_at is None)
+    meeting = next(later, None)
+    return tx.updates.find_report(update.group_id, meeting.id) if meeting else None
+
+
 def find_reported_meeting(tx: Transaction, report: Update) -> Meeting | None:
     """The meeting of a report; None for a withdrawn one, and for an update that stands in for a report."""
     is_shown = report.is_report and report.withdrawn_at is None
@@ -138,7 +145,13 @@ def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membersh
 
 
 def is_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
-    """The same for one member."""
+    """Whether somebody is in a group and has not written there since an instant."""
+    is_in = group.id in tx.memberships.list_group_ids(member.id)
+    return is_in and member.id not in tx.updates.list_writers(group.id, since)
+
+
+def _speaks_for_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
+    """Whether `list_silent` has a member."""
     held = {m.role: m.organisation_id for m in tx.memberships.of_member(member.id) if m.group_id == group.id}
     home = held.get(Role.REPRESENTATIVE)
     return home is not None and LEADING.isdisjoint(held) and not tx.updates.has_written(group.id, home, since)
@@ -152,4 +165,4 @@ def list_collecting_groups(tx: Transaction, meeting: Meeting) -> list[Group]:
 def list_groups_without_news(tx: Transaction, member: Member, meeting: Meeting) -> list[Group]:
     """The groups whose report lacks news from a member's organisation."""
     groups = list_collecting_groups(tx, meeting)
-    return [group for group in groups if is_silent(tx, group, member, find_period_start(tx, group, meeting))]
+    return [g for g in groups if _speaks_for_silent(tx, g, member, find_period_start(tx, g, meeting))]

@@ -153,6 +153,9 @@ NEWS_ASKED = PromptKind(
     waits=True,
 )
 REPORT_TROUBLE = PromptKind("report-trouble", report_messages.render_trouble, waits=True)
+UPDATE_COPIED = PromptKind(
+    "update-copied", report_messages.render_copied, afterwards=report_messages.render_copy_gone
+)
 UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from bot.commands.context import AGAIN, Context
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import TROUBLED, SavedReport, discards
 from bot.domain.groups.updates import ReportContent, Update, UpdateKind
@@ -17,20 +18,21 @@ from bot.facts.channels import show_in_channels
 from bot.facts.groups import (
     find_lead,
     list_focal_point_ids,
+    list_lead_ids,
     list_member_ids,
     list_representative_ids,
     list_roles,
 )
 from bot.facts.meetings import find_coming_meeting, is_asked_for
 from bot.facts.news import renew_weekly_news
-from bot.facts.prompts import renew_requests, tell
-from bot.facts.reports import list_groups_without_report
+from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.facts.reports import find_covering_report, find_reported_meeting, list_groups_without_report
 from bot.groups import prompts
 from bot.groups.cards.reports import render_content, render_saved
 from bot.groups.chat_updates import DELETED
 from bot.groups.lifecycle import wake_group
 from bot.groups.replies import renew_notices
-from bot.groups.report_drafts import list_saved
+from bot.groups.report_drafts import has_copying_draft, list_copied, list_copying_reports, list_saved
 from bot.ports import Transaction
 
 _REPLACED = "replaces"
@@ -47,23 +49,23 @@ def post_update(
             return latest
     update = add_update(ctx, group, text, objective, origin)
     _announce_update(ctx, update)
+    _renew_report(ctx.tx, update)
     return update
 
 
 def add_update(
     ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
 ) -> Update:
-    """Stores an update, and ends the requests for news to its organisation."""
+    """Stores an update, and ends the requests for news that it answers."""
     tx = ctx.tx
     meeting = ctx.tx.meetings.next()
     home = ctx.own_organisation().id
     update = tx.updates.add(
         group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
     )
-    colleagues = list_representative_ids(tx, group.id, home)
-    renew_requests(tx, prompts.NEWS_ASKED, group.id, colleagues)
+    renew_requests(tx, prompts.NEWS_ASKED, group.id, [ctx.member.id])
     if coming := find_coming_meeting(tx):
-        renew_requests(tx, prompts.NEWS_DUE, coming.id, colleagues)
+        renew_requests(tx, prompts.NEWS_DUE, coming.id, list_representative_ids(tx, group.id, home))
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
 
@@ -79,6 +81,8 @@ def edit_update(ctx: Context, update: Update, text: str, objective: int | None) 
 
 def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> None:
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
+    if meeting := find_reported_meeting(ctx.tx, update):
+        _renew_copy_messages(ctx.tx, ctx.tx.groups.get(update.group_id), meeting)
     ctx.tx.updates.withdraw(update.id, hidden)
     _show_change(ctx.tx, update)
     noun = "report" if update.is_report else "update"
@@ -88,6 +92,34 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     if update.is_report:
         renew_requests(ctx.tx, prompts.REPORT_DUE, update.group_id)
         renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
+    else:
+        _tell_of_copies(ctx.tx, expect(ctx.tx.updates.get(update.id)))
+
+
+def _renew_report(tx: Transaction, update: Update) -> None:
+    """Edits the messages that count an update among those of a report, or show it in place of one."""
+    if update.meeting_id:
+        tx.slots.touch(join_key("digest", update.meeting_id))
+    if not update.is_report and (report := find_covering_report(tx, update)):
+        tx.slots.touch(Key.UPDATE.of(report.id))
+        renew_requests(tx, prompts.REPORT_DUE, report.group_id)
+        renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
+
+
+def _tell_of_copies(tx: Transaction, gone: Update) -> None:
+    """Only the leads can take an update's words out of a stored text. Without leads, the secretariat can."""
+    if has_copying_draft(tx, gone) or list_copying_reports(tx, gone):
+        readers = list_lead_ids(tx, gone.group_id) or list_secretary_ids(tx)
+        tell(tx, join_key("update-copied", gone.id), prompts.UPDATE_COPIED, gone.id, readers)
+
+
+def _renew_copy_messages(tx: Transaction, group: Group, meeting: Meeting) -> None:
+    """Call it before the stored texts change."""
+    copied = (
+        update for saved in list_saved(tx, group, meeting) for update in list_copied(tx, group.id, saved)
+    )
+    for number in {update.id for update in copied if update.withdrawn_at}:
+        renew_requests(tx, prompts.UPDATE_COPIED, number)
 
 
 def _show_change(tx: Transaction, update: Update) -> None:
@@ -96,6 +128,7 @@ def _show_change(tx: Transaction, update: Update) -> None:
     renew_notices(tx, update.id)
     renew_weekly_news(tx, update)
     renew_requests(tx, prompts.JOINED, update.group_id)
+    _renew_report(tx, update)
 
 
 def keep_draft(
@@ -106,6 +139,7 @@ def keep_draft(
     if lost := [saved for saved in _list_lost(ctx, group, meeting, content, known) if saved.is_draft]:
         title = ctx.speech.words("Replace the draft of {group}’s report?", group=group)
         _confirm_loss(ctx, group, lost, content, title, ctx.speech.words("Replace the draft"))
+    _renew_copy_messages(ctx.tx, group, meeting)
     ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
 
 
@@ -121,7 +155,7 @@ def _confirm_sending(ctx: Context, group: Group, lost: Sequence[SavedReport], co
     if not all(saved.is_draft for saved in lost):
         title = speech.words("Replace {group}’s report?", group=group)
         yes = speech.words("Replace the report")
-    elif content.text:
+    elif not content.is_nothing:
         title = speech.words("Send this instead of {group}’s draft?", group=group)
         yes = speech.words("Send the report")
     else:
@@ -164,13 +198,14 @@ def send_report(
     """
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
-    if lost := _list_lost(ctx, group, meeting, content, known if content.text else ()):
+    if lost := _list_lost(ctx, group, meeting, content, () if content.is_nothing else known):
         _confirm_sending(ctx, group, lost, content)
     ctx.propose(
         ctx.speech.words("Send {group}’s report?", group=group),
         *render_content(content, ctx.speech),
         yes=ctx.speech.words("Send the report"),
     )
+    _renew_copy_messages(tx, group, meeting)
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
     if before and before.content == content:

@@ -23,6 +23,7 @@ from bot.groups.commands import (
     proposals,
     remark_changes,
     replies,
+    report_form,
     reports,
     reviews,
     roles,
@@ -110,6 +111,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, session_changes, sites,
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
-        persons, groups, trial, replies, remark_changes, thread_remarks, update_changes,
+        persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
     )  # fmt: skip
     return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

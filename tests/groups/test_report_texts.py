@@ -45,7 +45,6 @@ def list_texts(room: Room) -> list[str]:
             {"state": "on-track", "links": "https://x.test/a"},
             ReportContent("Nothing to report", ReportState.ON_TRACK, links=("https://x.test/a",)),
         ),
-        ({"state": "on-track"}, ReportContent("", ReportState.ON_TRACK)),
     ],
 )
 def test_a_report_without_news_keeps_everything_else(
@@ -135,7 +134,7 @@ def test_a_new_text_is_added_to_the_draft(room: Room, line: str) -> None:
 
 
 def test_a_new_text_that_does_not_fit_below_the_draft_asks_first(room: Room) -> None:
-    send(room, "eve", text="word " * 1199, keep="yes")
+    send(room, "eve", text="word " * 3999, keep="yes")
 
     question = room.office.asks("lead", *split_command("report training We met."))
 

@@ -15,8 +15,10 @@ from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
 from bot.requests import Args
-from bot.views import Button, Card, Form, Paragraph
+from bot.views import Button, Card, Form, Paragraph, Several
+from tests.groups.steps import save_form
 from tests.rigs.office import as_card, as_form, find_group
+from tests.rigs.outgoing import deliver
 from tests.rigs.room import DAY, Room, words
 
 
@@ -74,7 +76,7 @@ def add_eve(room: Room, roles: Mapping[str, Role]) -> None:
     room.office.do(join)
 
 
-def test_the_draft_has_the_updates_with_their_organisations_and_needs_only_a_state(room: Room) -> None:
+def test_a_report_needs_only_a_state_and_copies_no_update(room: Room) -> None:
     add_eve(room, {"training": Role.REPRESENTATIVE})
     room.says("eve", "update The pilot is finished.\n- 24 people\n- **Next:** Goma")
     room.says("eve", "update This one is wrong.")
@@ -82,7 +84,7 @@ def test_the_draft_has_the_updates_with_their_organisations_and_needs_only_a_sta
     room.says("eve", "update We can host a course.")
     request = expect(show_request(room, "update"))
     assert request.title.startswith("Training’s report is due on")
-    assert words(request.body)[0].startswith("I have a draft for you: 2 updates since")
+    assert words(request.body)[0].endswith(": 2 updates. Just say how the group is doing.")
     assert "training" not in list_presenting(room)
 
     assert "Say how the group is doing" in send(room)
@@ -90,37 +92,14 @@ def test_the_draft_has_the_updates_with_their_organisations_and_needs_only_a_sta
         send(room, state="needs-help", request="Two more hosts", links="https://files.example.org/a")
 
     (report,) = list_sent(room)
-    assert report.text == (
-        "- The pilot is finished. (Blue River)\n    - 24 people\n    - **Next:** Goma\n"
-        "- We can host a course. (Blue River)"
-    )
+    assert report.text == ""
     notice = room.shown(f"update:{report.id}")
     assert notice.title == "Training’s report: needs help"
-    assert "Asks the meeting for: Two more hosts" in words(notice.body)
+    assert words(notice.body) == ["2 updates", "Asks the meeting for: Two more hosts"]
+    assert [button.label for button in notice.buttons] == ["Read all", "Reply"]
     assert show_request(room, "update") is None
     assert "training" in list_presenting(room)
     assert "Report 4" in room.says("bob", "find hosts")
-
-
-def test_a_draft_takes_only_whole_updates_and_says_if_some_do_not_fit(room: Room) -> None:
-    for number in range(4):
-        room.says("ana", f"update Step {number}. {'x ' * 1200}")
-
-    text = next(field for field in open_form(room).inputs if isinstance(field, Paragraph))
-
-    assert [line[:8] for line in text.value.splitlines()] == ["- Step 2", "- Step 3"]
-    assert text.hint.startswith("Not all updates since")
-
-
-def test_a_draft_has_only_the_updates_since_the_last_meeting(room: Room) -> None:
-    room.says("ana", "update We met in spring.")
-    room.office.now = room.first.ends_at
-    room.says("ana", "update We met in autumn.")
-
-    draft = read_draft(open_form(room))
-
-    assert "autumn" in draft
-    assert "spring" not in draft
 
 
 def test_the_facts_are_added_and_stay_as_they_were_when_the_meeting_began(room: Room) -> None:
@@ -177,7 +156,7 @@ def test_a_report_changes_until_the_meeting_begins_and_keeps_its_versions(room: 
 
 
 @pytest.mark.parametrize(
-    "fields", [{"text": "x" * 6001}, {"request": "x" * 501}, {"links": "javascript:alert(1)"}, {"text": " "}]
+    "fields", [{"text": "x" * 20_001}, {"request": "x" * 501}, {"links": "javascript:alert(1)"}]
 )
 def test_a_report_with_a_wrong_value_is_refused(room: Room, fields: dict[str, str]) -> None:
     assert '"refused":true' in send(room, state="on-track", **{"text": "Fine.", **fields})
@@ -278,18 +257,12 @@ def test_a_lead_of_two_groups_must_name_the_group_of_a_typed_report(room: Room) 
     assert list_sent(room) == []
 
 
-def test_a_report_says_that_it_is_not_endorsed(room: Room) -> None:
-    room.reports("lead", "All is well.")
-
-    assert "Shared, not endorsed." in room.says("bob", "report training")
-
-
 def test_a_form_without_its_meeting_sends_nothing_and_opens_again(room: Room) -> None:
     room.says("ana", "update We met.")
 
     form = open_form(room, typed="send-report training")
 
-    assert "We met." in read_draft(form)
+    assert dict(form.args)["meeting"] == "1"
     assert list_sent(room) == []
 
 
@@ -333,7 +306,7 @@ def test_an_entered_report_names_no_organisation_and_counts_only_for_that_of_a_l
     room.reports("clerk", "It came by mail.", group)
     (report,) = list_sent(room)
 
-    assert "clerk, Secretariat, " in room.says("ana", f"updates {group}")
+    assert "clerk · Secretariat · " in room.says("ana", f"updates {group}")
     assert len(room.office.do(lambda tx: tx.standings.list_acts(report.group_id, report.posted_at))) == acts
 
 
@@ -349,33 +322,73 @@ def test_no_news_says_where_it_shows_and_does_not_replace_the_latest_news(room: 
         assert "othing to report" not in card
 
 
-def test_a_lead_asks_those_who_have_not_written_at_most_once_a_week(room: Room) -> None:
+def test_those_who_have_not_written_for_four_weeks_are_proposed_person_by_person(room: Room) -> None:
+    add_eve(room, {"training": Role.REPRESENTATIVE})
+    room.office.joins("bob", Role.REPRESENTATIVE)  # a colleague of Ana and of the lead
+    room.says("eve", "update We met.")
+    room.office.now += DAY
+    room.says("ana", "update We met too.")
+    room.office.now += 27.5 * DAY
+
+    question = room.office.chats("lead", "ask for news training")
+
+    assert "from: bob (Blue Ridge Relief), eve (Blue River)" in words(question.body)[0]
+    assert list_readers(room, "news-asked") == []
+    room.office.presses("lead", question, "Ask for news")
+    assert list_readers(room, "news-asked") == ["bob", "eve"]
+
+
+def test_a_lead_chooses_people_and_adds_a_sentence(room: Room) -> None:
     add_eve(room, {"training": Role.REPRESENTATIVE})
     room.says("ana", "update We met.")
     room.office.now += DAY
+    form = as_form(room.office.presses("lead", expect(show_request(room, "update")), "Ask for news"))
+    people = next(field for field in form.inputs if isinstance(field, Several))
+    (eve, _), (ana, _) = people.options
+    assert people.values == (eve,)
+    assert save_form(room.office, "lead", form, to="").refused
+    assert save_form(room.office, "lead", form, to="99999").refused
 
-    room.says("lead", "ask for news training")
-    assert list_readers(room, "news-asked") == ["eve"]
-    request = expect(show_request(room, "news-asked", "eve"))
-    assert request.title == "Any news from Blue River for Training?"
-    room.office.chats("eve", request.buttons[1])
-    assert show_request(room, "news-asked", "eve") is None
+    save_form(room.office, "lead", form, to=ana, text="How was **Goma**?")
 
+    assert list_readers(room, "news-asked") == ["ana"]
+    room.office.now += DAY
+    (request,) = (card for kind, _, card in room.office.do(deliver) if kind == "news-asked")
+    assert request.title == "Any news from Blue Ridge Relief for Training?"
+    assert words(request.body)[0] == "How was Goma?"
+
+
+def test_only_their_own_answer_ends_the_request_to_a_person(room: Room) -> None:
+    room.office.joins("bob", Role.REPRESENTATIVE)
+    room.office.confirms("lead", "ask for news training")
+
+    room.says("bob", "update training We met.")
+    assert show_request(room, "news-asked", "bob") is None
+    room.office.chats("ana", expect(show_request(room, "news-asked", "ana")).buttons[1])
+
+    assert show_request(room, "news-asked", "ana") is None
+
+
+def test_each_person_is_asked_at_most_once_a_week(room: Room) -> None:
+    room.office.confirms("lead", "ask for news training")
     room.office.now += 6 * DAY
     assert "was asked for news this week" in room.says("lead", "ask for news training")
-    room.office.now += DAY
-    room.says("lead", "ask for news training")
-    assert list_readers(room, "news-asked") == ["ana", "eve"]
 
-
-def test_asking_several_people_for_news_needs_a_press(room: Room) -> None:
     add_eve(room, {"training": Role.REPRESENTATIVE})
-
-    assert "Ask Training for news?" in room.says("lead", "ask for news training")
-    assert list_readers(room, "news-asked") == []
-
     room.office.confirms("lead", "ask for news training")
     assert list_readers(room, "news-asked") == ["ana", "eve"]
+
+    room.office.now += DAY
+    room.office.confirms("lead", "ask for news training")
+    assert list_readers(room, "news-asked") == ["ana", "ana", "eve"]
+
+
+def test_a_lead_gets_the_form_if_everybody_has_written(room: Room) -> None:
+    room.says("ana", "update We met.")
+
+    form = open_form(room, typed="ask for news training")
+
+    assert words(form.intro) == ["Everybody has written in the last four weeks."]
 
 
 def test_ten_weeks_before_a_meeting_members_are_asked_once_for_all_their_groups(room: Room) -> None:
@@ -421,7 +434,7 @@ def test_the_start_page_has_the_news_of_ones_groups_and_settings_last(room: Room
     start = room.office.chats("ana", "home everything")
 
     lines = words(start.body)
-    assert lines.index("Training · Blue Ridge Relief · The pilot is finished.") < lines.index("About you")
+    assert lines.index("The pilot is finished.") < lines.index("About you")
     assert "Elsewhere" not in str(lines)
     assert {"Write an update", "Secretariat"} & {button.label for button in start.buttons} == {
         "Write an update"

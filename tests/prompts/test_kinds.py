@@ -219,6 +219,14 @@ class World:
         self.tx._sql.execute(deliveries.update().values(sent_to=self.ana.id, sent_at=self.tx.now))
         return self.tx.update_drafts.add(self.ana.id, "We met.", None).id
 
+    def copy_hidden(self) -> int:
+        """The draft of the report repeats an update that is hidden."""
+        text = "The night guard answers on 555 0100."
+        update = self.tx.updates.add(self.group.id, self.ben.id, self.home.id, text, self.meeting.id)
+        self.tx.report_drafts.save(self.group.id, self.meeting.id, ReportContent(text), self.ana.id)
+        self.tx.updates.withdraw(update.id, "It is private.")
+        return update.id
+
     def report(self) -> int:
         sender = (self.ben.id, self.home.id)
         stalled = ReportContent("No trainers.", ReportState.STALLED)
@@ -349,6 +357,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "update-suggested": lambda w: (w.leave_unposted(), f"{w.ben.id} {w.group.id}"),
     "update-deleted": World.report,
     "report-trouble": World.report,
+    "update-copied": World.copy_hidden,
     "update-hidden": World.report,
     "review-due": lambda w: w.group.id,
     "mandate-expiring": lambda w: w.group.id,

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from datetime import timedelta
 
+import pytest
+
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, sure, told
 from tests.scenarios.slack_person import SlackPerson
@@ -49,9 +51,10 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
 
     plan_meeting(stage)
     stage.later(days=1)
-    assert "I have a draft for you" in told(lead, "Training’s report is due")
-    assert "I ask 1 person" in sure(lead, lead.presses("Ask for news"))
-    told(slack, "Any news from")
+    assert "2 updates. Just say how the group is doing." in told(lead, "Training’s report is due")
+    assert "1 person has not written" in lead.presses("Ask for news")
+    assert "I ask 1 person" in lead.fills(text="How did Dakar go?")
+    told(slack, "Any news from", "How did Dakar go?")
     stage.rests()
     slack.client.say(slack.user, "The pilot in Dakar is finished.")
     told(slack, "Post this to Training?")
@@ -61,17 +64,25 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     presses["report"] += 2  # the state, and “Send the report”
     assert "report sent" in lead.fills(state="on-track")
 
-    report = stage.await_in_channel("report: on track")
+    assert "3 updates" in stage.await_in_channel("report: on track")
+    report = slack.says("report training")
     for news in (
         "We can host a course in Goma.",
         "The French module is ready.",
         "The pilot in Dakar is finished.",
     ):
         assert news in report
-        stage.await_in_channel(f"Training: {news}")
+        stage.await_in_channel(news)
     assert "Training’s report: on track" in web.opens("/groups/training").whole.text
     until(lambda: not any("report is due" in message for message in lead.reads()))
     assert presses == {"join": 2, "update on the web": 1, "update as an answer": 1, "report": 3}
+
+    slack.says("update training: The glossary is printed.")
+    stage.later(seconds=300)
+    assert "report: on track" in stage.await_in_channel("4 updates")
+    sure(lead, lead.says("hide update 1 It names a person."))
+    stage.later(seconds=300)
+    assert "report: on track" in stage.await_in_channel("3 updates")
 
 
 def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage: Town) -> None:
@@ -88,3 +99,27 @@ def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage:
     assert "Post as update" in told(lead, "Use this for Procurement’s report?")
     lead.presses("Finish the report", "Use this for")
     assert "two more are planned" in lead.fills(state="on-track")
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_chat_form_leaves_out_an_update_and_keeps_a_text_that_it_cannot_hold(
+    stage: Town, platform: str
+) -> None:
+    lead = stage.delegate(platform)
+    co_lead = stage.delegate("web")
+    for person in (lead, co_lead):
+        person.says("join training")
+    stage.makes_lead(lead, "training")
+    stage.secretary.says(f"role training “{co_lead.name}” as co-lead")
+    for number in range(12):
+        co_lead.says(f"update training: Convoy {number} has arrived. {'ሰላም ' * 40}")
+    long = "ሰላም " * 4990 + "The end."
+    form = next(form for form in co_lead.opens("/groups/training/report").forms if "form" in form.fields)
+    co_lead.sends(form, **{"field-text": long, "field-keep": "yes"})
+
+    assert "too long for this form" in lead.says("report training")
+    assert "report sent" in lead.fills(**{"state": "on-track", "left-out": "12"})
+
+    assert "11 updates" in co_lead.opens("/meetings/1/briefing").whole.text
+    form = next(form for form in co_lead.opens("/groups/training/report").forms if "form" in form.fields)
+    assert form.fields["field-text"].strip() == long

@@ -38,7 +38,7 @@ def test_only_a_report_is_found_for_a_meeting(
 
     assert database.read(lambda tx: tx.updates.find_report(training, meeting.id)) == report
     assert database.read(lambda tx: tx.updates.list_reports(meeting.id)) == [report]
-    assert database.read(lambda tx: tx.updates.list_news(training, START, 9)) == [news]
+    assert database.read(lambda tx: tx.updates.list_between(training, START, START + DAY)) == [news]
     for draft in (
         ReportContent("Half."),
         ReportContent("More.", ReportState.STALLED, "Help", ("https://a.test",)),

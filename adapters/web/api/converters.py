@@ -156,6 +156,7 @@ def describe_update(reader: Reader, update: Update) -> schemas.Update:
         posted_at=update.posted_at,
         version=update.version,
         text=update.markdown,
+        nothing_to_report=update.is_nothing,
         state=update.state.value if update.state else None,
         request=update.request or None,
         links=list(update.links),

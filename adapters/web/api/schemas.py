@@ -112,7 +112,8 @@ class Update(Weighed):
     meeting: int | None = Field(description="The `id` of the meeting that it is for.")
     posted_at: Instant
     version: int = Field(description="Greater than 1 after an edit.")
-    text: str = Field(description="In Markdown. Empty if there is nothing to report.")
+    text: str = Field(description="In Markdown. Of a report, its “In short”, which may be empty.")
+    nothing_to_report: bool = Field(description="Whether it has neither a text nor a state.")
     state: str | None = Field(description="Of a report: `on-track`, `needs-help` or `stalled`.")
     request: str | None = Field(description="What a report asks of the meeting.")
     links: list[str] = Field(description="The slides and papers of a report.")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Sequence
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -13,11 +14,16 @@ from adapters.text.times import format_weekday
 from adapters.web.pages.meeting import build_own_part
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
+from bot.domain.groups.updates import Update
+from bot.groups.cards.reports import name_author, write_day
 from bot.meetings.cards.briefing import Briefing, collect_briefing, render_document
+from bot.phrases import Speech
 from bot.ports import Transaction
 
 ROOM, SHORTEST = 30_000, 300
 """Characters of all texts on the page, and of one at least. The files always have the whole texts."""
+AROUND_UPDATE = 300
+"""Characters that an update needs besides its text: its day, its author and their markup."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -40,7 +46,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     if meeting is None:
         return None
     briefing = collect_briefing(tx, meeting, speech, visit.url)
-    reports = sum(bool(report.background.text) for report in briefing.reports)
+    reports = sum(bool(report.background.text or report.state) for report in briefing.reports)
     size = speech.count_words(
         "{votes} and {reports}. About {count} minute to read.",
         "{votes} and {reports}. About {count} minutes to read.",
@@ -48,12 +54,14 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         votes=speech.count("{count} vote", "{count} votes", len(briefing.votes)),
         reports=speech.count("{count} report", "{count} reports", reports),
     )
+    lengths = [len(topic.background.text) for topic in briefing.topics]
     return {
         "number": meeting.id,
         "title": speech.title(meeting),
         "size": size,
         "briefing": briefing,
-        "room": _find_room(briefing),
+        "room": _find_room(lengths, ROOM, SHORTEST),
+        "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), speech),
         "days": [
             (format_weekday(at, visit.zone, speech.language), lines)
             for at, lines in briefing.list_days(visit.zone)
@@ -65,14 +73,42 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     }
 
 
-def _find_room(briefing: Briefing) -> int:
+def _find_room(lengths: Sequence[int], room: int, shortest: int) -> int:
     """How many characters a text may have on the page. Short texts leave their share to the long ones."""
-    left, lengths = ROOM, sorted(len(topic.background.text) for topic in briefing.topics)
-    for place, length in enumerate(lengths):
+    left = room
+    for place, length in enumerate(sorted(lengths)):
         if length > (share := left // (len(lengths) - place)):
-            return max(share, SHORTEST)
+            return max(share, shortest)
         left -= length
     return ROOM
+
+
+def _describe_attached(
+    tx: Transaction, briefing: Briefing, room: int, speech: Speech
+) -> dict[str, list[Content]]:
+    """The latest updates of each report, by its anchor. They share the room that the other texts leave."""
+    reports = [report for report in briefing.reports if report.updates]
+    most = max(room // (SHORTEST + AROUND_UPDATE) // max(len(reports), 1), 1)
+    shown = {report.anchor: report.updates[:most] for report in reports}
+    lengths = [len(update.text) for updates in shown.values() for update in updates]
+    characters = _find_room(lengths, room - AROUND_UPDATE * len(lengths), SHORTEST)
+    tx.read_people(lengths)
+    return {
+        anchor: [_describe_update(tx, update, characters, speech) for update in updates]
+        for anchor, updates in shown.items()
+    }
+
+
+def _describe_update(tx: Transaction, update: Update, characters: int, speech: Speech) -> Content:
+    whole = speech.prose(update.markdown)
+    text = whole.cut(characters=characters)
+    return {
+        "number": update.id,
+        "day": write_day(tx, update, speech),
+        "author": name_author(tx, update),
+        "text": text,
+        "is_cut": text != whole,
+    }
 
 
 def _build_document(tx: Transaction, number: int, visit: Visit) -> Document | None:

@@ -15,21 +15,22 @@ from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.groups.memberships import find_represented
-from bot.domain.groups.reports import ASKED_APART
+from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import find_phases, list_coming_meetings
-from bot.groups import report_drafts
 from bot.groups.cards import reports as cards
+from bot.groups.cards.news_requests import count_silent, offer_asking
+from bot.groups.news_requests import find_audience
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Args
-from bot.views import Form
+from bot.views import Form, Style, Text
 
 TONES: Mapping[ReportState | None, str] = {
     ReportState.ON_TRACK: "good",
@@ -39,6 +40,8 @@ TONES: Mapping[ReportState | None, str] = {
 """The look of each state's badge."""
 EXCERPT = 400
 """Characters of the previous report that the page shows."""
+IN_ROW = 100
+"""The same for each update."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -56,7 +59,10 @@ async def _open_form(site: Site, slug: str, visit: Visit) -> Content:
     """The form that chats show too, and a function that fills it with the fields of a refused one."""
     opening = replace(visit.request("", "report-from", Args.from_button(slug)), is_link=True)
     form = (await site.dispatch(opening)).view
-    return {"form": form, "refill": partial(refill_form, form)} if isinstance(form, Form) else {}
+    if not isinstance(form, Form):
+        return {}
+    warnings = tuple(part for part in form.intro if isinstance(part, Text) and part.style is Style.NOTICE)
+    return {"form": form, "warnings": warnings, "refill": partial(refill_form, form)}
 
 
 def find_working_group(tx: Transaction, slug: str) -> Group | None:
@@ -112,15 +118,28 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         return page
     facts = reports.collect_facts(tx, group, meeting)
     previous = progress["previous"]
-    organisations = find_represented(tx.memberships.of_group(group.id))
-    asked_at = report_drafts.find_last_request(tx, group)
+    audience = find_audience(tx, group, expect(visit.member).id)
+    draft = tx.report_drafts.get_saved(group.id, meeting.id)
+    updates = reports.list_attachable(tx, group, meeting)
+    tx.read_people(updates)
     return page | {
         "since": cards.name_period(tx, facts, speech),
         "facts": list(cards.describe_facts(tx, facts, speech, HERE)),
-        "organisations": len(organisations),
-        "written": sum(tx.updates.has_written(group.id, home, facts.since) for home in organisations),
-        "unheard": len({held.organisation_id for held in report_drafts.list_unheard(tx, group, meeting)}),
-        "asks_again": asked_at + ASKED_APART if asked_at and tx.now < asked_at + ASKED_APART else None,
+        "readers": cards.say_who_reads(speech),
+        "has_draft": draft is not None,
+        "updates": {str(update.id): _describe_update(tx, update, draft, speech) for update in updates},
+        "silent": count_silent(len(audience.silent), speech),
+        "ask": offer_asking(group, speech) if audience.askable else None,
+        "asks_again": audience.asks_again,
         "excerpt": speech.prose(previous.markdown).cut(characters=EXCERPT) if previous else None,
         "nothing": cards.offer_nothing(group, speech),
+    }
+
+
+def _describe_update(tx: Transaction, update: Update, draft: SavedReport | None, speech: Speech) -> Content:
+    return {
+        "excerpt": speech.prose(update.markdown).excerpt(IN_ROW),
+        "day": cards.write_day(tx, update, speech),
+        "author": cards.name_author(tx, update),
+        "is_new": draft is not None and update.posted_at > draft.at,
     }

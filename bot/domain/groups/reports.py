@@ -1,8 +1,9 @@
-"""A group's report for a meeting: its limits, its links, and the draft made from the group's updates."""
+"""A group's report for a meeting: its limits, its links, and whether it repeats an update."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -10,15 +11,23 @@ from bot.domain.groups.updates import ReportContent, ReportState, Update
 from bot.domain.links import check_link
 from bot.domain.refusal import Refusal
 
-LONGEST_REPORT = 6000
+LONGEST_REPORT = 20_000
 LONGEST_REQUEST = 500
 """In code points."""
 MOST_LINKS = 5
-MOST_UPDATES = 100
-"""How many of the latest updates are read for a draft."""
 ASKED_APART = timedelta(weeks=1)
-"""Time between two requests of a lead for news."""
+"""Time between two requests for news to the same person."""
+SILENCE = timedelta(weeks=4)
+"""After this time without an update, Plenary proposes to ask somebody for news."""
 TROUBLED = (ReportState.NEEDS_HELP, ReportState.STALLED)
+SHORTEST_COPY = 20
+"""Characters of the shortest line that two people do not both write by chance."""
+COPIED_WORDS = 8
+"""The same for a part of a line, in words."""
+
+_WORD = re.compile(r"[^\W_]+")
+_DRAFTED_ITEM = re.compile(r"^(?:-|\d+\.) .* \(.+\)$", re.MULTILINE)
+"""How the drafts of earlier versions begin the copy of an update: “- We met. (Fraser Aid)”."""
 
 
 def check_links(text: str) -> tuple[str, ...]:
@@ -31,7 +40,7 @@ def check_links(text: str) -> tuple[str, ...]:
 
 def sort_by_need(reports: Iterable[Update]) -> list[Update]:
     """Reports of groups in trouble first and “nothing to report” last; otherwise the order stays."""
-    return sorted(reports, key=lambda report: (report.state not in TROUBLED, not report.text))
+    return sorted(reports, key=lambda report: (report.state not in TROUBLED, report.is_nothing))
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +54,35 @@ class SavedReport:
 
 
 def discards(before: ReportContent, after: ReportContent) -> bool:
-    """Whether a text, a request, a link or a call for help is lost if `after` replaces `before`."""
+    """Whether a text, a request, a link or the state is lost if `after` replaces `before`."""
     keeps_words = before.text in after.text and before.request in after.request
-    keeps_state = before.state not in TROUBLED or after.state is not None
+    keeps_state = before.state is None or after.state is not None
     return not (keeps_words and keeps_state and set(before.links) <= set(after.links))
+
+
+def strip_marks(text: str) -> str:
+    """Only the words of a text, in lower case."""
+    return " ".join(_WORD.findall(text.casefold()))
+
+
+def is_copied(update: Update, wordings: Sequence[str], saved: SavedReport) -> bool:
+    """Whether a report repeats one of an update's wordings.
+
+    People may make their own update the report, unless it is hidden or Plenary has copied it for them.
+    """
+    is_drafted = bool(_DRAFTED_ITEM.search(saved.content.text))
+    if update.member_id == saved.member_id and not (update.hidden or is_drafted):
+        return False
+    words = f" {strip_marks(saved.content.text)} "
+    passages = (passage for wording in wordings for passage in _list_passages(wording))
+    items = (strip_marks(item[0].rpartition(" (")[0]) for item in _DRAFTED_ITEM.finditer(saved.content.text))
+    first_lines = {strip_marks(wording.partition("\n")[0]) for wording in wordings}
+    return any(f" {passage} " in words for passage in passages) or not first_lines.isdisjoint(items)
+
+
+def _list_passages(text: str) -> Iterator[str]:
+    for line in map(strip_marks, text.splitlines()):
+        words = line.split()
+        if len(line) >= SHORTEST_COPY:
+            starts = range(max(len(words) - COPIED_WORDS, 0) + 1)
+            yield from (" ".join(words[start : start + COPIED_WORDS]) for start in starts)

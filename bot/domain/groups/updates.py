@@ -66,7 +66,7 @@ class Update:
     @property
     def is_nothing(self) -> bool:
         """Whether it says “Nothing to report”."""
-        return not (self.text or self.state)
+        return not (self.text or self.state or self.request or self.links)
 
     @property
     def author_organisation_id(self) -> int | None:
@@ -105,7 +105,7 @@ class ReportContent:
     @property
     def is_nothing(self) -> bool:
         """Whether it says “Nothing to report”."""
-        return not (self.text or self.state)
+        return not (self.text or self.state or self.request or self.links)
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.commands.proposals import EDIT
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
@@ -15,7 +16,8 @@ from bot.facts.meetings import find_meeting_at
 from bot.facts.people import mention
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Card, TextAnswer, join_sentences
+from bot.requests import Args
+from bot.views import Asks, Button, Card, Prose, Text, TextAnswer, join_sentences
 
 
 def render_planned_request(
@@ -30,9 +32,28 @@ def render_planned_request(
 def render_lead_request(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
+    """Asks one person. The prompt's `unit` is the digest of the lead's sentence, which can be erased."""
     group = tx.groups.get(prompt.subject_id)
-    is_open = tx.now < prompt.deadline and reports.is_silent(tx, group, member, prompt.due_at)
-    return _ask_for_news(tx, [group], member, speech) if is_open else None
+    if tx.now >= prompt.deadline or not reports.is_silent(tx, group, member, prompt.due_at):
+        return None
+    quotes = tx.record.quotes([prompt.unit]).values() if prompt.unit else ()
+    return _ask_for_news(tx, [group], member, speech, *(speech.prose(quote.words) for quote in quotes))
+
+
+def count_silent(silent: int, speech: Speech) -> Text:
+    if not silent:
+        return speech.text("Everybody has written in the last four weeks.")
+    return speech.count_text(
+        "{count} person has not written for four weeks.",
+        "{count} people have not written for four weeks.",
+        silent,
+    )
+
+
+def offer_asking(group: Group, speech: Speech) -> Button:
+    """Opens the form in which a lead chooses people and adds a sentence."""
+    args = Args.from_names({"group": group.slug, EDIT: "yes"})
+    return speech.button("Choose whom to ask", "ask for news", *args.to_button(), form=True)
 
 
 def render_request_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
@@ -45,13 +66,16 @@ def render_request_over(tx: Transaction, prompt: Prompt, _member: Member, speech
     )
 
 
-def _ask_for_news(tx: Transaction, groups: Sequence[Group], member: Member, speech: Speech) -> Card | None:
+def _ask_for_news(
+    tx: Transaction, groups: Sequence[Group], member: Member, speech: Speech, *sentence: Prose
+) -> Card | None:
     if member.organisation_id is None:
         return None
     organisation = tx.organisations.get(member.organisation_id).name
     names = ", ".join(group.name_in(speech.language) for group in groups)
     slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
-    who = speech.say("{person} is writing the group’s report.", person=mention(tx, lead.id)) if lead else ()
+    writer = mention(tx, lead.id) if lead and lead.id != member.id else None
+    who = speech.say("{person} is writing the group’s report.", person=writer) if writer else ()
     address = find_private_address(tx, member, mails=True)
     # Nobody reads answers to mails.
     in_chat = address is not None and address.connection[0] is not Platform.WEB
@@ -63,6 +87,7 @@ def _ask_for_news(tx: Transaction, groups: Sequence[Group], member: Member, spee
     no_news = speech.button("No news", "no-news", *slug)
     card = speech.card(
         speech.words("Any news from {organisation} for {group}?", organisation=organisation, group=names),
+        *sentence,
         speech.paragraph(*join_sentences(who, how)),
         speech.button("Write an update", "update", *slug),
         no_news,

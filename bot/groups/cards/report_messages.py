@@ -1,11 +1,12 @@
-"""Messages about a group's report: it is due, it is sent, or it asks for help."""
+"""Messages about a group's report: it is due, it is sent, it asks for help, or it repeats a hidden update."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, Role
-from bot.domain.groups.reports import MOST_UPDATES, TROUBLED
+from bot.domain.groups.reports import TROUBLED
 from bot.domain.groups.updates import UpdateDraft
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting, Phase
@@ -13,12 +14,13 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import MOST_UNANSWERED, Prompt
 from bot.facts import reports
 from bot.facts.groups import list_roles
-from bot.facts.meetings import find_meeting_at, find_phases
-from bot.groups.cards.reports import name_period, offer_nothing
-from bot.groups.cards.updates import render_notice
+from bot.facts.meetings import find_coming_meeting, find_meeting_at, find_phases
+from bot.groups.cards.news_requests import offer_asking
+from bot.groups.cards.reports import count_work, name_period, offer_nothing, render_report_notice
+from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Asks, Button, Card, Style, Text, TextAnswer, plain
+from bot.views import Asks, Button, Card, Style, Text, TextAnswer, join_facts
 from bot.votes.cards import endorsements
 
 
@@ -37,7 +39,7 @@ def render_report_request(
         *endorsements.render_endorsed_mandates(tx, [group], speech, url),
         *_explain_escalation(tx, prompt, member, held, speech),
         speech.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-        speech.button("Ask for news", "ask for news", group.slug),
+        replace(offer_asking(group, speech), label=speech.words("Ask for news")),
         nothing,
     )
     answer = TextAnswer("preview-report", "text", (("group", group.slug),))
@@ -58,19 +60,13 @@ def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Spe
         return speech.text("Your draft is not sent yet.")
     facts = reports.collect_facts(tx, group, meeting)
     month = name_period(tx, facts, speech)
-    news = tx.updates.list_news(group.id, facts.since, MOST_UPDATES)
+    news = reports.list_attachable(tx, group, meeting)
     if not news:
         return speech.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)
-    outputs = len(facts.outputs)
-    decisions = len(facts.decisions)
-    parts = (
-        speech.count("{count} update", "{count} updates", len(news)),
-        speech.count("{count} output", "{count} outputs", outputs) if outputs else (),
-        speech.count("{count} decision", "{count} decisions", decisions) if decisions else (),
+    figures = join_facts(*count_work(len(news), facts, speech))
+    return speech.text(
+        "Since {month}: {figures}. Just say how the group is doing.", month=month, figures=figures
     )
-    *first, last = (plain(part) for part in parts if part)
-    content = speech.words("{first} and {last}", first=", ".join(first), last=last) if first else last
-    return speech.text("I have a draft for you: {content} since {month}.", content=content, month=month)
 
 
 def _explain_escalation(
@@ -96,12 +92,12 @@ def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_pos
     return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))))
 
 
-def render_report_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str) -> Card:
+def render_report_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
     """Shows the report in place of the request, or says why it is no longer needed."""
     meeting = next((m for m in tx.meetings.all() if m.starts_at == prompt.deadline), None)
     report = tx.updates.find_report(prompt.subject_id, meeting.id) if meeting else None
     if report:
-        return render_notice(tx, report, speech, url)
+        return render_report_notice(tx, report, speech)
     title = speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id))
     if prompt.deadline <= tx.now:
         return speech.card(title, speech.text("The meeting began without it."))
@@ -110,8 +106,45 @@ def render_report_over(tx: Transaction, prompt: Prompt, _member: Member, speech:
     )
 
 
-def render_trouble(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str) -> Card | None:
+def render_trouble(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
     """Tells the focal point that a group needs help or has stalled."""
     report = tx.updates.get(prompt.subject_id)
     is_troubled = report and report.state in TROUBLED and report.withdrawn_at is None
-    return render_notice(tx, report, speech, url) if report and is_troubled else None
+    return render_report_notice(tx, report, speech) if report and is_troubled else None
+
+
+def render_copied(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+    """Tells a lead that a stored text repeats an update that is gone. It does not repeat the words itself."""
+    update = tx.updates.get(prompt.subject_id)
+    if update is None:
+        return None
+    sent = list_copying_reports(tx, update)
+    coming = find_coming_meeting(tx)
+    past = [report for report in sent if coming is None or report.meeting_id != coming.id]
+    can_change = len(past) < len(sent) or has_copying_draft(tx, update)
+    if not (can_change or past):
+        return None
+    group = tx.groups.get(update.group_id)
+    title = speech.words("{group}’s report repeats update {number}", group=group, number=update.id)
+    why = (
+        speech.text("That update is hidden, but its words are still in the text of the report or its draft.")
+        if update.hidden
+        else speech.text(
+            "That update is withdrawn, but its words are still in the text of the report or its draft."
+        )
+    )
+    if can_change:
+        change = speech.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
+        return speech.card(title, why, change)
+    too_late = speech.text(
+        "The meeting has begun, so you can only take down the whole report. Visitors do not read its text."
+    )
+    return speech.card(title, why, too_late, speech.button("Read all", "read-update", str(past[0].id)))
+
+
+def render_copy_gone(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    group = tx.groups.get(expect(tx.updates.get(prompt.subject_id)).group_id)
+    gone = speech.text("It no longer repeats update {number}.", number=prompt.subject_id)
+    return speech.card(speech.words("{group}’s report", group=group), gone)

@@ -12,6 +12,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.people import name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
+from bot.groups.cards.replies import offer_reply
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
@@ -50,7 +51,7 @@ def render_text(markdown: str, speech: Speech) -> Element:
 def render_report_notice(tx: Transaction, report: Update, speech: Speech) -> Card:
     """A report that is not withdrawn, as its channels show it."""
     title = name_report(tx, report, speech)
-    reply = speech.button("Reply", "reply", str(report.id), form=True)
+    reply = offer_reply(report, speech)
     if report.is_nothing:
         return speech.card(title, render_text("", speech), *render_entered(report, speech), reply)
     return speech.card(
@@ -145,6 +146,28 @@ def render_saved(tx: Transaction, saved: SavedReport, speech: Speech) -> list[El
     else:
         source = speech.text("{person} sent this report {at}:", Style.MUTED, person=person, at=saved.at)
     return [source, *render_content(saved.content, speech)]
+
+
+def render_copy_warning(copied: Sequence[Update], speech: Speech) -> list[Text]:
+    """Says that the text of a report repeats these updates, if there are any."""
+    if any(update.withdrawn_at for update in copied):
+        return [
+            speech.text(
+                "“In short” repeats an update that is hidden or withdrawn. Take those words out.",
+                Style.NOTICE,
+            )
+        ]
+    warning = speech.text(
+        "“In short” repeats updates, so visitors will not read it. You can delete the copies.", Style.NOTICE
+    )
+    return [warning] if copied else []
+
+
+def say_who_reads(speech: Speech) -> Spans:
+    return speech.say(
+        "Members read it in the briefing. The state, “In short”, your request and links become public with "
+        "the minutes; updates never do."
+    )
 
 
 def render_request(report: Update | ReportContent, speech: Speech) -> list[Text]:

@@ -390,7 +390,7 @@ def note_no_news(ctx: Context) -> Reply:
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )
     for silent in groups:
-        if not ctx.tx.updates.has_written(silent.id, ctx.own_organisation().id, ctx.now - AGAIN):
+        if ctx.member.id not in ctx.tx.updates.list_writers(silent.id, ctx.now - AGAIN):
             publishing.add_update(ctx, silent, "")
     listed = ctx.muted(
         "It counts as taking part. The list of updates shows “Nothing to report” with your name."

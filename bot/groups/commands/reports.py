@@ -2,33 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from bot.commands.command import Effect, Param, Saved, Takes
+from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_other_form
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
-from bot.commands.seen_values import SEEN
 from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.reports import LONGEST_REPORT, LONGEST_REQUEST, TROUBLED, SavedReport, check_links
-from bot.domain.groups.updates import ReportContent, ReportState
+from bot.domain.groups.reports import LONGEST_REPORT, TROUBLED, SavedReport
+from bot.domain.groups.updates import ReportContent, ReportState, Update
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
-from bot.domain.text_limits import check_length, check_text
+from bot.domain.text_limits import check_text
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
 from bot.groups import publishing, report_drafts
 from bot.groups.cards import report_messages
-from bot.groups.cards.reports import name_state, render_saved
-from bot.groups.cards.updates import render_update
+from bot.groups.cards.replies import offer_reply
+from bot.groups.cards.reports import name_state, render_copy_warning, render_saved
+from bot.groups.cards.update_lists import ROOM, weigh_in_chat
+from bot.groups.cards.updates import offer_all, render_update
 from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, list_postable, show_posted
 from bot.groups.forms import find_named_group
 from bot.requests import Reply
-from bot.views import Actions, Button, Form, Style
+from bot.views import Actions, Button, Card, Form
 
 router = Router()
 
@@ -42,26 +43,17 @@ def _list_reported_groups(ctx: Context) -> list[Group]:
 REPORTED = replace(
     GROUP, options=lambda ctx: [(g.slug, g.title_in(ctx.language)) for g in _list_reported_groups(ctx)]
 )
-TEXT = Param("text", Takes.TEXT, "What has happened?", optional=True, shaped=True, limit=LONGEST_REPORT)
-STATE = Param(
-    "state",
-    Takes.WORD,
-    "How is the group doing?",
+TEXT = Param(
+    "text",
+    Takes.TEXT,
+    "In short",
     optional=True,
-    options=lambda ctx: [(state.value, name_state(state, ctx.speech)) for state in ReportState],
+    hint="What should the meeting remember?",
+    shaped=True,
+    limit=LONGEST_REPORT,
 )
-REQUEST = Param(
-    "request", Takes.TEXT, "What do you need from the meeting?", optional=True, limit=LONGEST_REQUEST
-)
-LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line")
-KEEP = Param(
-    "keep",
-    Takes.WORD,
-    "Not ready yet?",
-    optional=True,
-    several=True,
-    options=lambda ctx: [("yes", ctx.speech.words("Keep as a draft"))],
-)
+LEFT_OUT = "left-out"
+"""The form's input with the numbers of the updates that are not attached."""
 
 
 def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -105,9 +97,9 @@ def open_report(ctx: Context) -> Reply:
     state, rest = _split_state(ctx, text)
     if not (state and rest):
         return Reply(open_report_form(ctx, group, rest, state))
-    saved = _find_saved(ctx, group, meeting)
+    saved = report_drafts.find_saved(ctx.tx, group, meeting)
     content = replace(saved.content if saved else ReportContent(), text=rest, state=state)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, drop_nothing(ctx, content)))
+    return show_sent(ctx, publishing.send_report(ctx, group, meeting, drop_nothing(ctx, content)))
 
 
 def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
@@ -132,11 +124,16 @@ def _show_report(ctx: Context, group: Group) -> Reply:
     meetings = filter(None, (ctx.tx.meetings.next(), ctx.tx.meetings.last()))
     for meeting in meetings:
         if report := ctx.tx.updates.find_report(group.id, meeting.id):
-            return Reply(render_update(ctx.tx, report, ctx.speech, ctx.url))
+            card = render_update(ctx.tx, report, ctx.speech, ctx.url)
+            # *Read all* shows it in parts, if a chat has to shorten this answer.
+            read_all = (
+                offer_all(report, ctx.speech) if ctx.in_chat and weigh_in_chat(card.body) > ROOM else None
+            )
+            return ctx.show(card.title, *card.body, read_all, offer_reply(report, ctx.speech))
     _require_reporting(ctx, group)
     return ctx.show(
         ctx.speech.words("{group} has no report yet", group=group),
-        ctx.speech.text("Its leads write it from the group’s updates."),
+        ctx.speech.text("Its leads write it, and the group’s updates are attached."),
         ctx.button("Write an update", "update", group.slug) if group in list_postable(ctx) else None,
         ctx.button("Read updates", "updates", group.slug),
     )
@@ -157,15 +154,23 @@ def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     raise Refusal("No meeting is planned.").offer("Write an update", "update", group.slug)
 
 
-def open_report_form(ctx: Context, group: Group, text: str = "", state: ReportState | None = None) -> Form:
-    """The form with what is stored. A new text is added below the stored one."""
-    saved = _find_saved(ctx, group, find_open_meeting(ctx, group))
+def open_report_form(
+    ctx: Context, group: Group, text: str = "", state: ReportState | None = None, used: int = 0
+) -> Form:
+    """The form with what is stored. A new text is added below it; the update `used` for that is left out."""
+    saved = report_drafts.find_saved(ctx.tx, group, find_open_meeting(ctx, group))
     values = {"group": group.slug}
     if state:
         values["state"] = state.value
     if text:
         values["text"] = _add_text(ctx, saved, check_text(text, LONGEST_REPORT))
+    if used:
+        values[LEFT_OUT] = write_left_out({used, *(saved.content.left_out if saved else ())})
     return open_other_form(ctx, "send-report", values)
+
+
+def write_left_out(numbers: Iterable[int]) -> str:
+    return ",".join(map(str, sorted(numbers, reverse=True)))
 
 
 def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
@@ -183,15 +188,10 @@ def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
     return text
 
 
-def _find_saved(ctx: Context, group: Group, meeting: Meeting) -> SavedReport | None:
-    """What the form changes: the kept draft, otherwise the sent report."""
-    return next(iter(report_drafts.list_saved(ctx.tx, group, meeting)), None)
-
-
 def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
-    """Stores “nothing to report” without a text, unless the report has more that the meeting must see."""
+    """The words “nothing to report” empty a report, unless it has more that the meeting must see."""
     says_more = content.state in TROUBLED or content.request or content.links
-    return replace(content, text="") if is_nothing(ctx, content.text) and not says_more else content
+    return ReportContent() if is_nothing(ctx, content.text) and not says_more else content
 
 
 def refuse_late_change(group: Group, meeting_id: int | None, open_meeting: Meeting) -> None:
@@ -200,120 +200,10 @@ def refuse_late_change(group: Group, meeting_id: int | None, open_meeting: Meeti
         raise refusal.offer("Write an update", "update", group.slug)
 
 
-def _find_form_meeting(ctx: Context) -> Meeting:
-    """The meeting of the report's form, if that has not begun."""
-    meeting = find_open_meeting(ctx, ctx.group())
-    if ctx.text("meeting"):
-        refuse_late_change(ctx.group(), ctx.number("meeting"), meeting)
-    return meeting
-
-
-def _read_saved_report(ctx: Context) -> Saved:
-    """A text that Plenary proposes is not stored, so a new update does not count as somebody's change."""
-    saved = _find_saved(ctx, ctx.group(), _find_form_meeting(ctx))
-    content = saved.content if saved else ReportContent()
-    values = {
-        "state": content.state.value if content.state else "",
-        "text": content.text,
-        "request": content.request,
-        "links": "\n".join(content.links),
-    }
-    if saved is None:
-        return Saved(values, is_draft=True)
-    if not (content.text or saved.is_draft):
-        values["text"] = ctx.speech.name("update", "nothing to report")
-    return Saved(values, ctx.tx.people.member(saved.member_id).name, saved.at, saved.is_draft)
-
-
-def _build_report_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """The one form for a report, in chats and on its page. A draft needs neither a state nor a text."""
-    if "group" not in ctx.values:
-        return build_form(ctx, ctx.command, values)
-    group = ctx.group()
-    meeting = _find_form_meeting(ctx)
-    text, hint = _explain_text(ctx, meeting, values.get("text", ""))
-    params = tuple(replace(p, optional=False) if p in (STATE, TEXT) else p for p in ctx.command.params)
-    intro = ctx.speech.text("{group}’s report for {meeting}", group=group, meeting=meeting)
-    shown = {**values, "group": group.slug, "meeting": str(meeting.id), "text": text}
-    form = build_form(ctx, replace(ctx.command, params=params), shown, (intro,))
-    inputs = (replace(field, hint=hint) if field.name == TEXT.name else field for field in form.inputs)
-    return replace(form, inputs=tuple(inputs))
-
-
-def _explain_text(ctx: Context, meeting: Meeting, text: str) -> tuple[str, str]:
-    """The text with which the form begins, and a sentence that says where it comes from."""
-    saved = _find_saved(ctx, ctx.group(), meeting)
-    if saved is None:
-        return (text, "") if text else report_drafts.propose_text(ctx.tx, ctx.group(), meeting, ctx.speech)
-    if saved.is_draft:
-        return text, ctx.speech.words("Your draft is not sent yet.")
-    return text, ctx.speech.words("You can change it until the meeting begins.")
-
-
-@router.command(
-    "send-report",
-    Action.REPORT,
-    hidden=True,
-    summary="Send the form of a report",
-    example="send-report {group}",
-    params=(
-        replace(REPORTED, key=True),
-        Param("meeting", Takes.NUMBER, "Meeting", optional=True, key=True),
-        STATE,
-        TEXT,
-        REQUEST,
-        LINKS,
-        KEEP,
-    ),
-    title="Finish the report",
-    submit="Send the report",
-    stored=_read_saved_report,
-    form=_build_report_form,
-    never_asks=True,
-)
-def send_report(ctx: Context) -> Reply:
-    group = ctx.group()
-    meeting = _find_form_meeting(ctx)
-    if not ctx.text("meeting"):
-        return Reply(open_report_form(ctx, group, ctx.text("text"), _read_state(ctx)))
-    content = _read_content(ctx)
-    known = _list_known(ctx, group, meeting)
-    if ctx.text("keep"):
-        publishing.keep_draft(ctx, group, meeting, content, known)
-        finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
-    content = drop_nothing(ctx, content)
-    if content.text or not is_nothing(ctx, ctx.text("text")):
-        _require_state_and_text(content)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, content, known))
-
-
-def _list_known(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
-    """What the sender means to replace. Forms of earlier versions do not say what they have shown."""
-    saved = report_drafts.list_saved(ctx.tx, group, meeting)
-    has_seen = SEEN in ctx.request.args.fields
-    return [one.content for one in saved if has_seen or one.member_id == ctx.member.id]
-
-
-def _require_state_and_text(content: ReportContent) -> None:
-    with name_parameter("state"):
-        if content.state is None:
-            raise Refusal("Say how the group is doing.")
-    with name_parameter("text"):
-        check_text(content.text, LONGEST_REPORT)
-
-
-def _read_state(ctx: Context) -> ReportState | None:
-    return next((state for state in ReportState if state == ctx.text("state")), None)
-
-
-def _read_content(ctx: Context) -> ReportContent:
-    too_long = phrase("Too long: {length} characters of {limit}. Make it shorter.")
-    with name_parameter("request"):
-        request = check_length(" ".join(ctx.text("request").split()), LONGEST_REQUEST, too_long)
-    with name_parameter("links"):
-        links = check_links(ctx.text("links"))
-    return ReportContent(ctx.text("text"), _read_state(ctx), request, links)
+def show_sent(ctx: Context, report: Update) -> Reply:
+    card = show_posted(ctx, report).view
+    copied = report_drafts.list_copied(ctx.tx, report.group_id, report_drafts.read_sent(ctx.tx, report))
+    return Reply(card.add_notes(*render_copy_warning(copied, ctx.speech)) if isinstance(card, Card) else card)
 
 
 @router.command(
@@ -322,7 +212,7 @@ def _read_content(ctx: Context) -> ReportContent:
     hidden=True,
     summary="See a text before it becomes the report",
     example="preview-report {group} The module was tested in Dakar.",
-    params=(REPORTED, replace(TEXT, optional=False)),
+    params=(REPORTED, replace(TEXT, optional=False, hint="")),
     title="Finish the report",
     only_shows=True,
     submit="Preview",
@@ -358,5 +248,6 @@ def begin_report(ctx: Context) -> Reply:
     number = ctx.number("update")
     draft = find_draft(ctx, ctx.text("number")) if ctx.text("number") and not number else None
     update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)
-    posted = update.markdown if update and update.withdrawn_at is None else ""
-    return Reply(open_report_form(ctx, group, posted or (draft.text if draft else "")))
+    if update and update.text and update.withdrawn_at is None:
+        return Reply(open_report_form(ctx, group, update.markdown, used=update.id))
+    return Reply(open_report_form(ctx, group, draft.text if draft else ""))

@@ -25,7 +25,7 @@ from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
 from bot.groups.commands import reports
-from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, read_update, show_posted
+from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, read_update
 from bot.groups.commands.updates import find_update
 from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Element, Form
@@ -151,7 +151,7 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
     """Changes only its text. The earlier one stays among its versions."""
     content = reports.drop_nothing(ctx, replace(report.content, text=ctx.text("text")))
     meeting = reports.find_open_meeting(ctx, group)
-    return show_posted(ctx, publishing.send_report(ctx, group, meeting, content, [report.content]))
+    return reports.show_sent(ctx, publishing.send_report(ctx, group, meeting, content, [report.content]))
 
 
 @router.command(

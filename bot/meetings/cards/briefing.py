@@ -21,8 +21,8 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import briefing as facts
 from bot.facts.agenda import find_timetable, read_background
 from bot.facts.briefing import list_nominating, list_votes_to_read
-from bot.facts.reports import collect_facts, list_groups_without_report, list_reports
-from bot.groups.cards.reports import describe_facts, name_state
+from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
+from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards import agenda
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -53,6 +53,8 @@ class Topic:
     request: str = ""
     notes: tuple[Element, ...] = ()
     byline: Spans = ()
+    updates: Sequence[Update] = ()
+    """those that are attached to a report"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +83,7 @@ class Briefing:
 
     @property
     def minutes(self) -> int:
-        """About how long it takes to read, without the papers."""
+        """About how long it takes to read, without the papers and the updates."""
         texts = (self.words.text, *(f"{t.title} {t.background.text} {t.request}" for t in self.topics))
         return sum(len(text.split()) for text in texts) // WORDS_A_MINUTE + 1
 
@@ -177,7 +179,9 @@ def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) 
     for report in list_reports(tx, meeting):
         anchor = f"update-{report.id}" if report.group_id in reported else f"group-{report.group_id}"
         reported.add(report.group_id)
-        yield build_report(tx, report, meeting, speech, url, anchor)
+        yield replace(
+            build_report(tx, report, meeting, speech, url, anchor), updates=list_attached(tx, report)
+        )
     news = facts.list_news_for(tx, meeting)
     for group in list_groups_without_report(tx, meeting):
         if group.id not in reported:
@@ -197,7 +201,7 @@ def build_report(
         anchor,
         group.name_in(speech.language),
         f"/updates/{report.id}",
-        label if report.text else speech.words("Nothing to report"),
+        speech.words("Nothing to report") if report.is_nothing else label,
         report.state,
         Background(report.markdown, tuple(map(Paper, report.links))),
         report.request,
@@ -233,7 +237,18 @@ def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech
         day = speech.day(to_local(at, zone).date())
         body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
         body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
+    body += _render_updates(tx, briefing.reports, speech)
     return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)
+
+
+def _render_updates(tx: Transaction, reports: Sequence[Topic], speech: Speech) -> Iterator[Element]:
+    """A document cannot fold them, so they come last."""
+    if any(report.updates for report in reports):
+        yield speech.text("Updates attached to the reports", Style.HEADING)
+    for report in reports:
+        if report.updates:
+            yield speech.paragraph(report.title, style=Style.SUBHEADING)
+            yield from render_attached(tx, report.updates, speech)
 
 
 def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Iterator[Element]:
@@ -261,7 +276,7 @@ def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Tex
         yield speech.count_text(
             "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
         )
-    reports = [report for report in list_reports(tx, meeting) if report.text]
+    reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
     spans = speech.count("{count} report.", "{count} reports.", len(reports))
     for state in TROUBLED:
         if names := [tx.groups.get(r.group_id).name_in(speech.language) for r in reports if r.state is state]:

@@ -38,6 +38,8 @@ from bot.votes.cards import endorsements
 
 MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
+OPENING = 160
+"""Characters of each report that a mail shows."""
 
 
 def _render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
@@ -137,11 +139,11 @@ def adapt_briefing(
         speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
         *_render_summary(tx, meeting, speech),
     ]
-    for report in [report for report in list_reports(tx, meeting) if report.text][:MOST_GROUPS]:
+    for report in [report for report in list_reports(tx, meeting) if not report.is_nothing][:MOST_GROUPS]:
         group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
         state = f" · {name_state(report.state, speech)}" if report.state else ""
-        opening = speech.prose(report.markdown).cut(lines=1, characters=160).words
-        body.append(speech.paragraph(group, state, "\n", opening))
+        opening = ("\n", speech.prose(report.markdown).excerpt(OPENING)) if report.text else ()
+        body.append(speech.paragraph(group, state, *opening))
     return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY))
 
 

@@ -3,8 +3,13 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 
+from bot.domain.expecting import expect
+from bot.facts.groups import list_reporting_groups
+from bot.ports import Transaction
 from tests.adapters.web.rig import Website
+from tests.rigs.room import add_report
 
 GROUP, REPORT = "/groups/training", "/groups/training/report"
 
@@ -40,14 +45,16 @@ def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(s
     lead.says("language en")
     page = lead.get(REPORT)
     assert "Added for you" in page.text
-    assert "- We can host a course. (Cordillera Relief)" in page.form("field-text").fields["field-text"]
-    assert not re.search(r'value="[a-z-]+" selected', page.html)
+    assert "We can host a course." in page.text
+    assert "updates never do" in page.text
+    assert not page.form("field-text").fields["field-text"].strip()
+    assert "field-state" not in page.form("field-text").fields
 
     kept = lead.fills(page, "text", text="Half of it.", keep="yes")
     assert "Half of it." in lead.get(REPORT).text
     refused = lead.fills(kept, "text", state="stalled", text="All of it.", links="slides")
     assert "is not a link" in refused.text
-    assert 'value="stalled" selected' in refused.html
+    assert 'value="stalled" checked' in refused.html
     lead.fills(refused, "text", state="stalled", links="https://files.example.org/slides")
 
     shown = site.member("Ana Reyes").get(GROUP).text
@@ -77,3 +84,65 @@ def test_an_older_page_shows_the_newer_draft_and_keeps_its_own_text(site: Websit
     assert "Half of it." in both.text
     assert both.form("field-text").fields["field-text"].strip() == "Something else."
     assert "Half of it." in lead.get(REPORT).text
+
+
+def test_the_ticked_updates_are_attached_and_the_briefing_folds_them(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    lead = site.member("Aïssa Moussa")
+    lead.says("language en")
+    ana.says("update training: Apply for Amman.")
+    form = lead.get(REPORT).form("field-text")
+    del form.fields["except-1-left-out"]
+    lead.post(form.action, form.fields | {"field-keep": "yes"})
+    site.clock.step(site.clock.now() + timedelta(minutes=5))
+    ana.says("update training: Goma is booked.")
+
+    page = lead.get(REPORT)
+    assert page.text.count("Cordillera Relief New") == 1
+    lead.fills(page, "text", state="on-track")
+
+    briefing = ana.get("/meetings/2/briefing").html
+    assert re.search(
+        r"<details><summary>\d updates?</summary>(?:(?!</details>).)*Goma is booked", briefing, re.DOTALL
+    )
+    assert "Amman" not in briefing
+
+
+def test_the_page_takes_twenty_thousand_characters_and_has_a_button_for_nothing(site: Website) -> None:
+    lead = site.member("Aïssa Moussa")
+    lead.says("language en")
+    long = "ሰላም " * 4998 + "The end."
+
+    lead.fills(lead.get(REPORT), "text", text=long, keep="yes")
+
+    assert lead.get(REPORT).form("field-text").fields["field-text"].strip() == long
+    assert "Delete Training’s draft" in lead.press(lead.get(REPORT), "Nothing to report").text
+
+
+def test_a_lead_chooses_whom_to_ask_from_the_page(site: Website) -> None:
+    site.member("Ana Reyes").says("join training")
+    lead = site.member("Aïssa Moussa")
+    lead.says("language en")
+    page = lead.get(REPORT)
+    assert "not written for four weeks" in page.text
+
+    asked = lead.fills(lead.press(page, "Choose whom to ask"), "text", text="How was Goma?")
+
+    assert re.search(r"I ask \d+ (person|people) for news", asked.text)
+
+
+def test_the_briefing_stays_small_with_many_long_updates(site: Website) -> None:
+    def post(tx: Transaction) -> None:
+        (ana,) = tx.people.find_by_name("Ana Reyes")
+        author = (ana.id, expect(ana.organisation_id))
+        for group in list_reporting_groups(tx):
+            for _ in range(40):
+                tx.updates.add(group.id, *author, "- We delivered the course in twelve offices.\n" * 50, 2)
+            add_report(tx, group.id, *author, 2)
+
+    site.run(post)
+
+    page = site.member("Ana Reyes").get("/meetings/2/briefing")
+
+    assert "Older updates" in page.text
+    assert len(page.body) < 50_000

@@ -1,0 +1,243 @@
+"""The one form for a group's report, in chats and on its page, and the command that takes it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.commands.registry import Router
+from bot.commands.seen_values import SEEN
+from bot.domain.groups.groups import Group
+from bot.domain.groups.reports import LONGEST_REQUEST, SavedReport, check_links
+from bot.domain.groups.updates import ReportContent, ReportState
+from bot.domain.instants import to_local
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.text_limits import check_length
+from bot.facts.reports import find_period_start, list_attachable
+from bot.groups import publishing
+from bot.groups.cards import reports as cards
+from bot.groups.commands import reports
+from bot.groups.commands.new_update import is_nothing
+from bot.groups.commands.reports import LEFT_OUT, REPORTED, TEXT
+from bot.groups.report_drafts import find_saved, list_copied, list_saved
+from bot.requests import Reply
+from bot.views import Element, Form, Link, Style, Text, join_sentences
+
+router = Router()
+
+LONGEST_IN_CHAT = 6000
+"""Characters of a stored text that the form of every chat can hold. A longer one is changed on the page."""
+MOST_IN_CHAT = 50
+MOST_ON_PAGE = 100
+"""How many of the latest updates the form offers to leave out."""
+MOST_UNFOLDED = 10
+IN_OPTION = 55
+"""Characters of an update that an option shows, after its day."""
+
+
+def _list_offered(ctx: Context) -> list[tuple[str, str]]:
+    """The latest updates, and older ones that are left out, so that saving the form does not attach them."""
+    if "group" not in ctx.values:
+        return []
+    meeting = _find_meeting(ctx)
+    left_out = _read_stored(ctx, meeting).left_out
+    most = MOST_IN_CHAT if ctx.in_chat else MOST_ON_PAGE
+    speech = ctx.speech
+    return [
+        (str(u.id), f"{cards.write_day(ctx.tx, u, speech)} · {speech.prose(u.markdown).excerpt(IN_OPTION)}")
+        for place, u in enumerate(list_attachable(ctx.tx, ctx.group(), meeting))
+        if place < most or u.id in left_out
+    ]
+
+
+STATE = Param(
+    "state",
+    Takes.WORD,
+    "How is the group doing?",
+    optional=True,
+    options=lambda ctx: [(state.value, cards.name_state(state, ctx.speech)) for state in ReportState],
+)
+REQUEST = Param(
+    "request", Takes.TEXT, "What do you need from the meeting?", optional=True, limit=LONGEST_REQUEST
+)
+LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line", rare=True)
+KEEP = Param(
+    "keep",
+    Takes.WORD,
+    "Not ready yet?",
+    optional=True,
+    several=True,
+    rare=True,
+    options=lambda ctx: [("yes", ctx.speech.words("Keep as a draft"))],
+)
+LEAVING_OUT = Param(LEFT_OUT, Takes.WORD, "Leave out", optional=True, several=True, options=_list_offered)
+
+
+def _find_meeting(ctx: Context) -> Meeting:
+    """The meeting of the form, if that has not begun."""
+    meeting = reports.find_open_meeting(ctx, ctx.group())
+    if ctx.text("meeting"):
+        reports.refuse_late_change(ctx.group(), ctx.number("meeting"), meeting)
+    return meeting
+
+
+def _read_stored(ctx: Context, meeting: Meeting) -> ReportContent:
+    saved = find_saved(ctx.tx, ctx.group(), meeting)
+    return saved.content if saved else ReportContent()
+
+
+def _is_given(ctx: Context, name: str) -> bool:
+    """Whether the request has a value, if only an empty one. Otherwise the stored value stays."""
+    return name in ctx.request.args.by_name or bool(ctx.words.get(name))
+
+
+def _read_saved_report(ctx: Context) -> Saved:
+    """Without the text if that is too long for a chat. The form then has no input for it."""
+    saved = find_saved(ctx.tx, ctx.group(), _find_meeting(ctx))
+    content = saved.content if saved else ReportContent()
+    values = {
+        "state": content.state.value if content.state else "",
+        "text": content.text,
+        "request": content.request,
+        "links": "\n".join(content.links),
+        LEFT_OUT: reports.write_left_out(content.left_out),
+    }
+    if ctx.in_chat and ctx.has_pages and len(content.text) > LONGEST_IN_CHAT and not _is_given(ctx, "text"):
+        del values["text"]
+    if saved is None:
+        return Saved(values, is_draft=True)
+    return Saved(values, ctx.tx.people.member(saved.member_id).name, saved.at, saved.is_draft)
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if "group" not in ctx.values:
+        return build_form(ctx, ctx.command, values)
+    group = ctx.group()
+    meeting = _find_meeting(ctx)
+    offered = _list_offered(ctx)
+    leaving_out = replace(LEAVING_OUT, options=lambda _: offered, rare=len(offered) > MOST_UNFOLDED)
+    params = (
+        *(param for param in ctx.command.params if param.key),
+        replace(STATE, optional=False),
+        *([TEXT] if "text" in values else []),
+        REQUEST,
+        *([leaving_out] if offered else []),
+        LINKS,
+        KEEP,
+    )
+    saved = find_saved(ctx.tx, group, meeting)
+    intro = (*_explain_saved(ctx, saved, has_text="text" in values), *_explain_report(ctx, meeting, values))
+    shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
+    form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
+    return replace(form, title=ctx.speech.words("{group}’s report", group=group))
+
+
+def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
+    if saved is None:
+        return
+    yield from cards.render_copy_warning(list_copied(ctx.tx, ctx.group().id, saved), ctx.speech)
+    if saved.is_draft:
+        yield ctx.speech.text("Your draft is not sent yet.")
+    else:
+        yield ctx.speech.text("You can change it until the meeting begins.")
+    if not has_text:
+        page = Link(ctx.speech.words("Change it on the web"), f"{ctx.url}/groups/{ctx.group().slug}/report")
+        yield ctx.speech.paragraph(
+            *ctx.speech.say("“In short” is too long for this form, and stays as it is."), " ", page
+        )
+
+
+def _explain_report(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> tuple[Text, Text]:
+    """What is attached, and who reads what."""
+    speech = ctx.speech
+    left_out = values.get(LEFT_OUT, "").split(",")
+    attached = sum(str(update.id) not in left_out for update in list_attachable(ctx.tx, ctx.group(), meeting))
+    since = to_local(find_period_start(ctx.tx, ctx.group(), meeting), ctx.tx.community.zone)
+    updates = speech.count_text(
+        "{count} update since {month} is attached, and later ones will be.",
+        "{count} updates since {month} are attached, and later ones will be.",
+        attached,
+        month=speech.month(since),
+    )
+    readers = join_sentences(
+        speech.say("It goes to {meeting}.", meeting=meeting), cards.say_who_reads(speech)
+    )
+    return (
+        updates if attached else speech.text("Updates that come before the meeting will be attached."),
+        speech.paragraph(*readers, style=Style.MUTED),
+    )
+
+
+@router.command(
+    "send-report",
+    Action.REPORT,
+    hidden=True,
+    summary="Send the form of a report",
+    example="send-report {group}",
+    params=(
+        replace(REPORTED, key=True),
+        Param("meeting", Takes.NUMBER, "Meeting", optional=True, key=True),
+        STATE,
+        TEXT,
+        REQUEST,
+        LINKS,
+        KEEP,
+        LEAVING_OUT,
+    ),
+    title="Finish the report",
+    submit="Send the report",
+    stored=_read_saved_report,
+    form=_build_form,
+    never_asks=True,
+)
+def send_report(ctx: Context) -> Reply:
+    """A report needs a state. A draft needs nothing."""
+    group = ctx.group()
+    meeting = _find_meeting(ctx)
+    if not ctx.text("meeting"):
+        return Reply(reports.open_report_form(ctx, group, ctx.text("text"), _read_state(ctx)))
+    content = _read_content(ctx, meeting)
+    known = _list_known(ctx, group, meeting)
+    if ctx.text("keep"):
+        publishing.keep_draft(ctx, group, meeting, content, known)
+        finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
+        return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
+    sent = reports.drop_nothing(ctx, content)
+    if sent.state is None and not (sent.is_nothing and is_nothing(ctx, content.text)):
+        with name_parameter("state"):
+            raise Refusal("Say how the group is doing.")
+    return reports.show_sent(ctx, publishing.send_report(ctx, group, meeting, sent, known))
+
+
+def _list_known(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
+    """What the sender means to replace. Forms of earlier versions do not say what they have shown."""
+    has_seen = SEEN in ctx.request.args.fields
+    saved = list_saved(ctx.tx, group, meeting)
+    return [one.content for one in saved if has_seen or one.member_id == ctx.member.id]
+
+
+def _read_state(ctx: Context) -> ReportState | None:
+    return next((state for state in ReportState if state == ctx.text("state")), None)
+
+
+def _read_content(ctx: Context, meeting: Meeting) -> ReportContent:
+    too_long = phrase("Too long: {length} characters of {limit}. Make it shorter.")
+    with name_parameter("request"):
+        request = check_length(" ".join(ctx.text("request").split()), LONGEST_REQUEST, too_long)
+    with name_parameter("links"):
+        links = check_links(ctx.text("links"))
+    stored = _read_stored(ctx, meeting)
+    text = ctx.text("text").strip() if _is_given(ctx, "text") else stored.text
+    left_out = _read_left_out(ctx, meeting) if _is_given(ctx, LEFT_OUT) else stored.left_out
+    return ReportContent(text, _read_state(ctx), request, links, left_out)
+
+
+def _read_left_out(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
+    chosen = ctx.text(LEFT_OUT).split(",")
+    numbers = (update.id for update in list_attachable(ctx.tx, ctx.group(), meeting))
+    return tuple(sorted((number for number in numbers if str(number) in chosen), reverse=True))

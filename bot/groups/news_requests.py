@@ -1,0 +1,39 @@
+"""Whom a lead can ask for news, and whom Plenary proposes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.domain.groups.groups import Group
+from bot.domain.groups.reports import ASKED_APART, SILENCE
+from bot.facts.groups import list_lead_ids, list_member_ids
+from bot.groups.prompts import NEWS_ASKED
+from bot.ports import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Audience:
+    """The people of a group without the one who asks, by their ids."""
+
+    askable: frozenset[int]
+    """were not asked this week"""
+    silent: frozenset[int]
+    """have not written for four weeks. Leads do not count, because they write the report"""
+    asks_again: datetime | None
+    """when the first of those who were asked this week can be asked again"""
+
+    @property
+    def proposed(self) -> frozenset[int]:
+        return self.askable & self.silent
+
+
+def find_audience(tx: Transaction, group: Group, asker_id: int) -> Audience:
+    people = frozenset(list_member_ids(tx, group.id) - {asker_id})
+    requests = (planned.prompt for planned in tx.deliveries.list_about(NEWS_ASKED.names, group.id))
+    asked = {p.member_id: p.due_at + ASKED_APART for p in requests if p.due_at + ASKED_APART > tx.now}
+    return Audience(
+        people.difference(asked),
+        people - tx.updates.list_writers(group.id, tx.now - SILENCE) - list_lead_ids(tx, group.id),
+        min((at for member_id, at in asked.items() if member_id in people), default=None),
+    )
