@@ -54,7 +54,7 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
         "Cora Aid | NGO | online",
         "Dede Aid | NGO | not called",
         "Fuel # and *prices* — for discussion\nAlba Aid asked for lower prices.",
-        "The module is done.",
+        "All well.",
         "Shared, not endorsed.",
         "1.1. We meet in Nairobi.",
         "Decided in the room, without a vote. Not endorsed.",
@@ -63,7 +63,7 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
         "For: 2 of 3 (66.67%)",
         "Quorum reached (3).",
         "No. | Action | Owner | Due\n1 | Send the list | Beni (Beni Aid) | ",
-        "3 organisations took part · 1 vote · 1 action\nDecided",
+        "3 organisations took part · 1 report · 1 vote · 1 action\nDecided",
         "Question | Result\nAdopt the plan?",
         "We meet in Nairobi. | Agreed in the room",
     ):
@@ -71,6 +71,7 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
     for words in ("Compte rendu\u00a0: Rome", "Alba Aid | ONG | dans la salle", "(66,67\u00a0%)"):
         assert words in french
     assert "Elections" not in english
+    assert "Ring the guard" not in english
     assert held.note().latest.hash in english
     assert held.note().latest.hash in french
 
@@ -204,7 +205,7 @@ def test_an_emptied_box_restores_the_drafted_text(minuted: HeldMeeting) -> None:
 def test_the_form_of_a_correction_offers_the_words_without_names(minuted: HeldMeeting) -> None:
     form = minuted.says("clerk", "correct 1 updates en")
 
-    assert "The module is done." in form
+    assert "All well." in form
     assert "Blue Ridge Relief, " in form
     assert "ana" not in form
 

@@ -45,6 +45,17 @@ def test_a_published_note_has_the_hash_it_had(upgraded: Opened, version: Path) -
     assert hashlib.sha256(content.encode()).hexdigest() == known
 
 
+def test_only_the_members_edition_of_published_minutes_has_their_updates(upgraded: Opened) -> None:
+    reader = upgraded.people["Maeve"]
+    assert isinstance(reader, Mailed)
+
+    members, public = (reader.opens(f"/notes/1/2/{edition}.en.md").html for edition in ("members", "public"))
+
+    for update in ("Four reefs are drawn", "La tour attend son huile"):
+        assert update in members
+        assert update not in public
+
+
 def test_a_sealed_vote_is_counted_at_its_close_with_its_key(upgraded: Opened) -> None:
     upgraded.stage.plays(
         "Luc: voter 19 b\nTomas: vote 19 a\n2027-03-07 10:00\nInes: result 19 ⇢ The cook: 3 | The cat: 2"

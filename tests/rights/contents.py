@@ -25,7 +25,7 @@ ROOM_DECISION = "The next host is Nairobi"
 AGENDA_ITEM = "Sharing forklifts"
 
 PUBLISHED_REPORT = "We trained forty people"
-UPDATE_IN_MINUTES = "We compared three suppliers"
+UPDATE_WITHOUT_REPORT = "We compared three suppliers"
 """Its group sent no report."""
 UNPUBLISHED_REPORT = "We revised the syllabus"
 REPORT = "We need a second trainer"

@@ -216,6 +216,7 @@ MINUTES = (
     page("/notes/{unpublished}/public.en.md", c.DRAFT_MINUTES, CONFIRMED),
     page("/notes/{unpublished}/1/content.json", c.DRAFT_MINUTES, CONFIRMED),
     page("/notes/{published}", c.PUBLISHED_REPORT, CONFIRMED | IF_PUBLIC),
+    part("/notes/{published}", c.UPDATE_WITHOUT_REPORT, NOBODY),
     part("/notes/{published}", c.OWNER_OF_ACTION, CONFIRMED),
     page("/notes/{published}/1", c.PUBLISHED_REPORT, CONFIRMED),
     page("/notes/{published}/downloads", "public.en.pdf", CONFIRMED | IF_PUBLIC),
@@ -281,15 +282,14 @@ TOO_OPEN = (
     part('/chat?press=["updates"]', c.UPDATE, SIGNED_IN),
     part('/chat?press=["updates"]', c.REPORT, SIGNED_IN),
     part('/chat?press=["updates"]', c.UNPUBLISHED_REPORT, SIGNED_IN),
-    part("/notes/{published}", c.UPDATE_IN_MINUTES, CONFIRMED | IF_PUBLIC),
     part("/chat", c.QUESTION_TO_SECRETARIAT, SECRETARY | LEFT),
     part("/chat", c.PENDING_VOTE, CONFIRMED | LEFT),
     part("/messages", c.CALL_LINK, IN_GROUP | LEFT),
 )
 """These rows say what happens today, and give more than they should.
 
-Everybody who is signed in reads updates and reports, and public minutes quote the update of a group without a
-report. Old messages are drawn again for somebody who has left, with today's facts.
+Everybody who is signed in reads updates and reports. Old messages are drawn again for somebody who has left,
+with today's facts.
 """
 
 ROWS = (
@@ -326,6 +326,7 @@ SECRETS = {
     c.AGENDA_ITEM: CONFIRMED,
     c.DRAFT_MINUTES: MEMBERS,
     c.UPDATE: MEMBERS,
+    c.UPDATE_WITHOUT_REPORT: MEMBERS,
     c.REPORT: MEMBERS,
     c.UNPUBLISHED_REPORT: MEMBERS,
     c.REPORT_DRAFT: REPORTERS,

@@ -143,7 +143,7 @@ class WebWorld:
         meeting = self._plan_meeting("published", "Spring meeting")
         self._say("lead", f"report training on track: {contents.PUBLISHED_REPORT}")
         self._say("member", "join procurement")
-        self._say("member", f"update procurement {contents.UPDATE_IN_MINUTES}")
+        self._say("member", f"update procurement {contents.UPDATE_WITHOUT_REPORT}")
         self._say("lead", f"output training “{contents.ENDORSED_OUTPUT}” https://example.org/handbook")
         self._say("lead", f"output training “{contents.SHARED_OUTPUT}” https://example.org/checklist")
         self.places["endorsed_output"] = "1"

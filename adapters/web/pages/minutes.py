@@ -25,6 +25,7 @@ from bot.meetings.cards import minutes_summary, minutes_versions
 from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_parts import MinutedItem, list_minuted_items
 from bot.meetings.cards.minutes_persons import show_persons
+from bot.meetings.cards.minutes_public import select_edition
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -64,6 +65,13 @@ class MinutesPage:
             tx, self.meeting, self.minutes if self.minutes.versions else None, (speech,)
         )
 
+    def gives_content(self, tx: Transaction, speech: Speech) -> bool:
+        """Whether the reader may have the bytes that are hashed. Visitors may not if these have an update."""
+        if self.version is None:
+            return False
+        content = self.read_content(tx, speech)
+        return select_edition(tx, self.meeting.id, content, self.editions[0], speech) == content
+
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest) -> Response:
@@ -76,7 +84,7 @@ def routes(site: Site) -> list[Route]:
                 return None
             if name == "downloads":
                 return _build_downloads(tx, wanted, site, visit)
-            return _find_file(tx, wanted, name, site) if name else _build_page(tx, wanted, visit)
+            return _find_file(tx, wanted, name, site, visit) if name else _build_page(tx, wanted, visit)
 
         content = await site.store.read(read)
         if content is None and visit.session is None:
@@ -129,7 +137,7 @@ class Section:
 
 def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
     speech, minutes, edition = visit.speech, wanted.minutes, wanted.editions[0]
-    content = wanted.read_content(tx, speech)
+    content = select_edition(tx, wanted.meeting.id, wanted.read_content(tx, speech), edition, speech)
     is_present = wanted.version is None or (
         wanted.version is minutes.latest and wanted.state is not MinutesState.DRAFT
     )
@@ -207,6 +215,7 @@ def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Vi
         "editions": [(edition.value, cards.name_edition(edition, speech)) for edition in wanted.editions],
         "languages": [(code, site.speeches(code).name("language", code)) for code in visit.languages],
         "formats": _FORMATS,
+        "gives_content": wanted.gives_content(tx, speech),
         "versions": _list_versions(tx, wanted.minutes, speech)
         if visit.sees and wanted.minutes.versions
         else None,
@@ -228,8 +237,10 @@ def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
     return speech.table(header, rows)
 
 
-def _find_file(tx: Transaction, wanted: MinutesPage, name: str, site: Site) -> Document | bytes | None:
-    if name == CONTENT and wanted.version:
+def _find_file(
+    tx: Transaction, wanted: MinutesPage, name: str, site: Site, visit: Visit
+) -> Document | bytes | None:
+    if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.speech):
         return wanted.version.content.encode()
     for edition in wanted.editions:
         for language in tx.community.languages:

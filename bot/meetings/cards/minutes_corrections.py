@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from difflib import SequenceMatcher
 
@@ -62,6 +63,20 @@ def follow_facts(correction: str, was: Card, now: Card) -> str:
                     del own[places[at]]
             own[place:place] = after[first:last]
     return "\n".join(own)
+
+
+def drop_from_correction(correction: str, drafted: Card, dropped: Iterable[Element]) -> str:
+    """A correction without these elements of the drafted text, also where it has reworded or moved them."""
+    before = _list_paragraphs(drafted)
+    own = _split_paragraphs(correction, before)
+    gone = {
+        words for paragraph in map(_write_element, dropped) for words in (paragraph, *paragraph.splitlines())
+    }
+    kept: list[str] = []
+    for change, start, end, first, last in SequenceMatcher(None, before, own, autojunk=False).get_opcodes():
+        if change == "equal" or gone.isdisjoint(before[start:end]):
+            kept += (paragraph for paragraph in own[first:last] if paragraph not in gone)
+    return "\n".join(kept)
 
 
 def _list_paragraphs(card: Card) -> list[str]:

@@ -199,7 +199,7 @@ class MinutedItem:
 def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[MinutedItem]:
     points = list_discussion(tx, meeting)
     items = [item for item in list_agenda_items(tx, meeting) if _is_minuted(tx, item, points)]
-    reports = _list_reports_or_updates(tx, meeting)
+    reports = _list_minuted_reports(tx, meeting)
     return [
         MinutedItem(
             item,
@@ -211,11 +211,9 @@ def list_minuted_items(tx: Transaction, meeting: Meeting, speech: Speech) -> lis
     ]
 
 
-def _list_reports_or_updates(tx: Transaction, meeting: Meeting) -> list[Update]:
-    """The groups' reports, and the updates of groups that have none."""
-    reports = tx.updates.list_reports(meeting.id)
-    reported = {report.group_id for report in reports}
-    return [*reports, *(news for news in tx.updates.of_meeting(meeting.id) if news.group_id not in reported)]
+def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """The groups' reports. Minutes print no update, not even in place of a missing report."""
+    return [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
 
 
 def _is_minuted(tx: Transaction, item: Item, points: Sequence[Entry]) -> bool:
@@ -240,7 +238,7 @@ def _render_other_reports(tx: Transaction, meeting: Meeting, speech: Speech) -> 
     on_agenda = {
         report.id for minuted in list_minuted_items(tx, meeting, speech) for report in minuted.reports
     }
-    others = (report for report in _list_reports_or_updates(tx, meeting) if report.id not in on_agenda)
+    others = (report for report in _list_minuted_reports(tx, meeting) if report.id not in on_agenda)
     body: list[Element] = []
     for group_id, reports in groupby(sorted(others, key=attrgetter("group_id")), attrgetter("group_id")):
         body += _render_reports(tx, tx.groups.get(group_id).name_in(speech.language), "", [*reports], speech)
@@ -256,7 +254,7 @@ def _render_reports(
     yield speech.paragraph(heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
     for report in reports:
         if report.withdrawn_at is not None:
-            yield speech.text("An update was withdrawn.", Style.MUTED)
+            yield speech.text("The report was withdrawn.", Style.MUTED)
             continue
         yield from render_text_and_links(report, speech)
         who = keep_person(tx, report.member_id, report.author_organisation_id, speech)

@@ -46,7 +46,7 @@ def _write_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
         how in (Presence.IN, Presence.ONLINE) for how in find_minuted_presences(tx, meeting).values()
     )
     votes, actions = len(list_minuted_votes(tx, meeting)), len(tx.actions.of_meeting(meeting.id))
-    reports = sum(bool(report.text) for report in list_reports(tx, meeting))
+    reports = sum(not report.is_nothing for report in list_reports(tx, meeting) if report.is_report)
     counts = (
         (present, speech.count("{count} organisation took part", "{count} organisations took part", present)),
         (reports, speech.count("{count} report", "{count} reports", reports)),

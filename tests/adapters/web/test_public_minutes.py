@@ -1,0 +1,127 @@
+"""Visitors read no update in published minutes, also if an earlier version of Plenary has drafted them."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+
+import docx
+import pytest
+
+from bot.domain.expecting import expect
+from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
+from bot.domain.meetings.minutes import Part
+from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_persons import keep_person
+from bot.meetings.cards.minutes_versions import Content, draft_content
+from bot.ports import Transaction
+from bot.views import Card, Style
+from tests.adapters.web.rig import WORDS, Website
+from tests.rigs.office import find_group
+
+GUARD = "Ring the guard on 555 0100."
+SPEECH = WORDS("en")
+
+Earlier = Callable[[Transaction, Content], Content]
+
+
+def publish(site: Website, report: ReportContent, earlier: Earlier = lambda _, content: content) -> str:
+    """Ana has posted an update, and Omar has sent a report. Returns the address of the minutes."""
+
+    def run(tx: Transaction) -> str:
+        meeting = tx.meetings.add(
+            "Dakar", tx.now + timedelta(days=1), tx.now + timedelta(days=2), "UTC", "dakar"
+        )
+        group = find_group(tx)
+        (ana,) = tx.people.find_by_name("Ana Reyes")
+        (omar,) = tx.people.find_by_name("Omar Haddad")
+        tx.updates.add(group.id, ana.id, expect(ana.organisation_id), GUARD, meeting.id)
+        sender = (omar.id, expect(omar.organisation_id))
+        sent = tx.updates.add(group.id, *sender, report.text, meeting.id)
+        tx.updates.make_report(sent.id, report, UpdateKind.REPORT, *sender)
+        tx.minutes.add(meeting.id, earlier(tx, draft_content(tx, meeting, None, [SPEECH])).to_json(), None)
+        tx.minutes.publish(meeting.id, 2026)
+        return f"/notes/{meeting.id}"
+
+    return site.run(run)
+
+
+def print_update(tx: Transaction, content: Content) -> Content:
+    """In place of the report of a group that has none."""
+    (ana,) = tx.people.find_by_name("Ana Reyes")
+    who = keep_person(tx, ana.id, ana.organisation_id, SPEECH)
+    printed = (
+        SPEECH.paragraph("Procurement", style=Style.SUBHEADING),
+        SPEECH.prose(f"We have a depot.\n{GUARD}"),
+        SPEECH.text("{who}, {at}", Style.MUTED, who=who, at=tx.now),
+    )
+    (card,) = content.parts[Part.UPDATES]
+    return replace(
+        content, parts={**content.parts, Part.UPDATES: [replace(card, body=(*printed, *card.body))]}
+    )
+
+
+def correct_update(tx: Transaction, content: Content) -> Content:
+    printed = print_update(tx, content)
+    text = write_part(printed.part(Part.UPDATES, "en")).replace("Ring", "Call")
+    return replace(printed, corrections={(Part.UPDATES, "en"): f"{text}\nThe chair thanks them."})
+
+
+def print_as_first_version(_tx: Transaction, content: Content) -> Content:
+    card = Card("Updates", (SPEECH.paragraph(GUARD),), "en")
+    return Content({**content.parts, Part.UPDATES: [card]}, {(Part.UPDATES, "en"): f"{GUARD} Or write."})
+
+
+def read_as_visitor(site: Website, address: str) -> str:
+    visitor = site.visitor()
+    word = docx.Document(io.BytesIO(visitor.get(f"{address}/1/public.en.docx").body))
+    pages = (visitor.get(address + path).html for path in ("", "/1", "/1/public.en.md", "/1/content.json"))
+    return "\n".join([*pages, *(paragraph.text for paragraph in word.paragraphs)])
+
+
+def test_new_minutes_have_the_report_and_no_update(site: Website) -> None:
+    address = publish(site, ReportContent("All is well.", ReportState.ON_TRACK))
+
+    assert "All is well." in site.visitor().get(address).text
+    assert "All is well." in site.visitor().get(f"{address}/1/content.json").html
+    assert "555 0100" not in site.member("Ana Reyes").get(address).text
+
+
+@pytest.mark.parametrize("earlier", [print_update, correct_update, print_as_first_version])
+def test_only_members_read_an_update_in_published_minutes(site: Website, earlier: Earlier) -> None:
+    address = publish(site, ReportContent("All is well.", ReportState.ON_TRACK), earlier)
+    member = site.member("Ana Reyes")
+
+    shown = read_as_visitor(site, address)
+
+    assert "555 0100" not in shown + member.get(f"{address}/1/public.en.md").html
+    assert "Procurement" not in shown
+    assert ("All is well." in shown) is (earlier is not print_as_first_version)
+    assert ("The chair thanks them." in shown) is (earlier is correct_update)
+    assert "leaves out members’ updates" in site.visitor().get(f"{address}/1/downloads").text
+    page = member.get(address).text
+    assert "555 0100" in page
+    assert hashlib.sha256(member.get(f"{address}/1/content.json").body).hexdigest() in page
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        ReportContent(f"- {GUARD} (Cordillera Relief)", ReportState.STALLED, "Two more hosts"),
+        ReportContent(f"We are stuck. {GUARD}", ReportState.STALLED, "Two more hosts"),
+        ReportContent("This update counts as the report: 555 0100."),
+    ],
+)
+def test_only_members_read_the_text_of_a_report_that_repeats_an_update(
+    site: Website, report: ReportContent
+) -> None:
+    address = publish(site, report)
+
+    shown = read_as_visitor(site, address)
+
+    assert "555 0100" not in shown
+    assert ("Stalled" in shown and "Two more hosts" in shown) is bool(report.state)
+    assert "555 0100" in site.member("Ana Reyes").get(address).text
