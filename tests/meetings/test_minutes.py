@@ -203,7 +203,7 @@ def test_an_emptied_box_restores_the_drafted_text(minuted: HeldMeeting) -> None:
 
 
 def test_the_form_of_a_correction_offers_the_words_without_names(minuted: HeldMeeting) -> None:
-    form = minuted.says("clerk", "correct 1 updates en")
+    form = minuted.says("clerk", "correct 1 agenda en")
 
     assert "All well." in form
     assert "Blue Ridge Relief, " in form

@@ -48,10 +48,11 @@ def test_a_published_note_has_the_hash_it_had(upgraded: Opened, version: Path) -
 def test_only_the_members_edition_of_published_minutes_has_their_updates(upgraded: Opened) -> None:
     reader = upgraded.people["Maeve"]
     assert isinstance(reader, Mailed)
+    reader.says("note 1")
 
     members, public = (reader.opens(f"/notes/1/2/{edition}.en.md").html for edition in ("members", "public"))
 
-    for update in ("Four reefs are drawn", "La tour attend son huile"):
+    for update in ("Four reefs are drawn", "but a kettle"):
         assert update in members
         assert update not in public
 

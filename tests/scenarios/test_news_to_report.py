@@ -77,12 +77,20 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     until(lambda: not any("report is due" in message for message in lead.reads()))
     assert presses == {"join": 2, "update on the web": 1, "update as an answer": 1, "report": 3}
 
+
+def test_the_count_in_the_channel_follows_later_and_hidden_updates(stage: Town) -> None:
+    lead, slack, _ = found_group(stage)
+    slack.says("update training: The course is booked.")
+    lead.says("report training")
+    lead.fills(state="on-track")
+    stage.await_in_channel("1 update")
+
     slack.says("update training: The glossary is printed.")
     stage.later(seconds=300)
-    assert "report: on track" in stage.await_in_channel("4 updates")
+    assert "report: on track" in stage.await_in_channel("2 updates")
     sure(lead, lead.says("hide update 1 It names a person."))
     stage.later(seconds=300)
-    assert "report: on track" in stage.await_in_channel("3 updates")
+    assert "report: on track" in stage.await_in_channel("1 update")
 
 
 def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage: Town) -> None:
