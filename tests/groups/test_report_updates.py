@@ -108,6 +108,7 @@ def test_a_state_alone_is_a_report_and_nothing_to_report_has_no_updates(room: Ro
     room.says("ana", "update training One.")
     send(room, state="on-track")
     assert "1 report." in room.says("ana", "briefing")
+    assert "1 update" in room.says("ana", "digest")
     assert "othing to report" not in room.says("ana", "report training") + room.says("ana", "digest")
 
     room.office.confirms("lead", "report training nothing to report")

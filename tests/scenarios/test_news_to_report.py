@@ -65,13 +65,12 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
     assert "report sent" in lead.fills(state="on-track")
 
     assert "3 updates" in stage.await_in_channel("report: on track")
-    report = slack.says("report training")
     for news in (
         "We can host a course in Goma.",
         "The French module is ready.",
         "The pilot in Dakar is finished.",
     ):
-        assert news in report
+        assert news in slack.says("report training")
         stage.await_in_channel(news)
     assert "Training’s report: on track" in web.opens("/groups/training").whole.text
     until(lambda: not any("report is due" in message for message in lead.reads()))

@@ -57,7 +57,7 @@ def render_report_notice(tx: Transaction, report: Update, speech: Speech) -> Car
     return speech.card(
         title,
         speech.prose(report.markdown).cut(lines=LINES, characters=CHARACTERS) if report.text else None,
-        *_render_figures(tx, report, speech),
+        *render_figures(tx, report, speech),
         *render_request(report, speech),
         *render_entered(report, speech),
         speech.button("Read all", "read-update", str(report.id)),
@@ -67,7 +67,7 @@ def render_report_notice(tx: Transaction, report: Update, speech: Speech) -> Car
 
 def render_report_summary(tx: Transaction, report: Update, speech: Speech) -> list[Element]:
     """What a list shows of a report below its name: all that the lead wrote, and the figures."""
-    return [*render_text_and_links(report, speech), *_render_figures(tx, report, speech)]
+    return [*render_text_and_links(report, speech), *render_figures(tx, report, speech)]
 
 
 def render_whole_report(tx: Transaction, report: Update, speech: Speech, url: str) -> list[Element]:
@@ -100,7 +100,7 @@ def name_author(tx: Transaction, update: Update) -> str:
     return ", ".join(filter(None, names))
 
 
-def _render_figures(tx: Transaction, report: Update, speech: Speech) -> list[Text]:
+def render_figures(tx: Transaction, report: Update, speech: Speech) -> list[Text]:
     """“12 updates · 3 calls · 1 output · 1 decision”. Without “In short”, this is the report's news."""
     meeting = find_reported_meeting(tx, report)
     if meeting is None or report.is_nothing:

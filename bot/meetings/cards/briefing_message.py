@@ -15,7 +15,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.briefing import list_news_for, list_presentations
 from bot.facts.meetings import find_own_answer, is_signed_up, read_meeting
 from bot.facts.reports import list_groups_without_report, list_reports
-from bot.groups.cards.reports import name_state
+from bot.groups.cards.reports import name_state, render_figures
 from bot.groups.cards.updates import render_body
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
@@ -105,6 +105,8 @@ def _render_group(
     for update in updates[-most:]:
         for part in render_body(tx, replace(update, links=(), request=""), speech):
             yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
+        if not update.text:
+            yield from render_figures(tx, update, speech)
     if earlier := len(updates[:-most]):
         more = speech.count_words("and {count} earlier update", "and {count} earlier updates", earlier)
         yield speech.paragraph(more, style=Style.MUTED)
