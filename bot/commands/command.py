@@ -130,6 +130,8 @@ class Command:
     """whether it acts at once however many people get a message, as an update or a ballot does"""
     only_shows: bool = False
     """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
+    is_never_cut: bool = False
+    """whether a chat shows a long answer in parts, instead of its beginning with a link to a page"""
     is_part_of_ballot: bool = False
     """whether it leads a voter through a ballot or on to the next, so that its answer replaces the ballot"""
     shows_numbered: bool = False
@@ -200,6 +202,7 @@ class CommandFields(TypedDict, total=False):
     is_offered: Callable[[Transaction], bool]
     never_asks: bool
     only_shows: bool
+    is_never_cut: bool
     is_part_of_ballot: bool
     shows_numbered: bool
     is_heading: Callable[[Context, str], bool]

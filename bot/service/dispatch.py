@@ -162,8 +162,9 @@ class Dispatcher:
         if command is None:
             return bool(args.by_name)
         is_ballot = command.casts and 0 < len(args.tokens) <= 3 and args.tokens[0].isdecimal()
-        may_be_label = request.conversation.personal and bool(command.params) and not command.reads
-        return not args.line or is_ballot or not (args.tokens or may_be_label)
+        may_be_label = bool(command.params) and not command.reads
+        may_be_answer = request.conversation.personal and (may_be_label or bool(request.answers))
+        return not args.line or is_ballot or not (args.tokens or may_be_answer)
 
     def _overhear(self, tx: Transaction, request: Request) -> Understood:
         """What people say to each other or delete, if it is a ballot, a comment or an update."""
@@ -235,7 +236,7 @@ class Dispatcher:
                 ]
                 return note_left_out(ctx, answer_unknown(request, nearest, ctx.speech))
             reply = run_reading(ctx, self.registry.keywords)
-            is_read_here = ctx.in_chat and (not ctx.has_pages or command.name in ("updates", "read-update"))
+            is_read_here = ctx.in_chat and (not ctx.has_pages or command.is_never_cut)
             if isinstance(reply, Reply) and command.reads and is_read_here:
                 return show_in_parts(ctx, reply)
             return reply

@@ -93,6 +93,7 @@ def end_endorsement(tx: Transaction, vote_id: int) -> None:
 
 
 def refresh_mandate(tx: Transaction, group: Group) -> None:
+    """In channels, the updates that earlier versions have posted say whether the mandate is endorsed."""
     for update in tx.updates.list_latest(group.id, ALL):
         tx.slots.touch(Key.UPDATE.of(update.id))
 

@@ -171,7 +171,7 @@ def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
         return None
     edit = speech.button("Edit", "reword", str(remark.id), form=True)
     return speech.card(
-        speech.words("Your text is hidden: vote {number}", number=remark.vote_id),
+        speech.words("Your text is hidden: vote {number}", number=prompt.subject_id),
         speech.text("Hidden by the secretariat: {reason}", reason=remark.hidden),
         speech.prose(remark.markdown),
         Actions((edit,)),
