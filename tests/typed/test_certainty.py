@@ -22,6 +22,7 @@ from tests.typed.stage import Stage
         'contact "Who books the room?"',
         "contact: is there a car park?",
         "name “Ana Ruiz”",
+        "update training We met at 14:30",
     ],
 )
 def test_a_certain_command_acts_at_once(stage: Stage, line: str) -> None:
@@ -36,7 +37,7 @@ def test_a_certain_command_acts_at_once(stage: Stage, line: str) -> None:
     "line",
     [
         "update We met in Goma",
-        "update training We met at 14:30",
+        "update We met at 14:30",
         "update See https://example.org/report",
         "contact Who books the room?",
         "name Ana Ruiz",
