@@ -81,7 +81,7 @@ prompts:
     before: [10 weeks]
   update-due:
     about: update
-    before: [8 weeks, 4 weeks, 16 days, 1 week]
+    before: [8 weeks, 4 weeks, 2 weeks, 1 week]
   registration-due:
     about: registration
     before: [4 weeks, 1 week]

@@ -25,7 +25,7 @@ from adapters.slack.workspace import Workspace
 from bot.commands.rich_text import offer_as_update
 from bot.ports import Overloaded, Undelivered
 from bot.requests import Reply, Request, split_command
-from bot.service.dispatch import Dispatch, NotForUs
+from bot.service.dispatch import Dispatch, NeedsProfile, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait
 from bot.views import Card, Form
 
@@ -193,11 +193,18 @@ class Handlers:
         if mention.is_offer and request.written:
             request = offer_as_update(request, request.written)
         with suppress(NotForUs):
-            if request.unasked:  # talk between people needs no profile
-                reply = await self._dispatch(request)
+            if request.unasked:
+                reply = await self._overhear(workspace, request)
             else:
                 request, reply = await self._ask(workspace, request)
             self._posts.run(workspace.replies.answer_mention(replace(mention, request=request), reply))
+
+    async def _overhear(self, workspace: Workspace, request: Request) -> Reply:
+        """Talk between people needs no profile, unless it is a newcomer's reply."""
+        with suppress(NeedsProfile):
+            return await self._dispatch(request)
+        hints = await workspace.people.get_hints(request.identity.user)
+        return await self._dispatch(replace(request, hints=hints, is_first=True))
 
     async def _finish_mention(
         self, workspace: Workspace, mention: Mention, answering: Awaitable[None]

@@ -141,7 +141,8 @@ def _read_tag(tag: str, look: Run) -> Run:
 def _make_link(words: str, url: str, look: Run) -> Run:
     if is_followable(url):
         return replace(look, text=words.strip() or url, url=url)
-    return replace(look, text=f"{words} ({url})" if words and words not in url else words or url)
+    is_plain = words in url or re.sub(r"[^\d+]", "", words) == url.removeprefix("tel:")
+    return replace(look, text=words or url if is_plain else f"{words} ({url})")
 
 
 def _read_block(block: object, named: Mapping[str, str]) -> Iterator[ProseLine]:

@@ -29,16 +29,17 @@ from adapters.teams.button_data import (
 )
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
-from adapters.teams.reference import PERSONAL
+from adapters.teams.reference import PERSONAL, Posted
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Replies, name_step
 from adapters.teams.rich_text import read_chosen_message
 from bot.commands.rich_text import offer_as_update
+from bot.domain.people.people import IdentityKey
 from bot.phrases import Speech, Speeches
 from bot.ports import Overloaded
 from bot.requests import Args, Hints, Reply, Request, split_command
 from bot.sending.bounded_dict import BoundedDict
-from bot.service.dispatch import Dispatch, NotForUs
+from bot.service.dispatch import Dispatch, NeedsProfile, NotForUs
 from bot.service.refusals import answer_busy, ask_to_wait, quote_written
 from bot.views import Card, View
 
@@ -110,19 +111,23 @@ class Handlers:
 
     async def offer_update(self, arrival: Arrival, message: Json) -> Reply:
         """Returns the preview of a message as an update, or asks its author."""
-        user = value_at(message, "from", "user")
-        author = replace(
-            arrival.identity,
-            user=as_text(value_at(user, "id"), LONGEST_ID) or arrival.identity.user,
+        number = as_text(message.get("id"), LONGEST_ID)
+        user = as_text(value_at(message, "from", "user", "id"), LONGEST_ID)
+        request = replace(
+            arrival.request("", Args()),
+            origin=f"teams:{arrival.thread.conversation}/{number}",
+            author=await self._identify(arrival, user or arrival.identity.user),
+            answers="" if user else Posted(arrival.conversation.id, number).dump(),
         )
-        if author != arrival.identity:
-            people = self.replies.get_messenger(arrival).people
-            is_shared = arrival.thread.kind != PERSONAL
-            home = await people.find_home(arrival.thread, author.user) if is_shared else ""
-            author = replace(author, tenant=home or arrival.thread.tenant)
-        origin = f"teams:{arrival.thread.conversation}/{as_text(message.get('id'), LONGEST_ID)}"
-        request = replace(arrival.request("", Args()), origin=origin, author=author)
         return await self._dispatch(offer_as_update(request, read_chosen_message(message)))
+
+    async def _identify(self, arrival: Arrival, user: str) -> IdentityKey:
+        """Somebody in the conversation, with their own tenant."""
+        if user == arrival.identity.user:
+            return arrival.identity
+        people = self.replies.get_messenger(arrival).people
+        home = "" if arrival.thread.kind == PERSONAL else await people.find_home(arrival.thread, user)
+        return replace(arrival.identity, tenant=home or arrival.thread.tenant, user=user)
 
     async def answer_typed(self, arrival: Arrival) -> Reply | None:
         """Returns the reply to a text; None if it is not for us, or if an edit has not changed it."""
@@ -134,12 +139,19 @@ class Handlers:
             arrival, digest, overheard=not arrival.is_for_us and before is None
         )
         try:
-            reply = await self._dispatch(request)
+            reply = await self._dispatch_typed(arrival, request)
         except NotForUs:
             return None
         self._heard[arrival.id] = digest
         self.replies.close_proposal(arrival, reply)
         return reply
+
+    async def _dispatch_typed(self, arrival: Arrival, request: Request) -> Reply:
+        with suppress(NeedsProfile):
+            return await self._dispatch(request)
+        return await self._dispatch(
+            replace(request, hints=await self._complete_hints(arrival), is_first=True)
+        )
 
     async def _make_request(self, arrival: Arrival, digest: str, *, overheard: bool) -> Request:
         """A changed text is a new request. For messages that may not be for us, we look nobody up."""

@@ -17,7 +17,7 @@ ONCE = "asked-in"
 LONGEST_ONCE = 8
 SHOWN = "shown"
 """The value with a digest of a question, so that its button does only what it has said."""
-LEFT_OUT = "left-out"
+LEFT_OUT = "not-kept"
 """The value that names what the command cannot keep of the message."""
 AGREEMENT = (SURE, ONCE, SHOWN, LEFT_OUT)
 EDIT = "open-form"

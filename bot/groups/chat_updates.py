@@ -43,7 +43,8 @@ def _render_suggestion(
     person = tx.people.member(int(asker)).name
     note = speech.text("{person} suggests your message as an update.", Style.MUTED, person=person)
     decline = speech.button("Do not post", "drop-preview", str(draft.id))
-    return render_preview(draft, groups, speech, note, decline)
+    is_copy = speech.text("I post a copy. Editing the message will not change it.", Style.MUTED)
+    return render_preview(draft, groups, speech, note, is_copy, decline)
 
 
 def _render_answered(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:

@@ -11,7 +11,7 @@ from bot.domain.groups.reports import TROUBLED, SavedReport, discards
 from bot.domain.groups.updates import ReportContent, Update, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import hash_text
 from bot.facts.agenda import suggest_items
 from bot.facts.channels import show_in_channels
@@ -198,6 +198,7 @@ def send_report(
     """
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
+    _refuse_hidden_words(ctx, group, content)
     if lost := _list_lost(ctx, group, meeting, content, () if content.is_nothing else known):
         _confirm_sending(ctx, group, lost, content)
     ctx.propose(
@@ -230,6 +231,13 @@ def send_report(
         tell(tx, key, prompts.REPORT_TROUBLE, report.id, focal - {ctx.member.id})
     ctx.log("report-edited" if before else "report-sent", Key.UPDATE.of(report.id), group=group.slug)
     return report
+
+
+def _refuse_hidden_words(ctx: Context, group: Group, content: ReportContent) -> None:
+    copied = list_copied(ctx.tx, group.id, SavedReport(content, ctx.member.id, ctx.now, is_draft=False))
+    if any(update.hidden for update in copied):
+        with name_parameter("text"):
+            raise Refusal("“In short” repeats an update that is hidden or withdrawn. Take those words out.")
 
 
 def _find_reporting_organisation(ctx: Context, group: Group) -> int:

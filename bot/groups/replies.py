@@ -82,10 +82,10 @@ def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequ
 
 
 def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) -> set[int]:
-    """The author, and people who have replied outside a thread. Slack and Teams tell those in a thread."""
+    """The authors, and people who have replied outside a thread. Slack and Teams tell those in a thread."""
     repliers = {reply.member_id for reply in replies if reply.stands}
     in_threads = {reply.member_id for reply in replies if reply.place}
-    members = map(tx.people.member, {update.member_id, *(repliers - in_threads)})
+    members = map(tx.people.member, {*cards.list_author_ids(tx, update), *(repliers - in_threads)})
     return {member.id for member in members if is_allowed(Asker(tx, member, admitted=True), Action.SEE)}
 
 

@@ -16,9 +16,10 @@ from bot.domain.votes.remarks import is_discussed
 from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY
 from bot.groups.commands.thread_remarks import SHARE
+from bot.ports import Transaction
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
-from bot.requests import Args, Reply
+from bot.requests import Args, Reply, Request
 from bot.service.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader
 from bot.votes.reading.replies import find_answered_vote, is_awaited, read_reply
@@ -63,6 +64,12 @@ def read_deletion(ctx: Context) -> Reading | None:
     if draft and draft.text:
         return Reading("drop-preview", Args.from_button(str(draft.id)), is_certain=True)
     return None
+
+
+def is_under_update(tx: Transaction, request: Request) -> bool:
+    """Whether a message is in the thread of an update."""
+    key = tx.slots.find_key(request.conversation, request.answers) if request.answers else ""
+    return split_key(key)[0] == Key.UPDATE
 
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood | None:

@@ -37,7 +37,7 @@ from bot.reading.readings import Reading, Understood
 from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, decode_reply, split_command
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.asking import add_other_readings
-from bot.service.chat_messages import read_deletion, read_edit, read_overheard
+from bot.service.chat_messages import is_under_update, read_deletion, read_edit, read_overheard
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
@@ -68,6 +68,10 @@ Dispatch = Callable[[Request], Awaitable[Reply]]
 
 class NotForUs(Exception):
     """People talk to each other, and there is nothing to answer."""
+
+
+class NeedsProfile(NotForUs):
+    """Somebody new replies to an update. The platform sends it again with their profile and `is_first`."""
 
 
 @dataclass(frozen=True)
@@ -136,6 +140,8 @@ class Dispatcher:
             raise Unchanged(answer_too_long(request.args.line, self._guess_speech(request)))
         if self._is_plain(request):
             return request, ()
+        if request.is_first:
+            await self._write(lambda tx: identify_sender(tx, request, self.speeches))
         if request.unasked:
             understood = await self._read(lambda tx: self._overhear(tx, request))
         else:
@@ -349,7 +355,7 @@ def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:
     """A known person who talks to others or opens a link. This does not change where they get messages."""
     identity = tx.accounts.get(request.identity)
     if identity is None:
-        raise NotForUs
+        raise NeedsProfile if is_under_update(tx, request) else NotForUs
     member = tx.people.member(identity.member_id)
     return KnownPerson(identity, member, find_actor(tx, request.identity, member).admitted, noted=False)
 

@@ -14,8 +14,8 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.people.retention import COOLING, PERIODS, YEAR
 from bot.domain.prose import Run, read_plain
 from bot.ports import Address, Spoilt
-from bot.requests import ConversationKey, Reply, Request, Written, encode_reply, split_command
-from bot.service.dispatch import NotForUs
+from bot.requests import Args, ConversationKey, Hints, Reply, Request, Written, encode_reply, split_command
+from bot.service.dispatch import NeedsProfile, NotForUs
 from bot.views import Card
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_card
@@ -92,7 +92,7 @@ class Chat:
 
     def talks(self, name: str, text: str, message: str = "own", **more: Any) -> None:
         """Writes to the others in the thread of the update. Plenary never answers there."""
-        place = {"answers": self.locate(" in Training"), "message": message, "unasked": True}
+        place = {"answers": self.locate(" in "), "message": message, "unasked": True}
         with pytest.raises(NotForUs):
             self.writes(name, text, "C1", **(place | more))
         self.waits()
@@ -244,6 +244,28 @@ def test_an_update_that_is_gone_is_quoted_nowhere_and_takes_no_replies(
     assert chat.list_texts() == ["I can review it."]
 
 
+def test_a_form_keeps_the_reply_to_an_update_that_was_withdrawn_meanwhile(chat: Chat) -> None:
+    chat.does("ben", "withdraw 1")
+    sent = Args.from_form({"update": "1", "text": "I can."})
+
+    refused = chat.writes("eva", "", command="reply update", args=sent, form="1", written=None)
+
+    assert refused.refused
+    assert "I can." in encode_reply(refused)
+    assert "The module is live" not in encode_reply(refused)
+
+
+def test_the_lead_hears_of_a_reply_to_a_report_that_somebody_else_has_saved(chat: Chat) -> None:
+    chat.office.member("clerk", "secretary")
+    chat.office.does("clerk", "meeting new Spring date 2026-12-02 09:00")
+    assert "report sent" in chat.office.says("clerk", "report training on track: We met.")
+
+    chat.office.chats("eva", "reply update 2 “Well done.”")
+    chat.waits(minutes=10)
+
+    assert len(chat.list_private("ana", "replied to your report")) == 1
+
+
 def test_somebody_who_is_not_confirmed_is_not_shared_and_hears_that_once(chat: Chat) -> None:
     chat.writes("nadia", "me")
 
@@ -322,3 +344,18 @@ def test_in_a_community_of_people_a_reply_has_only_a_name(tmp_path: Path) -> Non
 
         assert chat.list_thread()[1].title == "eva"
         assert len(chat.list_private("ben", "eva replied to your update")) == 1
+
+
+def test_in_a_community_of_people_a_first_message_in_a_thread_is_a_reply(tmp_path: Path) -> None:
+    with Club(tmp_path) as club:
+        club.member("ana", "secretary")
+        club.members("ben", "eva", "dan")
+        club.says("ben", "join woodwork")
+        chat = Chat(club, "woodwork")
+        place = {"answers": chat.locate(" in Woodwork"), "message": "own", "unasked": True}
+
+        with pytest.raises(NeedsProfile):
+            chat.writes("cleo", "Gracias!", "C1", **place)
+        chat.talks("cleo", "Gracias!", **place, hints=Hints("Cleo Ruiz"), is_first=True)
+
+        assert chat.list_texts() == ["Gracias!"]

@@ -73,7 +73,7 @@ def test_an_update_stays_left_out_in_a_draft_in_a_typed_report_and_in_an_old_for
     for text in ("One.", "Two."):
         room.says("ana", f"update training {text}")
 
-    send(room, keep="yes", **{"left-out": "1,x,99"})
+    assert "left out" not in lines(send(room, keep="yes", **{"left-out": "1,x,99"}).view)
     send(room, state="on-track")
     room.says("lead", "report training on track: We met.")
     room.reports("lead", "We met twice.")
@@ -186,6 +186,17 @@ def test_the_lead_hears_of_a_copy_of_an_update_that_is_gone(
     assert read_untouched(form)["text"] == COPY
     send(room, text="All is well.")
     assert room.office.shows("lead", "update-copied", 1, room.office.now) is None
+
+
+def test_a_draft_that_repeats_a_hidden_update_cannot_be_sent(room: Room) -> None:
+    room.says("ana", f"update training {GUARD}")
+    send(room, state="on-track", text=COPY, keep="yes")
+    room.office.confirms("clerk", "hide update 1 It is private.")
+
+    refused = send(room)
+
+    assert (refused.refused, refused.about) == (True, "text")
+    assert room.office.do(lambda tx: list_reports(tx, room.first)) == []
 
 
 def test_the_lead_hears_of_a_copy_in_the_report_for_a_past_meeting(room: Room) -> None:

@@ -91,17 +91,16 @@ def test_somebody_who_has_left_leaves_no_vacancy(club: Club) -> None:
 
 
 def test_mandates_and_endorsement_appear_with_the_first_mandate(club: Club) -> None:
-    club.does("Ana", "update woodwork “The lathe is repaired.”")
-    texts = ("show me the mandate of woodwork", "motion", "home everything")
+    texts = ("show me the mandate of woodwork", "motion")
 
     def find_mentions() -> list[bool]:
-        answers = [read(club, "Ana" if "home" in text else "Sol", text) for text in texts]
+        answers = [read(club, "Sol", text) for text in texts]
         answers.append(list(list_lines(club.asks("Sol", "help", Args.from_button("all", "groups")).view)))
         return [bool(OF_MANDATES.search(" ".join(lines))) for lines in answers]
 
-    assert find_mentions() == [False] * 4
+    assert find_mentions() == [False] * 3
     adopt_mandate(club)
-    assert find_mentions() == [True] * 4
+    assert find_mentions() == [True] * 3
 
 
 def test_a_command_that_is_not_offered_is_not_listed(club: Club) -> None:

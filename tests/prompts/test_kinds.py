@@ -6,6 +6,7 @@ import ast
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from importlib import import_module
 from typing import Any
 
 import pytest
@@ -438,5 +439,8 @@ def test_every_declared_kind_is_known_and_nothing_is_stored_under_another() -> N
                     assert ast.unparse(kind).endswith(".name"), file
                 case ast.Call(ast.Name("PromptKind" | "Reminder"), [ast.Constant(str(name)), *_]):
                     names.append(name)
+                case ast.Call(ast.Name("PromptKind" | "Reminder"), [ast.Name(constant), *_]):
+                    module = import_module(".".join(file.relative_to(ROOT).with_suffix("").parts))
+                    names.append(getattr(module, constant))
 
     assert sorted(names) == sorted(name for name in KINDS if name not in STATES)

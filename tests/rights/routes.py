@@ -280,6 +280,7 @@ API = (
 
 TOO_OPEN = (
     part('/chat?press=["updates"]', c.UPDATE, SIGNED_IN),
+    part('/chat?press=["updates"]', c.UPDATE_WITHOUT_REPORT, SIGNED_IN),
     part('/chat?press=["updates"]', c.REPORT, SIGNED_IN),
     part('/chat?press=["updates"]', c.UNPUBLISHED_REPORT, SIGNED_IN),
     part("/chat", c.QUESTION_TO_SECRETARIAT, SECRETARY | LEFT),

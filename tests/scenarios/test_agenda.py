@@ -55,7 +55,7 @@ def test_groups_report_nothing_or_something_about_an_objective_and_all_read_it(s
     assert "Objective 1:" in teams.fills(text="A calendar is drafted.", objective="1")
     web.says("update procurement Prices fell.")
     web.presses("Edit", "Prices fell.")
-    assert "edited, version 2" in web.fills(text="Prices fell by half.")
+    assert "· edited" in web.fills(text="Prices fell by half.")
     web.presses("Withdraw", "Prices fell by half.")
     web.presses("Yes, withdraw it", "Prices fell by half.")
 

@@ -393,7 +393,8 @@ def test_a_question_is_shown_as_it_was_typed(stage: Town) -> None:
     number = stage.opens("training", MARKUP, stage.delegate("slack"))
 
     until(lambda: any(MARKUP in stage.slack.text_of(m) for m in stage.slack.messages(TEAM, CHANNEL)))
-    until(lambda: any(MARKUP in text_of(m) for m in stage.teams.channel(team)))
+    # Between such marks, an address needs a line of its own to be a link.
+    until(lambda: any(MARKUP in text_of(m).replace("\n", "") for m in stage.teams.channel(team)))
     assert MARKUP in reader.opens(f"/votes/{number}").whole.text
 
 

@@ -96,6 +96,16 @@ def test_the_message_of_somebody_without_a_group_is_not_posted(stage: Town, auth
     assert "Only its author can post" in post_from_menu(stage, authors.slack, message)
 
 
+def test_plenarys_own_message_is_not_posted_again(stage: Town, authors: Authors) -> None:
+    authors.teams.says("update training: Our guard was robbed.")
+    stage.await_in_channel("guard")
+    stage.rests()
+
+    answer = post_from_menu(stage, authors.slack, stage.slack.messages(TEAM, CHANNEL)[-1])
+
+    assert "This message is mine" in answer
+
+
 def test_in_teams_the_author_is_asked_too(stage: Town, authors: Authors) -> None:
     author = authors.teams
     lead = stage.delegate("teams")

@@ -48,11 +48,8 @@ def read_messages(stage: Town, circle: Circle, *readers: Person) -> Iterator[str
         yield from reader.reads()
 
 
-def test_news_is_answered_and_reported_and_hidden_words_are_left_nowhere(
-    stage: Town, circle: Circle, mailboxes: MailHost
-) -> None:
+def post_and_reply(stage: Town, circle: Circle, mailboxes: MailHost, rosa: WebPerson) -> None:
     author, lead, member = circle.slack, circle.teams, circle.web
-    rosa = invite_by_mail(stage, mailboxes)
     table = paste_table(("Depot", "Pallets", "Tents"), ("Dakar", "120", "7"))
     author.client.say(author.user, f"update {GROUP}: {STOCK}", attachments=[table])
     until(lambda: circle.in_slack("Dakar | 120 | 7") and circle.in_teams(STOCK))
@@ -71,6 +68,9 @@ def test_news_is_answered_and_reported_and_hidden_words_are_left_nowhere(
     assert "Your reply is posted" in rosa.fills(text="We need pallets too.")
     until(lambda: circle.in_slack("pallets too") and circle.in_teams("pallets too"))
 
+
+def report_and_publish(stage: Town, circle: Circle) -> None:
+    author, lead, member = circle.slack, circle.teams, circle.web
     lead.says(f"report {GROUP}")
     lead.fills(state="on-track", text=IN_SHORT, keep="yes")
     author.says(f"update {GROUP}: {LATER}.")
@@ -90,6 +90,16 @@ def test_news_is_answered_and_reported_and_hidden_words_are_left_nowhere(
     minutes = WebPerson(stage.server.url, "A visitor", "").opens("/notes/1").whole.text
     assert IN_SHORT in minutes
     assert not any(words in minutes for words in (STOCK, LATER, "pallets too", SECRET))
+
+
+def test_news_is_answered_and_reported_and_hidden_words_are_left_nowhere(
+    stage: Town, circle: Circle, mailboxes: MailHost
+) -> None:
+    author, lead, member = circle.slack, circle.teams, circle.web
+    rosa = invite_by_mail(stage, mailboxes)
+
+    post_and_reply(stage, circle, mailboxes, rosa)
+    report_and_publish(stage, circle)
 
     until(lambda: not any(SECRET in text for text in read_messages(stage, circle, author, lead, rosa)))
     assert not any(SECRET in text for text in member.reads() if "replied" in text)

@@ -7,7 +7,7 @@ import re
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.circle import GROUP, Circle
-from tests.scenarios.people import tidy
+from tests.scenarios.people import tidy, told
 from tests.scenarios.town import CHANNEL, TEAM, Town
 from tests.scenarios.web_person import WebPerson
 from tests.standins import teams
@@ -54,6 +54,19 @@ def test_an_author_in_teams_hears_of_a_reply_in_slack_and_answers_it(stage: Town
 
     said.goes()
     until(lambda: not any("Tom reads it" in text for text in (*read_threads(circle), *circle.teams.reads())))
+
+
+def test_somebody_who_is_new_to_plenary_hears_why_their_reply_is_not_shared(
+    stage: Town, circle: Circle
+) -> None:
+    circle.teams.says(f"update {GROUP}: {NEWS}")
+    await_update(circle)
+    newcomer = stage.newcomer("slack")
+
+    newcomer.client.talk(newcomer.user, CHANNEL, "I can do it", thread=circle.in_slack(NEWS))
+
+    told(newcomer, "Your reply stays in its thread")
+    assert "I can do it" not in read_threads(circle)[1]
 
 
 def test_an_author_with_only_mail_answers_with_its_button(

@@ -11,6 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Actor
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
+from bot.facts.groups import list_lead_ids
 from bot.facts.people import name_organisation
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -77,8 +78,8 @@ def name_subject(tx: Transaction, update: Update, speech: Speech) -> Text:
 
 
 def quote_update(tx: Transaction, update: Update, speech: Speech) -> Text:
-    """How an update begins. A report may have no text."""
-    words = speech.prose(update.markdown).excerpt(FIRST_WORDS)
+    """How an update begins. A report may have no text, and a withdrawn update is not quoted."""
+    words = "" if update.withdrawn_at else speech.prose(update.markdown).excerpt(FIRST_WORDS)
     return speech.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, speech)
 
 
@@ -129,12 +130,17 @@ def render_replied(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
     return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
 
 
+def list_author_ids(tx: Transaction, update: Update) -> set[int]:
+    """A report belongs to all leads of its group, whoever has saved it last."""
+    return {update.member_id, *(list_lead_ids(tx, update.group_id) if update.is_report else ())}
+
+
 def _say_who_replied(
     tx: Transaction, update: Update, replies: Sequence[Remark], reader: Member, speech: Speech
 ) -> str:
     count = len({reply.member_id for reply in replies})
     who = speech.join_some([tx.people.member(replies[0].member_id).name], count)
-    if reader.id != update.member_id:
+    if reader.id not in list_author_ids(tx, update):
         group = tx.groups.get(update.group_id)
         return speech.count_words(
             "{person} replied in {group}", "{person} replied in {group}", count, person=who, group=group

@@ -18,7 +18,7 @@ from bot.domain.people.people import IdentityKey, Member
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
+from bot.domain.text_limits import LIMIT, LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives, list_postable_groups
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import list_groups_without_news
@@ -170,7 +170,7 @@ def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Re
         ctx.speech.words("Thank you: report sent")
         if meeting
         else ctx.speech.words("Posted to {group}", group=group),
-        *cards.render_content(ctx.tx, update, ctx.speech),
+        *cards.cut_content(cards.render_content(ctx.tx, update, ctx.speech), characters=LIMIT),
         cards.render_author(ctx.tx, update, ctx.speech) if update.version > 1 else None,
         ctx.muted("It goes to {meeting}.", meeting=meeting) if meeting else None,
         ctx.speech.text("{group}’s report is still missing.", group=group) if offer else None,
@@ -212,6 +212,7 @@ def preview_update(ctx: Context) -> Reply:
     request = ctx.request
     if request.author is None:
         return _preview(ctx, ctx.text("text"), "")
+    _refuse_own_message(ctx)
     author = _find_author(ctx, request.author)
     posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
     if author.id != ctx.member.id:
@@ -219,6 +220,14 @@ def preview_update(ctx: Context) -> Reply:
     if posted and posted.withdrawn_at is None:
         return show_posted(ctx, posted)
     return _preview(ctx, ctx.text("text"), "")
+
+
+def _refuse_own_message(ctx: Context) -> None:
+    """A copy of one of Plenary's messages would repeat other people's words, and outlive them."""
+    here = ctx.request.conversation
+    if ctx.request.answers and (here.personal or ctx.tx.slots.find_key(here, ctx.request.answers)):
+        refusal = Refusal("This message is mine, so I do not post it again.")
+        raise refusal.offer("Write an update", "update")
 
 
 def _find_author(ctx: Context, key: IdentityKey) -> Member:

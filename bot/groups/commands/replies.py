@@ -46,9 +46,12 @@ def _find_answerable(ctx: Context) -> Update:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """A refused form keeps its text, also if the update was withdrawn in the meantime."""
     if not ctx.text("update"):
         return build_form(ctx, ctx.command, values)
-    return cards.build_reply_form(ctx.tx, _find_answerable(ctx), ctx.speech, values.get("text", ""))
+    text = values.get("text", "")
+    update = _find_update(ctx) if text and ctx.is_allowed(Action.SEE) else _find_answerable(ctx)
+    return cards.build_reply_form(ctx.tx, update, ctx.speech, text)
 
 
 @router.command(
@@ -115,6 +118,7 @@ def list_replies(ctx: Context) -> Reply:
     return ctx.done(
         "Replies",
         cards.name_subject(ctx.tx, update, ctx.speech),
+        ctx.muted("This is no longer posted, so you cannot reply to it.") if update.withdrawn_at else None,
         *(part for row in rows for part in row),
         None if rows else ctx.speech.text("Nobody has said anything yet."),
         cards.offer_reply(update, ctx.speech) if update.withdrawn_at is None else None,

@@ -173,7 +173,7 @@ def _describe_update(
     if update.is_report:
         name = speech.words("Report {number}", number=update.id)
     excerpt = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", terms, EXCERPT)
-    return Hit(piece, name, group, update.posted_at, excerpt, endorsements.say_shared(tx, speech))
+    return Hit(piece, name, group, update.posted_at, excerpt, ())
 
 
 def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, terms: Collection[Term]) -> Hit:

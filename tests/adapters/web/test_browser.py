@@ -127,9 +127,9 @@ def test_a_paste_from_word_keeps_the_addresses_of_its_links(site: Website, chrom
         page.goto(f"{site.url}/groups/training")
         copy = "(kinds) => navigator.clipboard.write([new ClipboardItem(kinds)])"
         page.evaluate(copy, {"text/html": html, "text/plain": plain})
-        page.locator("#news").press("Control+V")
+        page.locator("#new-update").press("Control+V")
 
-        assert page.locator("#news").input_value() == (
+        assert page.locator("#new-update").input_value() == (
             "The plan: read the plan (https://example.org/a) and the notes (é) (https://example.org/b).\n"
             "Write to ana@example.org"
         )
@@ -157,7 +157,7 @@ def test_what_is_new_is_offered(site: Website, chromium: Browser) -> None:
         aissa.says("motion formation “Un autre module ?”")
         aissa.press(aissa.says("ouvrir 6"), "Ouvrir le vote")
         site.wait(site.duties.tick())
-        page.wait_for_selector("#news", state="visible")
+        page.wait_for_selector("#new-update", state="visible")
         page.click("#news a")
 
         page.locator("main", has_text="Un autre module").wait_for()
