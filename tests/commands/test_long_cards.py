@@ -15,6 +15,8 @@ from bot.service.long_cards import split_body
 from bot.views import Actions, Button, Card, Chart, Element, Prose, Strong, Style
 from tests.rigs.office import WORDS, Office
 
+pytestmark = pytest.mark.slow
+
 EN = WORDS("en")
 NUMBERED = [f"w{number}" for number in range(4000)]
 LONG = " ".join(NUMBERED)

@@ -25,6 +25,8 @@ from bot.views import Card
 from tests.rigs.office import HOME, REGISTRY, WORDS, Office, as_card, as_form, find_group, read_untouched
 from tests.rigs.room import words
 
+pytestmark = pytest.mark.slow
+
 ADDRESS = "https://example.org/d/7?a_b=1"
 TITLE = "Minutes of May, as sent"
 """It has a comma, and two words that are keywords of commands."""
@@ -282,7 +284,6 @@ def write_with_link(office: Office, command: Command, name: str) -> str:
 
 
 @pytest.mark.parametrize(("name", "param"), CASES)
-@pytest.mark.slow
 def test_every_command_stores_the_address_behind_a_title_or_names_it(
     prepared: Office, tmp_path: Path, name: str, param: str
 ) -> None:

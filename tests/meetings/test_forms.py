@@ -13,6 +13,8 @@ from tests.rigs.office import Office, as_card, as_form, read_untouched
 from tests.rigs.reading import lines
 from tests.rigs.room import Room
 
+pytestmark = pytest.mark.slow
+
 
 def types(office: Office, line: str) -> Reply:
     return office.asks("clerk", *split_command(line))

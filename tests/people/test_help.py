@@ -8,6 +8,8 @@ from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
 from tests.rigs.office import REGISTRY, Office, as_card
 
+pytestmark = pytest.mark.slow
+
 LANGUAGES = ("en", "fr", "es")
 
 

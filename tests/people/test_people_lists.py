@@ -16,6 +16,8 @@ from bot.views import Choice, Form, Text, plain
 from tests.rigs.club import Club
 from tests.rigs.office import HOME, Office, as_form, find_group, read_untouched
 
+pytestmark = pytest.mark.slow
+
 LIST = """\
 Name,Organisation,Email,Class
 Ada Alder,Otter Logistics,ada@example.org,ngo

@@ -429,6 +429,7 @@ def test_every_request_can_say_what_became_of_it() -> None:
     assert [name for name in QUESTIONS if not KINDS[name].afterwards] == []
 
 
+@pytest.mark.slow
 def test_every_declared_kind_is_known_and_nothing_is_stored_under_another() -> None:
     """If a name is missing in `KINDS`, add its module to `_DECLARING_MODULES` in `bot/prompts/kinds.py`."""
     names = []

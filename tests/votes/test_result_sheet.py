@@ -113,6 +113,7 @@ def test_every_two_options_are_compared_in_one_of_the_tables(options: int) -> No
         assert row == ["–" if one == other else str(pairs.wins[one, other]) for other in ranking]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shown", [on_slack, on_teams])
 @pytest.mark.parametrize("kind", [Kind.STV_SCOTTISH, Kind.IRV, Kind.SCHULZE])
 def test_a_count_of_many_fits_a_message_with_the_words_of_every_stage(

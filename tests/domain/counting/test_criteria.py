@@ -44,6 +44,7 @@ def test_a_name_is_no_advantage(profile: Ballots, seats: int, method: Method, ch
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", [Method.STV_SCOTTISH, Method.STV])
 @pytest.mark.parametrize("seed", range(3))
 def test_voters_who_stand_together_get_the_seats_their_number_earns(method: Method, seed: int) -> None:

@@ -27,6 +27,7 @@ def compare(profile: Ballots, seats: int, method: Method, lot: Lot) -> None:
     assert list(result.winners) == second.winners
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", [Method.STV, Method.IRV])
 @pytest.mark.parametrize("seed", range(5))
 def test_a_second_count_that_keeps_every_part_agrees(method: Method, seed: int) -> None:

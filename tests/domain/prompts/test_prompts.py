@@ -50,6 +50,7 @@ def around(at: datetime) -> Iterator[datetime]:
         yield at + minute * MINUTE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hours", HOURS, ids=str)
 def test_around_every_change_of_clocks_the_hour_is_decent_and_the_nearest(hours: Hours) -> None:
     """The nearest hour, except that either one may be used if an hour occurs twice."""
@@ -68,6 +69,7 @@ def test_around_every_change_of_clocks_the_hour_is_decent_and_the_nearest(hours:
                 assert not at < skipped < later - LEAP or not is_decent(skipped, zone, hours), (zone, at)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hours", JUMPED_OVER, ids=str)
 def test_an_hour_that_clocks_jump_over_is_taken_on_another_day(hours: Hours) -> None:
     for zone, change in changes():
