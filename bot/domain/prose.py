@@ -35,7 +35,7 @@ _ENDS_ADDRESS = re.compile(r"[.,;:!?]?(?:\s|$)")
 _ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
 _HEADING_MARK = re.compile(r"^[ \t]*+(?=#+[ \t])", re.MULTILINE)
 _TABLE_RULE = re.compile(r"^(?=.*[-–—])((?:[-–—:]|[^\S\n])*+)\|(?=(?:[-–—|:]|[^\S\n])*+$)", re.MULTILINE)
-_FIGURE = re.compile(r"(?:[A-Z]{3}\b)?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
+_FIGURE = re.compile(r"(?:[A-Z]{3}\b(?!-))?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
 """A number, perhaps with a sign, a currency or a short unit."""
 _QUOTED_CELL = re.compile(r'(?<![^\t\n])"((?:[^"\t]|"")*+)"(?![^\t\n])')
 _WRITTEN_MARKERS = {BULLET: "-", BOX: "- [ ]", TICKED: "- [x]"}
@@ -322,7 +322,7 @@ def flatten_lines(lines: Lines) -> Lines:
     runs: list[Run] = []
     for before, line in zip((*lines[:1], *lines), lines, strict=False):
         is_apart = any(one.marker or one.is_row or one.is_heading for one in (before, line))
-        separator = " · " if is_apart else " "
+        separator = " · " if is_apart and not before.words.endswith((":", ",")) else " "
         marker = "" if line.marker in ("", BULLET) else f"{line.marker} "
         runs += (Run(separator if runs else ""), Run(marker), *line.inline)
     return join_lines([ProseLine(tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs))])
@@ -366,4 +366,4 @@ def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:
 
 def _cut_words(text: str, room: int) -> str:
     words, _, rest = text[: room + 1].rpartition(" ")
-    return text[:room] if len(rest) > LONGEST_WORD else words.rstrip()
+    return text[:room] if len(rest) > LONGEST_WORD else words.rstrip(" ·")

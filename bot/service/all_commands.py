@@ -10,6 +10,7 @@ from bot.groups.commands import (
     call_attendance,
     calls,
     channels,
+    chosen_messages,
     groups,
     joining,
     lifecycle,
@@ -112,5 +113,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         meeting_changes, session_changes, sites,
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
+        chosen_messages,
     )  # fmt: skip
     return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

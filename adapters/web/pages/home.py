@@ -80,17 +80,19 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
     asker, most_results = visit.find_asker(tx), 1 if number else MOST_RESULTS
     claim = None if visit.sees else find_claim(tx, member)
     awaited = render_waiting(tx, claim, speech) if claim else None
-    calm = awaited.title if awaited else speech.words("Nothing to do")
     own = tx.memberships.list_group_ids(member.id) if visit.sees else set()
     open_groups = (g for g in tx.groups.all() if g.state not in OVER and g.kind is not GroupKind.PLENARY)
     groups = [group for group in open_groups if group.id in own]
+    news = render_part(lambda: _list_news(tx, groups, visit), None) if groups else None
+    idle = speech.words("Home") if news and news["posts"] else speech.words("Nothing to do")
+    calm = awaited.title if awaited else idle
     return {
         "heading": heading if number else calm,
         "awaited": awaited,
         "is_older": read_before(visit) is not None,
         "groups": _list_groups(tx, groups, speech),
         "limit": LIMIT,
-        "news": render_part(lambda: _list_news(tx, groups, visit), None) if groups else None,
+        "news": news,
         "calls": render_part(lambda: _list_calls(tx, groups, speech), []),
         **select_waiting(open_votes, speech),
         "others": [panel for panel in open_votes if not panel["waiting"]],

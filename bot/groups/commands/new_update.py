@@ -14,7 +14,6 @@ from bot.commands.rich_text import refuse_edit
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import MOST_NAME_WORDS, OVER, Group, find_group
 from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
-from bot.domain.people.people import IdentityKey, Member
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
@@ -24,7 +23,7 @@ from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import list_groups_without_news
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
-from bot.groups.chat_updates import end_suggestion, suggest_draft
+from bot.groups.chat_updates import end_suggestion
 from bot.groups.unposted import ANSWERED_WITHIN, ask_again_tomorrow, list_awaiting_news
 from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Button, Form, Style
@@ -86,7 +85,7 @@ def write_update(ctx: Context) -> Reply:
         title = ctx.speech.words("Tell {group} that you have nothing to report?", group=group)
         ctx.propose(title, yes=ctx.speech.words("Nothing to report"))
     elif ctx.request.is_guess or group is None:
-        return _preview(ctx, text, objective)
+        return preview_text(ctx, text, objective)
     number = ctx.request.args.by_name.get(DRAFT_FIELD)
     return _post(ctx, group, text, objective, find_draft(ctx, number) if number else None)
 
@@ -197,70 +196,7 @@ def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> t
     return ()
 
 
-@router.command(
-    "preview-update",
-    Action.TAKE_PART,
-    hidden=True,
-    summary="See a text before it is posted as an update",
-    example="preview-update {group} The module was tested in Dakar.",
-    params=(ANY_GROUP, TEXT),
-    title="Write an update",
-    submit="Preview",
-)
-def preview_update(ctx: Context) -> Reply:
-    """The menu of a message leads here too. Only its author can post it, and only once."""
-    request = ctx.request
-    if request.author is None:
-        return _preview(ctx, ctx.text("text"), "")
-    _refuse_own_message(ctx)
-    author = _find_author(ctx, request.author)
-    posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
-    if author.id != ctx.member.id:
-        return _ask_author(ctx, author, posted)
-    if posted and posted.withdrawn_at is None:
-        return show_posted(ctx, posted)
-    return _preview(ctx, ctx.text("text"), "")
-
-
-def _refuse_own_message(ctx: Context) -> None:
-    """A copy of one of Plenary's messages would repeat other people's words, and outlive them."""
-    here = ctx.request.conversation
-    if ctx.request.answers and (here.personal or ctx.tx.slots.find_key(here, ctx.request.answers)):
-        refusal = Refusal("This message is mine, so I do not post it again.")
-        raise refusal.offer("Write an update", "update")
-
-
-def _find_author(ctx: Context, key: IdentityKey) -> Member:
-    account = ctx.tx.accounts.get(key)
-    author = ctx.tx.people.member(account.member_id) if account else None
-    if author is None or not (author.id == ctx.member.id or list_postable_groups(ctx.tx, author)):
-        refusal = Refusal(
-            "Only its author can post this message, and they are in no group yet.",
-            remedy="You can tell the news in your own words.",
-        )
-        raise refusal.offer("Write an update", "update")
-    return author
-
-
-def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
-    """Asks once for each message, whoever suggests it."""
-    if posted:
-        group = ctx.tx.groups.get(posted.group_id)
-        title = ctx.speech.words(
-            "{person} has already posted this to {group}", person=author.name, group=group
-        )
-        return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
-    if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
-        return ctx.show(ctx.speech.words("I have already asked {person} about this", person=author.name))
-    draft = ctx.tx.update_drafts.add(author.id, check_text(ctx.text("text")), ctx.request.origin)
-    suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
-    return ctx.show(
-        ctx.speech.words("I will ask {person} to post this", person=author.name),
-        ctx.speech.text("It is their news, so it appears under their name."),
-    )
-
-
-def _preview(ctx: Context, text: str, objective: str) -> Reply:
+def preview_text(ctx: Context, text: str, objective: str) -> Reply:
     """Keeps a text and proposes to post it. Somebody who was asked for news is asked again the next day."""
     first_words = find_group(text.split(maxsplit=MOST_NAME_WORDS), list_postable(ctx))
     named = None if "group" in ctx.values or ctx.command.name != "update" else first_words.group

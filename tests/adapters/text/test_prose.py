@@ -148,6 +148,7 @@ def test_one_long_row_does_not_blow_up_the_others(columns: int) -> None:
         (("USD 5", "-3 %", "12 kg", "(€4.5m)"), True),
         (("Goma", "2 trucks are late", "7"), False),
         (("-",), False),
+        (("KBZ-1", "KBZ-22"), False),
     ],
 )
 def test_a_column_has_figures_if_most_cells_are_numbers(cells: tuple[str, ...], has_figures: bool) -> None:
@@ -200,7 +201,7 @@ def test_a_stored_table_keeps_each_word_in_its_cell(rows: list[list[list[Run]]])
 @pytest.mark.parametrize(
     ("markdown", "excerpt"),
     [
-        ("Stock:\nGoma\t120\nDakar\t7", "Stock: · Goma | 120 · …"),
+        ("Stock:\nGoma\t120\nDakar\t7", "Stock: Goma | 120 …"),
         ("**Done**\n- A\n- [x] B", "Done · A · ☑ B"),
         ("## Done\nA\n- B\nC", "Done · A · B · C"),
         (f"Read\n{AWKWARD[0]}", "Read …"),

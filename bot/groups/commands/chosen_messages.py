@@ -1,0 +1,80 @@
+"""The command that previews a text as an update, also that of a message whose menu somebody has used."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.groups.updates import Update
+from bot.domain.people.people import IdentityKey, Member
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.text_limits import check_text
+from bot.facts.groups import list_postable_groups
+from bot.groups.chat_updates import suggest_draft
+from bot.groups.commands.new_update import ANY_GROUP, TEXT, preview_text, show_posted
+from bot.requests import Reply
+
+router = Router()
+
+
+@router.command(
+    "preview-update",
+    Action.TAKE_PART,
+    hidden=True,
+    summary="See a text before it is posted as an update",
+    example="preview-update {group} The module was tested in Dakar.",
+    params=(ANY_GROUP, TEXT),
+    title="Write an update",
+    submit="Preview",
+)
+def preview_update(ctx: Context) -> Reply:
+    """The menu of a message leads here too. Only its author can post it, and only once."""
+    request = ctx.request
+    if request.author is None:
+        return preview_text(ctx, ctx.text("text"), "")
+    _refuse_own_message(ctx)
+    author = _find_author(ctx, request.author)
+    posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
+    if author.id != ctx.member.id:
+        return _ask_author(ctx, author, posted)
+    if posted and posted.withdrawn_at is None:
+        return show_posted(ctx, posted)
+    return preview_text(ctx, ctx.text("text"), "")
+
+
+def _refuse_own_message(ctx: Context) -> None:
+    """A copy of one of Plenary's messages would repeat other people's words, and outlive them."""
+    here = ctx.request.conversation
+    if ctx.request.answers and (here.personal or ctx.tx.slots.find_key(here, ctx.request.answers)):
+        refusal = Refusal("This message is mine, so I do not post it again.")
+        raise refusal.offer("Write an update", "update")
+
+
+def _find_author(ctx: Context, key: IdentityKey) -> Member:
+    account = ctx.tx.accounts.get(key)
+    author = ctx.tx.people.member(account.member_id) if account else None
+    if author is None or not (author.id == ctx.member.id or list_postable_groups(ctx.tx, author)):
+        refusal = Refusal(
+            "Only its author can post this message, and they are in no group yet.",
+            remedy="You can tell the news in your own words.",
+        )
+        raise refusal.offer("Write an update", "update")
+    return author
+
+
+def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
+    """Asks once for each message, whoever suggests it."""
+    if posted:
+        group = ctx.tx.groups.get(posted.group_id)
+        title = ctx.speech.words(
+            "{person} has already posted this to {group}", person=author.name, group=group
+        )
+        return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
+    if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
+        return ctx.show(ctx.speech.words("I have already asked {person} about this", person=author.name))
+    draft = ctx.tx.update_drafts.add(author.id, check_text(ctx.text("text")), ctx.request.origin)
+    suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
+    return ctx.show(
+        ctx.speech.words("I will ask {person} to post this", person=author.name),
+        ctx.speech.text("It is their news, so it appears under their name."),
+    )
