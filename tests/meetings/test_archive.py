@@ -20,8 +20,8 @@ def test_the_five_best_come_with_what_they_are_and_a_link_to_all(archive: Room) 
     ]
     assert lines[2].startswith("Decision 1.1, Rome, 2026-10-01 10:00 UTC. Decided in the room")
     assert lines[4].startswith("Vote 1, Training, 2026-10-01 10:00 UTC. Closes")
-    for line in (lines[6], lines[8]):
-        assert line.endswith("Shared, not endorsed.")
+    assert lines[6].endswith("Shared, not endorsed.")
+    assert "endorsed" not in lines[8]
     assert lines[11:] == ["See all on one page"]
     assert "http://x.test/decisions?q=custom" in archive.office.says("ana", "find custom")
 
