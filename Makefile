@@ -20,6 +20,8 @@ IN_PARALLEL = -n $(WORKERS) --dist loadscope --no-loadscope-reorder
 WORKERS ?= 3
 
 # The quick suite, without browser and PostgreSQL. Any other tests: make test ARGS="tests/store -k backup"
+# It waits for little, so a third process would only repeat the imports.
+test: WORKERS = 2
 test: .venv/.development
 	$(PYTEST) $(IN_PARALLEL) $(ARGS)
 
