@@ -71,6 +71,7 @@ def list_lasting_buttons(person: Person) -> list[str]:
 def test_a_posted_preview_says_so_after_a_reload(stage: Town, platform: str, is_edited: bool) -> None:
     member = stage.delegate(platform)
     member.says("join procurement")
+    stage.rests()
     member.writes("update Procurement of blankets has started in Goma")
     until(lambda: "Post it" in list_lasting_buttons(member))
 
@@ -97,6 +98,7 @@ def test_a_list_keeps_its_other_buttons_after_one_is_pressed(stage: Town, platfo
 def test_a_typed_answer_closes_its_proposal_and_no_other(stage: Town, platform: str) -> None:
     member = stage.delegate(platform)
     member.says("join procurement")
+    stage.rests()
     member.writes("update Procurement of tents has started in Goma")
 
     for word in ("no", "yes"):
@@ -113,6 +115,7 @@ def test_a_typed_answer_closes_its_proposal_and_no_other(stage: Town, platform: 
 def test_a_withdrawn_update_is_no_longer_shown_as_posted(stage: Town, platform: str) -> None:
     member = stage.delegate(platform)
     member.says("join procurement")
+    stage.rests()
     member.writes("update procurement: The blankets have arrived")
     member.presses("Withdraw")
     assert "blankets" in member.presses("Keep it")
@@ -137,6 +140,7 @@ def test_in_slack_what_a_press_has_changed_is_still_there_after_a_reload(stage: 
     plan_call(stage, "slack")
     member = stage.delegate("slack")
     member.says("join training")
+    stage.rests()
     member.writes("when is the next call")
     member.presses("I can’t come")
     assert "I can come after all" in list_lasting_buttons(member)

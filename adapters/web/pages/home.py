@@ -84,10 +84,10 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
     open_groups = (g for g in tx.groups.all() if g.state not in OVER and g.kind is not GroupKind.PLENARY)
     groups = [group for group in open_groups if group.id in own]
     news = render_part(lambda: _list_news(tx, groups, visit), None) if groups else None
-    idle = speech.words("Home") if news and news["posts"] else speech.words("Nothing to do")
-    calm = awaited.title if awaited else idle
+    calm = awaited.title if awaited else speech.words("Nothing to do")
     return {
         "heading": heading if number else calm,
+        "has_only_news": bool(news and news["posts"]) and not (number or awaited),
         "awaited": awaited,
         "is_older": read_before(visit) is not None,
         "groups": _list_groups(tx, groups, speech),
