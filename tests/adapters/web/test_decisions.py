@@ -41,12 +41,9 @@ def test_a_search_says_what_each_hit_is_and_leads_to_its_page(prepared_site: Web
 
     assert "4 found for “portfolio”" in page.text
     assert page.text.index("Passed. 6 for") < page.text.index("is in use in four countries")
-    for words in (
-        "Endorsed by the global meeting",
-        "Shared, not endorsed.",
-        "Service Provision · 8 Sept 2026",
-    ):
+    for words in ("Endorsed by the global meeting", "Service Provision · 8 Sept 2026"):
         assert words in page.text
+    assert "Shared, not endorsed." not in page.text  # the other hits are updates and reports
     assert links(page)[0] == "/votes/1"
     assert "<strong>portfolio</strong>" in page.html
     for path in links(page):
