@@ -28,8 +28,9 @@ Cell = tuple[Run, ...]
 def render_prose(lines: Lines, colon: str, spare: Spare) -> list[Json]:
     """One rich text, or a table block with the text before and after it."""
     passages = split_tables(lines)
-    may_split = spare.has_table and spare.blocks >= 2
-    for at, rows in enumerate(passages if may_split else ()):
+    if not spare.has_table or spare.blocks < 2:
+        return _render_text(passages, colon, spare)
+    for at, rows in enumerate(passages):
         if _is_small_table(rows) and spare.take(A_PART * len(rows) * len(rows[0].cells)):
             spare.has_table = False
             before = _render_text(passages[:at], colon, spare)
