@@ -139,6 +139,6 @@ def _name_attachment(kind: str, attachment: Json) -> Iterator[Run]:
 
 
 def _name_quote(words: str) -> Run:
-    """Teams sends only the beginning of a person's message. One of ours only says what is answered."""
+    """Names a quoted message by its first words, because Teams does not send all of it."""
     excerpt = Prose(read_plain(words), "").excerpt(LONGEST_QUOTE)
     return Run(f"“{excerpt}”" if excerpt else "")

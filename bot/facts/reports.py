@@ -73,7 +73,7 @@ def find_covering_report(tx: Transaction, update: Update) -> Update | None:
 
 
 def find_reported_meeting(tx: Transaction, report: Update) -> Meeting | None:
-    """The meeting of a report; None for a withdrawn one, and for an update that stands in for a report."""
+    """The meeting of a report. Returns None if the report is withdrawn, or is only an update."""
     is_shown = report.is_report and report.withdrawn_at is None
     return tx.meetings.get(report.meeting_id) if is_shown and report.meeting_id else None
 

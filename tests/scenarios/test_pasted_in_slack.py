@@ -1,4 +1,4 @@
-"""What Slack delivers beside a message's text is kept, or the author is told that it was left out."""
+"""Plenary keeps the tables and forwarded messages in a Slack message, or says what it left out."""
 
 from __future__ import annotations
 

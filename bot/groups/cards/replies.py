@@ -131,7 +131,7 @@ def render_replied(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
 
 
 def list_author_ids(tx: Transaction, update: Update) -> set[int]:
-    """A report belongs to all leads of its group, whoever has saved it last."""
+    """The person who posted it. For a report, all leads of the group count as authors too."""
     return {update.member_id, *(list_lead_ids(tx, update.group_id) if update.is_report else ())}
 
 

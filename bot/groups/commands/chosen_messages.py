@@ -63,7 +63,7 @@ def _find_author(ctx: Context, key: IdentityKey) -> Member:
 
 
 def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
-    """Asks once for each message, whoever suggests it."""
+    """Asks only once per message, even if several people suggest it."""
     if posted:
         group = ctx.tx.groups.get(posted.group_id)
         title = ctx.speech.words(
