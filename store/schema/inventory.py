@@ -89,7 +89,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "call_absences": _erased_with_member(Kept.ABSENCES),
     "call_presences": Holding(Kept.WORK),
     # meetings
-    "meetings": Holding(words="title link", codes="key zone"),
+    "meetings": Holding(words="title link place chair", codes="key zone"),
     "meeting_changes": Holding(words="heard"),
     "meeting_moves": Holding(Kept.WORK),
     "meeting_sites": Holding(words="name", codes="zone"),

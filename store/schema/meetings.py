@@ -21,6 +21,8 @@ meetings = table(
     words("zone"),
     Column("link", Text),
     instant_if_any("dropped_at"),
+    Column("place", Text),
+    Column("chair", Text),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
     numbered=True,
