@@ -250,6 +250,7 @@ class CommunityShape(Entry):
     languages: _Languages = ("en",)
     zone: _Zone = "UTC"
     members: Members = Members.ORGANISATIONS
+    runs_itself: bool = False
     operator: Name | None = None
     strategy: Name | None = None
     organisations: dict[Slug, OrganisationsShape] = Field(default={})

@@ -41,6 +41,7 @@ def write_community(community: Community) -> str:
         "languages": community.languages,
         "zone": community.zone,
         "members": community.members,
+        "runs_itself": community.runs_itself,
         "operator": _write_text(community.operator),
         "strategy": _write_text(community.pillar) if community.pillar else None,
         "organisations": None if community.is_of_people else _write_classes(community),
