@@ -65,7 +65,7 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
 def put_on_agenda(tx: Transaction, vote: Vote) -> None:
     """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
     is_motion = vote.rule.body == Body.PLENARY and tx.minutes.find_by_call(vote.id) is None
-    if vote.meeting_id is not None and is_motion:
+    if vote.meeting_id is not None and is_motion and vote.item_id is None:
         source = Source(SourceKind.VOTE, vote.id)
         tx.agenda.suggest(vote.meeting_id, source, ItemKind.DECISION, vote.group_id, vote.mover_id)
 

@@ -204,6 +204,7 @@ minutes = table(
     instant("at"),
     Column("item_id", Id, ForeignKey("agenda_items.id")),
     Column("markdown_from", Integer),
+    instant_if_any("saved_at"),
     UniqueConstraint("meeting_id", "kind", "number"),
     numbered=True,
 )
@@ -234,5 +235,6 @@ actions = table(
     instant_if_any("done_at"),
     Column("done_by", Id, ForeignKey("members.id")),
     Column("group_id", Id),
+    Column("item_id", Id),
     numbered=True,
 )
