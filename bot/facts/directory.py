@@ -3,14 +3,20 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import count, islice
 
 from bot.domain.groups.groups import Group
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
 from bot.ports import Transaction
+
+AT_ONCE = 64
+"""Organisations that one query reads. A page needs no more."""
+MOST_WORDS = 5
+"""Words of a search by which the query narrows it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,34 +27,52 @@ class Entry:
     groups: Sequence[Group]
 
 
-def list_entries(tx: Transaction, organisation: Organisation | None = None) -> list[Entry]:
-    """The entries of all organisations by name, or of one."""
-    people, groups = defaultdict(list), defaultdict(list)
-    members = tx.people.list_confirmed(organisation.id) if organisation else tx.people.list_all_confirmed()
-    for member in sorted(members, key=lambda member: fold_text(member.name)):
-        people[member.organisation_id].append(member)
-    for group in tx.groups.all():
-        for organisation_id in {m.organisation_id for m in tx.memberships.of_group(group.id)}:
-            groups[organisation_id].append(group)
-    listed = [organisation] if organisation else tx.organisations.all()
-    return [Entry(entry, people[entry.id], groups[entry.id]) for entry in listed]
+Hit = tuple[Entry, list[Member]]
+"""An entry with its people who match a search; none if the organisation does."""
 
 
-def search_entries(
-    entries: Sequence[Entry], words: str, *, by_address: bool
-) -> list[tuple[Entry, list[Member]]]:
-    """The entries with all of these words, each with the people who match; none if the organisation does."""
+def read_entry(tx: Transaction, organisation: Organisation) -> Entry:
+    return _read_entries(tx, [organisation])[0]
+
+
+def find_entries(tx: Transaction, words: str, *, by_address: bool, skip: int = 0) -> Iterator[Hit]:
+    """The entries with all of these words, by name. It reads only as far as the caller asks."""
     wanted = fold_text(words).split()
+    if not wanted:
+        return ((entry, []) for entry in _walk_entries(tx, skip))
+    candidates = _walk_entries(tx, 0, [fold_text(word) for word in wanted[:MOST_WORDS]])
+    hits = (_match_entry(entry, wanted, by_address=by_address) for entry in candidates)
+    return islice(filter(None, hits), skip, None)
 
+
+def _walk_entries(tx: Transaction, skip: int, words: Sequence[str] = ()) -> Iterator[Entry]:
+    for start in count(skip, AT_ONCE):
+        organisations = tx.directory.list_organisations(AT_ONCE, start, words)
+        yield from _read_entries(tx, organisations)
+        if len(organisations) < AT_ONCE:
+            return
+
+
+def _read_entries(tx: Transaction, organisations: Sequence[Organisation]) -> list[Entry]:
+    ids = [organisation.id for organisation in organisations]
+    people = defaultdict(list)
+    for member in sorted(tx.directory.list_people(ids), key=lambda member: fold_text(member.name)):
+        people[member.organisation_id].append(member)
+    joined = tx.directory.find_groups(ids)
+    groups = tx.groups.all()
+    return [
+        Entry(listed, people[listed.id], [group for group in groups if (listed.id, group.id) in joined])
+        for listed in organisations
+    ]
+
+
+def _match_entry(entry: Entry, wanted: Sequence[str], *, by_address: bool) -> Hit | None:
     def has_words(*texts: str) -> bool:
         text = fold_text(" ".join(texts))
         return all(word in text for word in wanted)
 
-    hits: list[tuple[Entry, list[Member]]] = []
-    for entry in entries:
-        names = (entry.organisation.name, *entry.organisation.former_names)
-        if has_words(*names):
-            hits.append((entry, []))
-        elif people := [m for m in entry.people if has_words(m.name, m.mail if by_address else "", *names)]:
-            hits.append((entry, people))
-    return hits
+    names = (entry.organisation.name, *entry.organisation.former_names)
+    if has_words(*names):
+        return entry, []
+    people = [m for m in entry.people if has_words(m.name, m.mail if by_address else "", *names)]
+    return (entry, people) if people else None

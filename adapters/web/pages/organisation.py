@@ -10,7 +10,7 @@ from adapters.web.pages.people import PER_PAGE, describe_person
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.spelling import read_number
-from bot.facts.directory import list_entries
+from bot.facts.directory import read_entry
 from bot.people.cards import directory
 from bot.ports import Transaction
 
@@ -24,7 +24,8 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     if organisation is None or organisation.is_person:
         return None
     start = read_number(visit.query.get("after", ""))
-    (entry,), speech, end = list_entries(tx, organisation), visit.speech, start + PER_PAGE
+    entry = read_entry(tx, organisation)
+    speech, end = visit.speech, start + PER_PAGE
     return {
         "number": number,
         "name": organisation.name,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import islice
 from urllib.parse import urlencode
 
 from starlette.routing import Route
@@ -14,7 +15,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.domain.spelling import read_number
-from bot.facts.directory import Entry, list_entries, search_entries
+from bot.facts.directory import Entry, find_entries
 from bot.facts.organisations import has_organisations, name_voting_rights
 from bot.people.cards import claims, directory
 from bot.people.delegates import find_delegate
@@ -32,23 +33,24 @@ def routes(site: Site) -> list[Route]:
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     words = visit.query.get("q", "")[:LONGEST_SEARCH].strip()
     start = read_number(visit.query.get("after", ""))
-    entries = list_entries(tx)
-    hits, end = search_entries(entries, words, by_address=visit.runs), start + PER_PAGE
+    found = find_entries(tx, words, by_address=visit.runs, skip=start)
+    hits = list(islice(found, PER_PAGE))
+    has_more = next(found, None) is not None
     waiting = _list_claims(tx, visit)
     return {
-        "count": directory.count_entries(entries, visit.speech),
+        "count": directory.count_entries(tx, visit.speech),
         "words": words,
         "claims": [_describe_claim(tx, claim, visit) for claim in waiting[:MOST_CLAIMS]],
         "has_more_claims": len(waiting) > MOST_CLAIMS,
         "has_organisations": has_organisations(tx),
-        "rows": [_describe_entry(tx, *hit, visit) for hit in hits[start:end] if has_organisations(tx)],
+        "rows": [_describe_entry(tx, *hit, visit) for hit in hits if has_organisations(tx)],
         "people": [
             describe_person(tx, member, visit)
-            for entry, _ in hits[start:end]
+            for entry, _ in hits
             if entry.organisation.is_person
             for member in entry.people
         ],
-        "next": urlencode({"q": words, "after": end}) if len(hits) > end else "",
+        "next": urlencode({"q": words, "after": start + PER_PAGE}) if has_more else "",
     }
 
 

@@ -23,13 +23,13 @@ def count_people(count: int, speech: Speech) -> str:
     return speech.count_words("{count} person", "{count} people", count)
 
 
-def count_entries(entries: Sequence[Entry], speech: Speech) -> str:
+def count_entries(tx: Transaction, speech: Speech) -> str:
     """“96 people of 40 organisations”."""
-    people = count_people(sum(len(entry.people) for entry in entries), speech)
+    people = count_people(tx.directory.count_people(), speech)
     return speech.count_words(
         "{people} of {count} organisation",
         "{people} of {count} organisations",
-        len(entries),
+        tx.directory.count_organisations(),
         people=people,
     )
 

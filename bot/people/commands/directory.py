@@ -17,7 +17,7 @@ from bot.domain.people.organisations import Organisation, check_organisation_nam
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.directory import Entry, list_entries, search_entries
+from bot.facts.directory import Entry, find_entries, read_entry
 from bot.facts.organisations import describe_class, has_organisations, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
@@ -47,8 +47,7 @@ def list_people(ctx: Context) -> Reply:
     words, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
     if organisation := ctx.tx.organisations.find_by_name(words):
         return _show_organisation(ctx, organisation)
-    entries = list_entries(ctx.tx)
-    hits = search_entries(entries, words, by_address=is_secretary)
+    hits = list(find_entries(ctx.tx, words, by_address=is_secretary))
     if words and not hits:
         raise Refusal("I find nobody and no organisation called “{words}”.", words=words).offer(
             "People", "people"
@@ -58,7 +57,7 @@ def list_people(ctx: Context) -> Reply:
     return ctx.show(
         ctx.speech.words("People: {words}", words=words)
         if words
-        else cards.count_entries(entries, ctx.speech),
+        else cards.count_entries(ctx.tx, ctx.speech),
         *_list_hits(ctx, hits),
         ctx.speech.paragraph(Link(ctx.speech.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
@@ -82,7 +81,8 @@ def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iter
 
 
 def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
-    (entry,), is_secretary = list_entries(ctx.tx, organisation), ctx.is_allowed(Action.ADMINISTER)
+    entry = read_entry(ctx.tx, organisation)
+    is_secretary = ctx.is_allowed(Action.ADMINISTER)
     return ctx.show(
         organisation.name,
         *cards.render_entry(ctx.tx, entry, ctx.speech, with_address=is_secretary),
@@ -208,7 +208,7 @@ def end_membership(ctx: Context) -> Reply:
 
 
 def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
-    (entry,) = list_entries(ctx.tx, organisation)
+    entry = read_entry(ctx.tx, organisation)
     unit = find_voting_unit(ctx.tx, organisation.id)
     numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
     ctx.confirm(

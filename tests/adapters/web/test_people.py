@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import pytest
 
+import store.organisations
+import store.people
 from adapters.web.pages.people import PER_PAGE
 from bot.domain.community import OrganisationRow
-from bot.domain.people.organisations import Unlisted
+from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.people import Member
 from bot.ports import Transaction
 from tests.adapters.web.rig import Website
 
@@ -65,6 +70,26 @@ def test_a_long_list_has_pages_that_stay_small(site: Website) -> None:
     assert f"Zebra {PER_PAGE:03}" not in first.text
     assert f"Zebra {PER_PAGE:03}" in member.get(following).text
     assert member.get("/people?after=x&q=%00").status == 200
+
+
+@pytest.mark.parametrize("path", ["/people", "/people?after=300", "/people?q=zebra", "/people?q=person+399"])
+def test_a_page_reads_about_as_many_rows_as_it_shows(
+    site: Website, monkeypatch: pytest.MonkeyPatch, path: str
+) -> None:
+    rows = [OrganisationRow(f"Zebra {n:03}", "ngo", True, delegate=f"Person {n}") for n in range(400)]
+    site.run(lambda tx: tx.organisations.add_all(rows, "en", "UTC"))
+    member = site.member("Ana Reyes")
+    built: list[object] = []
+    for module, kind in ((store.people, Member), (store.organisations, Organisation)):
+        monkeypatch.setattr(module, kind.__name__, partial(_count_and_build, built, kind))
+
+    assert "Zebra" in member.get(path).text
+    assert 0 < len(built) < 4 * PER_PAGE
+
+
+def _count_and_build(built: list[object], kind: type, *values: object, **named: object) -> object:
+    built.append(kind)
+    return kind(*values, **named)
 
 
 @pytest.mark.parametrize("reason", Unlisted)
