@@ -60,7 +60,7 @@ class Archive(Subject):
     def find(self, wanted: Wanted, limit: int, skip: int = 0) -> Sequence[Piece]:
         """Finds entries, newest first. A search for words lists decisions before everything else."""
         decided = archive.c.kind.in_([kind.value for kind in DECIDED])
-        order = (decided.desc(),) if wanted.terms else ()
+        order = (decided.desc(),) if wanted.terms or wanted.begins_with_decided else ()
         query = select(archive.c.kind, archive.c.number).where(*self._conditions(wanted))
         rows = self._sql.execute(
             query.order_by(*order, archive.c.at.desc(), archive.c.id.desc()).limit(limit).offset(skip)

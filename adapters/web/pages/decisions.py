@@ -18,7 +18,7 @@ from adapters.web.public import Numbers, list_endorsed_pieces, list_public_piece
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.meetings.search import NO_GROUP, Piece, PieceKind, Wanted
+from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.meetings.cards import minutes, search
 from bot.phrases import Speech, Speeches, marked
 from bot.ports import Transaction
@@ -122,14 +122,16 @@ def _describe_search(query: Query, number: int, speech: Speech) -> str:
     if query.is_narrowed:
         count = speech.count_words("{count} found", "{count} found", number)
         return count if number else speech.words("Nothing found")
-    return speech.words("Newest first") if number else speech.words("Nothing yet.")
+    return speech.words("Decisions, then outputs") if number else speech.words("Nothing yet.")
 
 
 def _read_search(tx: Transaction, query: Query, visit: Visit, speeches: Speeches) -> Wanted:
     only = None if visit.sees else list_public_pieces(tx)
     if query.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
-    wanted = replace(search.read_search(tx, query.q, speeches), only=only)
+    wanted = replace(search.read_search(tx, query.q, speeches), only=only, begins_with_decided=True)
+    if not (query.q or query.is_narrowed):
+        return replace(wanted, kinds=(*DECIDED, PieceKind.OUTPUT))
     if query.kind:
         wanted = replace(wanted, kinds=(PieceKind(query.kind),))
     if group := tx.groups.find_by_slug(query.group):

@@ -69,6 +69,8 @@ class Wanted:
     until: datetime | None = None
     only: Mapping[PieceKind, Collection[int]] | None = None
     """the only numbers that may be found, if there is a limit"""
+    begins_with_decided: bool = False
+    """whether decisions come first, also without words"""
 
 
 def fold_letters(text: str) -> str:

@@ -69,16 +69,25 @@ def test_each_filter_has_an_address(prepared_site: Website) -> None:
     assert "25 found for “exercise”" in shown.text
 
 
+def test_decisions_come_first_although_updates_are_newer(prepared_site: Website) -> None:
+    ana = prepared_site.member("Ana Reyes")
+    unasked, of_year = links(ana.get("/decisions")), links(ana.get("/decisions?when=2026"))
+
+    assert unasked[0] == of_year[0] == "/decisions/1"
+    assert {path.split("/")[1] for path in unasked} == {"decisions", "votes", "outputs"}
+    assert of_year[-1].startswith("/updates/")
+
+
 def test_older_ones_are_a_press_away(prepared_site: Website) -> None:
     ana = prepared_site.member("Ana Reyes")
-    first = ana.get("/decisions")
+    first = ana.get("/decisions?when=2026")
     (older,) = [a["href"] for a in first.elements.of("a") if "page=2" in a["href"]]
     second = ana.get(older)
 
     assert len(links(first)) >= AT_ONCE
     assert not {*links(first)} & {*links(second)} - {"/votes/1"}
     assert "Older" in second.text
-    assert "Older" not in ana.get("/decisions?page=4").text
+    assert "Older" not in ana.get("/decisions?when=2026&page=9").text
 
 
 @pytest.mark.parametrize(
@@ -119,7 +128,7 @@ def test_where_the_board_is_not_public_a_visitor_signs_in_first(story: Path, boa
     with website(story, board=board) as site:
         for path in ("/decisions", "/groups", "/outputs/1"):
             assert site.visitor().get(path).form("code"), path
-        assert "Newest first" in site.member("Ana Reyes").get("/decisions").text
+        assert "Decisions, then outputs" in site.member("Ana Reyes").get("/decisions").text
 
 
 def test_the_name_of_a_group_finds_what_is_its(site: Website) -> None:
