@@ -15,7 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import find_end_of_day
 from bot.domain.keys import Key, join_key
-from bot.domain.policy import Action
+from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Phrase, Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
@@ -33,7 +33,7 @@ from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Button, plain
-from bot.votes.cards.endorsements import say_subject
+from bot.votes.cards.endorsements import say_subject, write_endorsement_question
 
 ALL = 10_000
 """More than the number of updates of any group."""
@@ -49,7 +49,7 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
             remedy="Prepare the vote again and name the output or the mandate.",
         )
     for other in tx.votes.about_subject(rule.subject):
-        if other.id != but and (other.state is VoteState.SCHEDULED or is_under_way(other)):
+        if other.id != but and _is_pending(other):
             refusal = Refusal(
                 "Vote {number} is already about the endorsement of this version.",
                 number=other.id,
@@ -279,10 +279,29 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
     return day.isoformat()
 
 
-def build_endorsement_buttons(ctx: Context, *subject: Subject) -> tuple[Button, ...]:
-    """A button that starts a motion to endorse, for members who may draft one."""
-    profile = next((p for p in select_offered(ctx.tx, ctx.tx.community.profiles) if p.endorses), None)
-    if profile is None or not ctx.is_allowed(Action.DRAFT_PLENARY_MOTION):
+def build_endorsement_buttons(
+    tx: Transaction, actor: Actor, subject: Subject | None, speech: Speech
+) -> tuple[Button, ...]:
+    """*Ask for endorsement*, for members who may ask. Without a subject it opens a form."""
+    profile = next((p for p in select_offered(tx, tx.community.profiles) if p.endorses), None)
+    if profile is None or not is_allowed(actor, Action.DRAFT_PLENARY_MOTION):
         return ()
-    on = ("on", str(subject[0])) if subject else ()
-    return (ctx.button("Ask for endorsement", "motion", ctx.tx.groups.plenary.slug, "as", profile.slug, *on),)
+    label, plenary = speech.words("Ask for endorsement"), tx.groups.plenary.slug
+    if subject is None:
+        return (Button(label, "motion", (plenary, "as", profile.slug)),)
+    if not _is_worth_asking(tx, subject):
+        return ()
+    question = write_endorsement_question(tx, subject, speech)
+    return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
+
+
+def _is_worth_asking(tx: Transaction, subject: Subject) -> bool:
+    """Not while a vote is about it, nor if it is endorsed for good."""
+    if any(_is_pending(vote) for vote in tx.votes.about_subject(str(subject))):
+        return False
+    endorsement = find_endorsement(tx, subject)
+    return not (endorsement.is_endorsed and endorsement.vote and not endorsement.vote.rule.expires)
+
+
+def _is_pending(vote: Vote) -> bool:
+    return vote.state is VoteState.SCHEDULED or is_under_way(vote)

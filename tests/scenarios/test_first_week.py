@@ -188,11 +188,10 @@ def _decided(office: Week, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> 
 
 
 def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
-    office.types(ana, "output")
+    office.presses(office.sees(ana, "/groups/training"), "Publish an output")
     output = {"title": "Common vocabulary", "link": "https://example.org/vocabulary"}
     office.writes(ana, "Publish the output", **output)
     office.presses(ana, "Ask for endorsement")
-    office.writes(ana, "Preview", question="Do we endorse it?")
     office.presses(ana, "Put it on the agenda")
     office.presses(sol, "Secretariat", "See the vote", "Open the vote")
     assert "with the meeting" in sol.front.whole.text
@@ -200,7 +199,7 @@ def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
 
 def _endorsed(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
     _result(office, sol, 1, "Passed. 2 for, 1 against")
-    until(lambda: "Do we endorse it?" in tom.opens("/chat").whole.text)
+    until(lambda: "Endorse “Common vocabulary”?" in tom.opens("/chat").whole.text)
     _vote(office, (ana, "Yes"), (marie, "Yes"), (tom, "Abstain"))
     office.later(5)
     _result(office, sol, 2, "Passed. 2 for, 0 against, 1 abstained.")

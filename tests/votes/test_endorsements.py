@@ -116,9 +116,18 @@ def test_a_name_that_fits_nothing_gets_the_nearest_and_one_that_fits_two_gets_bo
     ]
 
 
+@pytest.mark.parametrize("title", ["Notes on tents", "As of May, until June", "The “big” plan? Yes, no"])
+def test_the_question_is_written_for_the_lead(world: Endorsing, title: str) -> None:
+    shared = world.presses("lead", "output", "training", title, "https://example.org/plan")
+    draft = world.presses("lead", *buttons(shared)["Ask for endorsement"])
+
+    assert f"Endorse “{title}”?" in read_words(draft)
+    assert "Put it on the agenda" in buttons(draft)
+
+
 def test_the_form_offers_outputs_and_mandates(world: Endorsing) -> None:
-    seek = buttons(world.says("lead", "outputs"))["Ask for endorsement"]
-    form = as_form(world.presses("lead", *seek).view)
+    released_button = ("motion", "global-meeting", "as", "endorsement", "on", "output:1:1")
+    form = as_form(world.presses("lead", *released_button).view)
 
     fields = {field.name: field for field in form.inputs}
     on = fields["on"]

@@ -12,14 +12,13 @@ from starlette.routing import Route
 from adapters.text.times import format_day, format_distance
 from adapters.web.pages.new_vote import list_doors
 from adapters.web.pages.report import describe_progress, find_working_group
-from adapters.web.parts.posts import PAGE, format_age, list_posts, read_before
+from adapters.web.parts.posts import PAGE, list_posts, read_before
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, Group, can_be_joined
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
-from bot.domain.groups.outputs import Output
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.drafts import Door
 from bot.domain.votes.endorsements import Subject
@@ -32,8 +31,9 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards import endorsements
+from bot.votes.endorsements import build_endorsement_buttons
 
-MOST_OUTPUTS = 3
+MOST_OUTPUTS = 5
 MOST_FACES = 5
 
 Measure = tuple[str, int, int]
@@ -77,11 +77,13 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "about": [*page["about"], *lifecycle.render_gaps(tx, group, speech)],
         "is_in": bool(roles),
         "runs": runs,
+        "publishes": runs and group.state in ACTIVE_STATES,
         "edits": visit.runs and group.state not in ENDED_STATES,
         "limit": LIMIT,
         "channels": len(tx.conversations.followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
         **_list_news(tx, group, visit),
+        "outputs": _list_outputs(tx, group, visit, runs=runs),
         "call": call,
         "call_is_in": format_distance(call.starts_at, tx.now, speech.language) if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
@@ -95,21 +97,24 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
 
 
 def _list_news(tx: Transaction, group: Group, visit: Visit) -> Content:
-    """A page of updates, newest first. The first page also has the latest outputs."""
-    before = read_before(visit)
-    latest = tx.updates.list_latest(group.id, PAGE + 1, before, with_news=True)
-    news = list_posts(tx, latest, visit, names_group=False)
-    outputs = () if before else tx.outputs.list_latest(group.id)[:MOST_OUTPUTS]
-    posts = [*news["posts"], *(_describe_output(tx, output, visit) for output in outputs)]
-    return news | {"posts": sorted(posts, key=lambda post: post["at"], reverse=True)}
+    """A page of updates, newest first."""
+    latest = tx.updates.list_latest(group.id, PAGE + 1, read_before(visit), with_news=True)
+    return list_posts(tx, latest, visit, names_group=False)
 
 
-def _describe_output(tx: Transaction, output: Output, visit: Visit) -> Content:
-    return {
-        "at": output.latest.at,
-        "about": format_age(output.latest.at, tx.now, visit),
-        "content": endorsements.render_output(tx, output, visit.speech, HERE),
-    }
+def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
+    """The latest outputs. Those who run the group can ask for their endorsement."""
+    outputs, speech, reader = tx.outputs.list_latest(group.id), visit.speech, visit.find_asker(tx)
+    rows = [
+        {
+            "content": endorsements.render_output(tx, output, speech, HERE),
+            "buttons": build_endorsement_buttons(tx, reader, Subject.of_output(output), speech)
+            if runs
+            else (),
+        }
+        for output in outputs[:MOST_OUTPUTS]
+    ]
+    return {"rows": rows, "has_more": len(outputs) > MOST_OUTPUTS}
 
 
 def _describe_people(tx: Transaction, people: Sequence[Membership], speech: Speech) -> Content:
