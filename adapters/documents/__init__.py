@@ -6,7 +6,6 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from functools import lru_cache
 from types import MappingProxyType
 
 from adapters.text.times import format_moment
@@ -88,9 +87,8 @@ MEDIA: Mapping[str, str] = MappingProxyType(
 )
 
 
-@lru_cache(maxsize=32)
 def write_document(document: Document, ending: str) -> bytes:
-    """Writes a document. The library for its format is loaded on first use."""
+    """Writes a document, and loads only the library for its format. The server uses `Workshop` instead."""
     match ending:
         case "pdf":
             from adapters.documents.pdf import write  # noqa: PLC0415

@@ -50,6 +50,7 @@ from adapters.web.pages import (
 from adapters.web.pages.error import make_handlers
 from adapters.web.retrying import RetryingStore, retry_requests
 from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
+from adapters.web.slow_lane import SlowLane
 from bot.phrases import Speeches
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
@@ -85,8 +86,10 @@ class WebApp:
         signer: Signer | None = None,
     ) -> None:
         self._hub = Hub()
+        patient_store = RetryingStore(store)
         site = Site(
-            store=RetryingStore(store),
+            store=patient_store,
+            lane=SlowLane(patient_store),
             dispatch=retry_requests(dispatch),
             speeches=speeches,
             url=url,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
@@ -10,9 +9,10 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.documents import MEDIA, Document, write_document
+from adapters.documents import MEDIA, Document
+from adapters.documents.workshop import Order, make_order
 from adapters.web.site import NoSuchPage, Site, attach_file
-from adapters.web.visits import Content, Visit
+from adapters.web.visits import Audience, Content
 from bot.commands.seen_values import write_seen
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import ReportState
@@ -78,27 +78,18 @@ def routes(site: Site) -> list[Route]:
         visit, path = await site.visit(request), request.path_params
         name = path.get("file", "")
 
-        def read(tx: Transaction) -> Content | Document | bytes | None:
-            wanted = _find_minutes(tx, path["meeting"], path.get("version"), site, visit)
-            if wanted is None:
-                return None
-            if name == "downloads":
-                return _build_downloads(tx, wanted, site, visit)
-            return _find_file(tx, wanted, name, site, visit) if name else _build_page(tx, wanted, visit)
-
-        content = await site.store.read(read)
+        content = await site.lane.read(
+            _read, path["meeting"], path.get("version"), name, site, visit.audience
+        )
         if content is None and visit.session is None:
             return site.ask_to_sign_in(request)
         if content is None:
             raise NoSuchPage
         if isinstance(content, dict):
-            return await site.page(visit, "minutes_files.html" if name else "minutes.html", page=content)
+            template = "minutes_files.html" if name else "minutes.html"
+            return await site.page(visit, template, is_long=True, page=content)
         ending = name.rpartition(".")[2]
-        file = (
-            content
-            if isinstance(content, bytes)
-            else await asyncio.to_thread(write_document, content, ending)
-        )
+        file = content if isinstance(content, bytes) else await site.workshop.fetch(content)
         file_name = f"minutes-{path['meeting']}-{path.get('version', 'draft')}-{name}"
         return attach_file(file, MEDIA.get(ending, "application/json"), file_name)
 
@@ -106,8 +97,19 @@ def routes(site: Site) -> list[Route]:
     return [Route(f"/notes/{{meeting:int}}{path}", show) for path in paths]
 
 
+def _read(
+    tx: Transaction, meeting_id: int, number: int | None, name: str, site: Site, visit: Audience
+) -> Content | Order | bytes | None:
+    wanted = _find_minutes(tx, meeting_id, number, site, visit)
+    if wanted is None:
+        return None
+    if name == "downloads":
+        return _build_downloads(tx, wanted, site, visit)
+    return _find_file(tx, wanted, name, site, visit) if name else _build_page(tx, wanted, visit)
+
+
 def _find_minutes(
-    tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Visit
+    tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Audience
 ) -> MinutesPage | None:
     """The secretariat has a draft from the meeting's start. Visitors only get what is published."""
     meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
@@ -135,7 +137,7 @@ class Section:
     body: list[Element] = field(default_factory=list)
 
 
-def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
+def _build_page(tx: Transaction, wanted: MinutesPage, visit: Audience) -> Content:
     speech, minutes, edition = visit.speech, wanted.minutes, wanted.editions[0]
     content = select_edition(tx, wanted.meeting.id, wanted.read_content(tx, speech), edition, speech)
     is_present = wanted.version is None or (
@@ -181,7 +183,7 @@ def _build_page(tx: Transaction, wanted: MinutesPage, visit: Visit) -> Content:
     }
 
 
-def _choose_language(visit: Visit) -> str:
+def _choose_language(visit: Audience) -> str:
     return visit.speech.language if visit.speech.language in visit.languages else visit.languages[0]
 
 
@@ -208,7 +210,7 @@ def _split_part(part: Part, card: Card, body: tuple[Element, ...]) -> Iterator[S
     yield section
 
 
-def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Visit) -> Content:
+def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Audience) -> Content:
     speech = visit.speech
     return {
         "minutes": wanted,
@@ -240,14 +242,15 @@ def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
 
 
 def _find_file(
-    tx: Transaction, wanted: MinutesPage, name: str, site: Site, visit: Visit
-) -> Document | bytes | None:
+    tx: Transaction, wanted: MinutesPage, name: str, site: Site, visit: Audience
+) -> Order | bytes | None:
     if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.speech):
         return wanted.version.content.encode()
     for edition in wanted.editions:
         for language in tx.community.languages:
             if name in (f"{edition}.{language}.{ending}" for ending in MEDIA):
-                return _build_document(tx, wanted, edition, site.speeches(language).fit(tx.community))
+                document = _build_document(tx, wanted, edition, site.speeches(language).fit(tx.community))
+                return make_order(document, name.rpartition(".")[2])
     return None
 
 
@@ -262,6 +265,8 @@ def _build_document(tx: Transaction, wanted: MinutesPage, edition: Edition, spee
         (heading for heading in headings if content.outcomes and plain(heading.spans) in details),
         headings[-1],
     )
-    at = minutes.published_at or (version.at if version else tx.now)
+    # With the day as its time, an unchanged draft is written once a day.
+    today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
+    at = minutes.published_at or (version.at if version else today)
     author = choose_name(tx.community.names, speech.language)
     return Document(card, wanted.meeting.zone, at, author, card.title, annex)
