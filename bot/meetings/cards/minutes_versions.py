@@ -10,7 +10,7 @@ from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.spelling import canonical_json
-from bot.facts.minutes import list_results, read_minutes_state
+from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
 from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
 from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
@@ -34,6 +34,7 @@ class Content:
     """a summary and what was decided, in each language. Early versions have none, and keep their layout"""
     results: Sequence[str] | None = None
     overturns: int | None = None
+    entries: Sequence[str] | None = None
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -43,6 +44,8 @@ class Content:
         if self.outcomes:
             outcomes = {card.language: requests.to_json(card) for card in self.outcomes}
             stored |= {"outcomes": outcomes, "results": self.results}
+        if self.entries is not None:
+            stored["entries"] = self.entries
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -80,6 +83,7 @@ def read_content(content: str) -> Content:
         tuple(map(requests.from_json, stored.get("outcomes", {}).values())),
         stored.get("results"),
         stored.get("overturns"),
+        stored.get("entries"),
     )
 
 
@@ -90,7 +94,9 @@ def draft_content(
     spoken = tuple(speeches)
     parts = {which: [render_minutes_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
     outcomes = [render_outcomes(tx, meeting, speech) for speech in spoken]
-    content = Content(parts, {}, outcomes, list_results(tx, meeting))
+    content = Content(
+        parts, {}, outcomes, list_results(tx, meeting), entries=list_entry_versions(tx, meeting)
+    )
     if minutes is None:
         return content
     before = read_content(minutes.latest.content)
@@ -100,5 +106,5 @@ def draft_content(
         if now.language == language and now != was:
             corrections[which, language] = follow_facts(text, was, now)
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
-    overturns = minutes.calls[-1] if is_agreed else before.overturns
+    overturns = minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else before.overturns
     return replace(content, corrections=corrections, overturns=overturns)
