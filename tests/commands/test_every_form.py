@@ -71,7 +71,7 @@ CASES = {
     "extend": replace(change_date("until", *VOTE, vote="1"), also={"reason": "Travel"}),
     "follow": Case("languages", "fr", "es", before=("follow training",)),
     "language": Case("language", "fr", "es"),
-    "link-meeting": Case("link", f"{LINK}1", f"{LINK}2", {"meeting": "1"}, (f"meeting 1 link {LINK}",)),
+    "change-meeting": Case("link", f"{LINK}1", f"{LINK}2", {"meeting": "1"}, (f"meeting 1 link {LINK}",)),
     "mail": Case("address", "", ""),
     "move call": change_text("topic", f"call training 2026-09-17 15:00-18:00 {LINK} Old words", call="1"),
     "move calls": change_text("topic", f"call training 2026-09-17 15:00 weekly {LINK} Old words", call="1"),

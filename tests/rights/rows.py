@@ -196,7 +196,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "plan-meeting": ("Extra", "date", "2027-05-14"),
                 "move-meeting": (str(world.meeting), "date", "2027-05-14"),
                 "set-phase": (str(world.meeting), "phase", "record", "by", "2027-05-14"),
-                "link-meeting": (str(world.meeting), "link", "https://example.org/"),
+                "change-meeting": (str(world.meeting), "link", "https://example.org/"),
                 "cancel-meeting": (str(world.meeting), "drop", "Nobody comes."),
                 "add-session": (str(world.meeting), "date", "2027-05-14"),
                 "change-session": (str(world.meeting), "1", "date", "2027-05-14"),

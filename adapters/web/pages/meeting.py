@@ -40,6 +40,7 @@ from bot.meetings.cards.attendance import group_sign_ups, render_attendance, ren
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
 from bot.meetings.cards.sign_ups import render_participation, render_registration
+from bot.meetings.cards.whereabouts import name_place
 from bot.ports import Transaction
 from bot.views import Actions, Style
 
@@ -91,7 +92,8 @@ def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> C
     return {
         "number": meeting.id,
         "title": speech.title(meeting),
-        "dates": ", ".join((days, *(site.name for site in tx.sites.of_meeting(meeting.id)))),
+        "dates": " · ".join(filter(None, (days, name_place(tx, meeting, speech)))),
+        "chair": meeting.chair if sees else "",
         "away": format_distance(meeting.starts_at, tx.now, speech.language) if is_coming else "",
         "is_ahead": meeting.is_ahead(tx.now),
         "is_cancelled": not is_held,
@@ -111,7 +113,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> C
         "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
         "link": meeting.link if hall else "",
         "online": meeting.link if sees else "",
-        "facts": cards.render_times(meeting, speech, link=False)[-1:],
+        "facts": cards.render_times(meeting, speech)[-1:],
         "write_seen": write_seen,
         "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
         "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),

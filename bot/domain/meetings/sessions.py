@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
@@ -9,6 +10,7 @@ from datetime import datetime, time, timedelta
 from bot.domain.instants import from_local, to_local
 from bot.domain.meetings.meetings import Meeting, shift_instant
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
 
 MORNING, NIGHT = time(7), time(22)
@@ -108,6 +110,24 @@ class Session:
 
     def takes_place_at(self, site: Site) -> bool:
         return not self.sitting.sites or site.id in self.sitting.sites
+
+
+def list_places(meeting: Meeting, sites: Sequence[Site], session: Session | None = None) -> list[str]:
+    """Where people meet in person: the meeting's place, then the sites that it does not already name.
+
+    A session that is only at some of the sites has only these.
+    """
+    if session and session.sitting.sites:
+        return [site.name for site in sites if session.takes_place_at(site)]
+    if not meeting.place:
+        return [site.name for site in sites]
+    others = (site.name for site in sites if not is_named_in(site.name, meeting.place))
+    return [meeting.place, *others]
+
+
+def is_named_in(name: str, place: str) -> bool:
+    """Whether a place such as “FAO, Rome” names a site such as “Rome”."""
+    return re.search(rf"(?<!\w){re.escape(fold_text(name))}(?!\w)", fold_text(place)) is not None
 
 
 def check_session_title(text: str) -> str:

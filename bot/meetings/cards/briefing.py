@@ -24,6 +24,7 @@ from bot.facts.briefing import list_nominating, list_votes_to_read
 from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards import agenda
+from bot.meetings.cards.whereabouts import name_place
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, plain
@@ -221,10 +222,10 @@ def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topi
 def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
     """The briefing as a document. It may be sent on, so it has no link to take part."""
     briefing = collect_briefing(tx, meeting, speech, url)
-    sites = ", ".join(site.name for site in tx.sites.of_meeting(meeting.id))
+    place = name_place(tx, meeting, speech)
     dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
     body: list[Element] = [
-        speech.paragraph(*dates, *((" · ", sites) if sites else ()), style=Style.MUTED),
+        speech.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
         *render_background(briefing.words, speech),
         speech.text("In short", Style.HEADING),
         *summarise(tx, meeting, speech),
