@@ -21,6 +21,7 @@ from adapters.web.pages import (
     answer,
     board,
     briefing,
+    chair_desk,
     decisions,
     desk,
     draft,
@@ -58,7 +59,7 @@ from bot.service.dispatch import Dispatch
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
-    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails,
+    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk,
 )  # fmt: skip
 """The modules with `routes(site)`. The first route that matches a request gets it."""
 FOR_EVER = "public, max-age=31536000, immutable"

@@ -19,6 +19,7 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
 from bot.facts.agenda import suggest_items, was_on_agenda
+from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -41,7 +42,7 @@ class DraftPlan:
 
 
 def plan_draft(ctx: Context, profile: Profile, rule: Rule) -> DraftPlan:
-    meeting = ctx.tx.meetings.next() if profile.body is Body.PLENARY else None
+    meeting = find_voting_meeting(ctx.tx, profile) if profile.body is Body.PLENARY else None
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
     chosen_close = _read_close(ctx, profile, opens_at, meeting)
     closes_at = chosen_close or (opens_at or ctx.now) + profile.window

@@ -23,6 +23,7 @@ meetings = table(
     instant_if_any("dropped_at"),
     Column("place", Text),
     Column("chair", Text),
+    instant_if_any("adjourned_at"),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
     numbered=True,

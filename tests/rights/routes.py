@@ -209,6 +209,7 @@ MEETINGS = (
     part("/meetings/{next}", "What Plenary will send", SECRETARY),
     part("/meetings/{unpublished}", c.PENDING_VOTE, CONFIRMED),
     part("/meetings/{published}", c.ROOM_DECISION, CONFIRMED),
+    form("/meetings/{next}/desk", {"item": "{item}", "notes": "Costs differ."}, "minutes", CHAIR | SECRETARY),
     page("/meetings/{next}/screen", c.MEETING, CONFIRMED),
     page("/meetings/{next}/briefing", c.REPORT, CONFIRMED),
     page("/meetings/{next}/briefing.md", c.REPORT, CONFIRMED),

@@ -208,6 +208,17 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             }.items()
         },
         "correct-decision": {"-": Row((f"{world.meeting}.1", "Dakar."), frozenset({"chair", "secretary"}))},
+        **{
+            name: {"-": Row(args, frozenset({"chair", "secretary"}))}
+            for name, args in {
+                "save-notes": (str(world.items["Fleet"]), "Costs differ."),
+                "item-decision": (str(world.items["Fleet"]), "We meet in Dakar."),
+                "item-action": (str(world.items["Fleet"]), "Count", f"#{world.members['lead']}", "in 5d"),
+                "change-action": (str(world.action), "Count", f"#{world.members['lead']}", "in 5d"),
+                "ask-room": (str(world.items["Fleet"]), "Take a break?"),
+                "end-meeting": (str(world.meeting),),
+            }.items()
+        },
         "show-item": {"-": Row((str(world.items["Fleet"]),), SEEING)},
         "item-step": {"-": Row((str(world.items["Fleet"]), "accept"), leads["training"])},
         "time-item": {"-": Row((str(world.items["Fleet"]), "lasts", "20"), leads["training"])},

@@ -12,6 +12,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.text.times import format_days, format_distance
+from adapters.web.parts.chair_desk import build_chair_desk
 from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided, may_lead
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.site import Site
@@ -65,11 +66,16 @@ def routes(site: Site) -> list[Route]:
         card = speech.card(speech.words("Meeting"), speech.text("No meeting is planned yet."))
         return await site.page(visit, "card.html", page=card)
 
+    async def show(request: HttpRequest, visit: Visit) -> Response:
+        number = request.path_params["number"]
+        if desk := await site.store.read(partial(build_chair_desk, number=number, visit=visit)):
+            return await site.page(visit, "chair_desk.html", page=desk)
+        build = partial(_build_page, number=number, visit=visit, mails=site.mails)
+        return await site.show(visit, "meeting.html", build)
+
     return [
         Route("/meetings", current),
-        site.route(
-            "/meetings/{number:int}", "meeting.html", partial(_build_page, mails=site.mails), visitors=True
-        ),
+        Route("/meetings/{number:int}", site.for_members(show, visitors=True)),
     ]
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from math import ceil
 
 from adapters.text.times import format_length
 from adapters.web.parts.vote_panel import build_panel
-from adapters.web.visits import Content, Visit
+from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
@@ -18,18 +19,20 @@ from bot.domain.spelling import hash_text, read_number
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
-from bot.facts.agenda import list_agenda_items
+from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
 from bot.meetings.cards import agenda, sessions
+from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
-from bot.views import Button, Spans, Style
+from bot.views import Spans
 from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import name_outcome
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
+MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
 
 
@@ -90,11 +93,9 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
         "has_more": len(others) >= MOST_VOTES,
         "item": progress.now,
         "counted": counted,
-        "closable": [vote.id for vote in votes if may_lead(tx, visit) and is_complete(tx, vote)],
         "there": gathering,
         "here": _describe_presence(gathering, visit),
         "enough": _describe_quorum(gathering, visit),
-        "lead": _list_chair_buttons(tx, meeting, visit),
     }
 
 
@@ -108,6 +109,24 @@ def _find_current_vote(votes: Sequence[Vote], item: Item | None) -> Vote | None:
 def _is_under(vote: Vote, item: Item | None) -> bool:
     begun = item.begun_at if item else None
     return begun is None or (vote.opened_at is not None and vote.opened_at >= begun)
+
+
+def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
+    if item.minutes is None or item.begun_at is None:
+        return ""
+    left = ceil(item.minutes - (tx.now - item.begun_at) / MINUTE)
+    if left > 0:
+        return visit.speech.count_words("{count} minute left", "{count} minutes left", left)
+    return visit.speech.count_words("{count} minute over", "{count} minutes over", 1 - left)
+
+
+def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
+    """The report that an item is about; otherwise the item's background."""
+    is_group = item.source and item.source.kind is SourceKind.GROUP
+    report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
+    if report and report.is_report:
+        return build_report(tx, report, meeting, visit.speech, HERE)
+    return Topic("", "", background=read_background(tx, item))
 
 
 def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
@@ -146,14 +165,6 @@ def _describe_quorum(gathering: Gathering, visit: Visit) -> str:
         return visit.speech.words("Enough to decide.")
     return visit.speech.count_words(
         "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
-    )
-
-
-def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
-    if not may_lead(tx, visit):
-        return ()
-    return tuple(
-        replace(button, style=Style.NORMAL) for button in agenda.build_next_buttons(tx, meeting, visit.speech)
     )
 
 

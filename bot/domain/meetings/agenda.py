@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
+from itertools import pairwise
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
@@ -156,8 +157,9 @@ class Progress:
 
 
 def is_under_way(meeting: Meeting, now: datetime) -> bool:
-    """Whether the meeting takes place now: from check-in until some time after its planned end."""
-    return meeting.dropped_at is None and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
+    """Whether the meeting takes place now: from check-in until it is ended, or well after its end."""
+    is_held = meeting.dropped_at is None and meeting.adjourned_at is None
+    return is_held and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
 
 
 def find_progress(items: Sequence[Item]) -> Progress:
@@ -167,6 +169,11 @@ def find_progress(items: Sequence[Item]) -> Progress:
     ahead = (item for item in items[place + 1 :] if item.begun_at is None)
     done = frozenset(items[other].id for _, other in begun if other != place)
     return Progress(items[place] if begun else None, next(ahead, None), done)
+
+
+def is_going_back(items: Sequence[Item], left: Item, begun: Item) -> bool:
+    """Whether the meeting returns to the item just before. The item that it leaves then comes again."""
+    return begun.begun_at is not None and (begun.id, left.id) in pairwise(item.id for item in items)
 
 
 def is_slip(item: Item, now: datetime) -> bool:

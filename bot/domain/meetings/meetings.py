@@ -36,6 +36,8 @@ class Meeting:
     """where people meet in person, such as “Rome”"""
     chair: str = ""
     """the name of the person who chairs it, for members only"""
+    adjourned_at: datetime | None = None
+    """when the chair or the secretariat ended it, if they did"""
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is not over yet, and not cancelled."""

@@ -294,9 +294,10 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
             meeting=meeting,
             remedy="Its items begin with its first session.",
         ).offer("Agenda", "agenda", str(meeting.id))
-    before = rules.find_progress(list_agenda_items(ctx.tx, meeting)).now
+    items = list_agenda_items(ctx.tx, meeting)
+    before = rules.find_progress(items).now
     if before is None or before.id != item.id:
-        if before and rules.is_slip(before, ctx.now):
+        if before and (rules.is_slip(before, ctx.now) or rules.is_going_back(items, before, item)):
             ctx.tx.agenda.change(before.id, begun_at=None)
         ctx.tx.agenda.change(item.id, begun_at=ctx.now)
         ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
