@@ -141,6 +141,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "enquiries": Holding(Kept.MESSAGES, own="text reply"),
     "slots": Holding(codes="key reference parked"),
     "timers": Holding(codes="key kind"),
+    "routine_notices": Holding(codes="routine"),
+    "routine_holds": Holding(codes="routine"),
     "senders": Holding(codes="platform tenant owner trouble"),
     "requests": _erased_with_member(Kept.MESSAGES, words="answer", codes="id"),
     "events": Holding(Kept.WORK, words="payload canonical", codes="kind subject nonce leaf"),
