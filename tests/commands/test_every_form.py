@@ -80,9 +80,7 @@ CASES = {
     "person": change_text("name", person="#2"),
     "quiet": Case("hours", "19:00-08:00", "20:00-07:00", before=("quiet 22:00-06:00 weekends",)),
     "reason": change_text("text", *VOTE, "vote 1 yes because Old words", vote="1"),
-    "change-action": change_text(
-        "text", "action “Send it” Ben 2026-09-10", action="1", person="#2", due="2026-09-10"
-    ),
+    "change-action": change_text("text", "action “Send it” Ben in 9d", action="1"),
     "reassign": Case("person", "#1", "#3", {"action": "1"}, ("action “Send it” Ben in 9d",)),
     "redraft": change_text("question", DRAFT, vote="1"),
     "rename": change_text("name", organisation="Blue Ridge Relief"),

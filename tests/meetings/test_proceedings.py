@@ -50,3 +50,12 @@ def test_what_is_typed_in_a_chat_belongs_to_the_current_item(hall: HeldMeeting) 
     assert [decision.text for decision in found[fleet].decisions] == ["We sell the trucks."]
     assert [action.text for action in found[fleet].actions] == ["Find a buyer"]
     assert [held.id for held in found[fuel].votes] == [1]
+
+
+def test_a_meeting_that_runs_over_can_still_ask_the_room(hall: HeldMeeting) -> None:
+    hall.office.now = hall.first.ends_at + timedelta(minutes=10)
+    fleet = begin(hall, "Fleet")
+
+    hall.office.fills("chair", "ask-room", {"item": str(fleet), "question": "Go home?"})
+
+    assert [vote.meeting_id for vote in read(hall)[fleet].votes] == [hall.first.id]
