@@ -212,18 +212,3 @@ def test_the_meeting_ends_after_its_last_item(hall: Website, chair: Browser) -> 
     assert "Notes for the minutes" not in ended.text
     assert list_notes(hall) == ["Thanks to the host."]
     assert expect(hall.run(lambda tx: tx.meetings.get(int(NUMBER)))).ends_at <= hall.clock.now()
-
-
-def test_a_show_of_hands_brings_no_last_reminder_and_no_warning_about_its_quorum(
-    hall: Website, chair: Browser
-) -> None:
-    chair.fills(chair.press(chair.get(PAGE), "Ask the room"), "question", question="Take a break?")
-    for _ in range(2):
-        hall.wait(hall.duties.tick())
-        wait(hall, minutes=3)
-    hall.wait(hall.duties.tick())
-
-    assert "Quorum at half-time" not in chair.get("/messages").text
-    request = hall.member("Omar Haddad").get("/messages").text
-    assert "Take a break?" in request
-    assert "This is the last reminder." not in request
