@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import pickle
 import sys
 from contextlib import suppress
@@ -11,15 +10,13 @@ from pathlib import Path
 from adapters.documents import write_document
 
 
-def _give_way() -> None:
-    """Lets the server go first, and makes Linux end this process instead of it when memory runs out."""
-    with suppress(OSError):  # systemd may forbid it
-        os.nice(10)
-    with suppress(OSError):
+def _protect_server() -> None:
+    """Makes Linux end this process instead of it when memory runs out."""
+    with suppress(OSError):  # other systems have no such file
         Path("/proc/self/oom_score_adj").write_text("1000", "ascii")
 
 
 if __name__ == "__main__":
-    _give_way()
+    _protect_server()
     document, ending = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the server writes to this pipe
     sys.stdout.buffer.write(write_document(document, ending))
