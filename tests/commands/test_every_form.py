@@ -63,6 +63,9 @@ CASES = {
     "correct-decision": change_text("text", MEETING_BEGINS, "decide 1 Old words", entry="1.1"),
     "correct-discussion": change_text("text", ITEM, MEETING_BEGINS, "discussion 1 Old words", entry="1.1"),
     "correct-parts": change_text("text-agenda", MEETING_BEGINS, "note 1 draft", meeting="1", part="agenda"),
+    "correct-passage": change_text(
+        "text", ITEM, MEETING_BEGINS, "discussion 1 Old words", "note 1 draft", meeting="1", number="1"
+    ),
     "edit": change_text("text", "update training: - Old **words**", update="1"),
     "edit group": change_text("name", group="training"),
     "edit links": Case(
@@ -197,7 +200,16 @@ def test_a_form_that_is_saved_after_another_overwrites_nothing(ana: Writer, name
     assert ana.read_state() != theirs
 
 
-NEVER_PROPOSED = {"change-session", "correct-parts", "edit links", "follow", "mail", "seat", "send-report"}
+NEVER_PROPOSED = {
+    "change-session",
+    "correct-parts",
+    "correct-passage",
+    "edit links",
+    "follow",
+    "mail",
+    "seat",
+    "send-report",
+}
 """A guess only opens their form, or they need a channel or a code."""
 
 

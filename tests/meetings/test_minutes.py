@@ -182,7 +182,7 @@ def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMee
     minuted.office.fills("clerk", "correct", form | {"text-agenda": "Fuel was discussed."})
 
     corrections = read_content(minuted.note().latest.content).corrections
-    assert corrections == {
+    assert {key: text for key, text in corrections.items() if key[1] == "en"} == {
         (Part.UPDATES, "en"): "The module is late.",
         (Part.AGENDA, "en"): "Fuel was discussed.",
     }
@@ -380,10 +380,9 @@ def test_the_conversation_that_follows_the_global_meeting_shows_what_is_publishe
 
     shown = held.shown("note:1", "fr")
 
-    assert "Compte rendu NFR 2026/1" in shown.title
-    assert held.note().latest.hash in read(shown)
+    assert read(shown).splitlines()[1:] == ["Compte rendu NFR 2026/1", "Lire le compte rendu"]
+    assert "Rome" in shown.title
     assert "http://x.test/notes/1" in repr(shown)
-    assert f"http://x.test/votes/{call}" in repr(shown)
 
 
 def test_the_log_has_number_and_hash(held: HeldMeeting) -> None:

@@ -205,6 +205,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
                 "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
                 "correct-parts": (str(world.meeting),),
+                "correct-passage": (str(world.meeting), "1"),
             }.items()
         },
         "correct-decision": {"-": Row((f"{world.meeting}.1", "Dakar."), frozenset({"chair", "secretary"}))},

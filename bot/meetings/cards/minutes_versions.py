@@ -9,9 +9,10 @@ from dataclasses import dataclass, replace
 from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
+from bot.domain.meetings.rewording import Change, follow_facts, list_displaced, strikes_words
 from bot.domain.spelling import canonical_json
 from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
-from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
+from bot.meetings.cards.minutes_corrections import apply_correction, list_lines, write_part
 from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
 from bot.phrases import Speech
@@ -35,6 +36,8 @@ class Content:
     results: Sequence[str] | None = None
     overturns: int | None = None
     entries: Sequence[str] | None = None
+    untranslated: frozenset[tuple[Language, str]] = frozenset()
+    """the digests of lines that a correction in another language has put here"""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -46,6 +49,8 @@ class Content:
             stored |= {"outcomes": outcomes, "results": self.results}
         if self.entries is not None:
             stored["entries"] = self.entries
+        if self.untranslated:
+            stored["untranslated"] = sorted(map(list, self.untranslated))
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -58,9 +63,20 @@ class Content:
         parts = ((which, self.part(which, language)) for which in (ORDER if self.outcomes else Part))
         return [(which, card) for which, card in parts if card.body]
 
+    @property
+    def has_struck_words(self) -> bool:
+        """Whether the drafted text has words that a correction has taken out."""
+        return any(
+            strikes_words(Change(write_part(self.find_drafted(*key)), text))
+            for key, text in self.corrections.items()
+        )
+
+    def find_drafted(self, which: Part, language: Language) -> Card:
+        return _choose_card(self.parts[which], language)
+
     def part(self, which: Part, language: Language) -> Card:
         """A part in a language, or in the first one available. A correction replaces its text."""
-        card = _choose_card(self.parts[which], language)
+        card = self.find_drafted(which, language)
         correction = self.corrections.get((which, card.language))
         if correction is None:
             return card
@@ -84,6 +100,7 @@ def read_content(content: str) -> Content:
         stored.get("results"),
         stored.get("overturns"),
         stored.get("entries"),
+        frozenset((language, digest) for language, digest in stored.get("untranslated", ())),
     )
 
 
@@ -100,11 +117,24 @@ def draft_content(
     if minutes is None:
         return content
     before = read_content(minutes.latest.content)
-    corrections = dict(before.corrections)
-    for (which, language), text in before.corrections.items():
-        was, now = _choose_card(before.parts[which], language), _choose_card(parts[which], language)
-        if now.language == language and now != was:
-            corrections[which, language] = follow_facts(text, was, now)
+    languages = {speech.language for speech in spoken}
+    corrections = {key: text for key, text in before.corrections.items() if key[1] not in languages}
+    for language in languages & {language for _, language in before.corrections}:
+        corrections |= _follow_facts(before, content, language)
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
     overturns = minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else before.overturns
-    return replace(content, corrections=corrections, overturns=overturns)
+    return replace(content, corrections=corrections, overturns=overturns, untranslated=before.untranslated)
+
+
+def _follow_facts(before: Content, drafted: Content, language: Language) -> Corrections:
+    """The corrections in one language for a new draft. They follow a line that moves to another part."""
+    was = {which: list_lines(before.find_drafted(which, language)) for which in Part}
+    now = {which: list_lines(drafted.find_drafted(which, language)) for which in Part}
+    own = {which: text.splitlines() for (which, code), text in before.corrections.items() if code == language}
+    displaced = [change for which in own for change in list_displaced(own[which], was[which], now[which])]
+    corrections = {}
+    for which in Part:
+        lines = follow_facts(own.get(which, was[which]), was[which], now[which], displaced)
+        if lines != now[which]:
+            corrections[which, language] = "\n".join(lines)
+    return corrections
