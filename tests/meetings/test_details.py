@@ -11,7 +11,7 @@ from bot.facts.meetings import read_meeting
 from bot.meetings.cards.calendar_feeds import list_events
 from bot.meetings.cards.whereabouts import name_place
 from bot.requests import Args, Reply, split_command
-from tests.rigs.office import WORDS, Office, as_form, read_untouched
+from tests.rigs.office import WORDS, Office, add_person, as_form, read_untouched
 
 LINK = "https://meet.example.org/autumn"
 DETAILS = {"place": "Rome", "link": LINK, "chair": "Omar Haddad"}
@@ -75,7 +75,9 @@ def test_the_chair_can_be_corrected_after_the_meeting_and_the_link_cannot(autumn
 
 
 def test_only_members_read_who_chairs(autumn: Office) -> None:
-    for_member, for_stranger = autumn.says("clerk", "meeting 1"), autumn.writes("stranger", "meeting 1", "T9")
+    autumn.do(lambda tx: add_person(tx, "stranger", None))
+
+    for_member, for_stranger = autumn.says("clerk", "meeting 1"), autumn.says("stranger", "meeting 1")
 
     assert "Omar Haddad" in for_member
     assert "Rome" in for_stranger

@@ -9,7 +9,25 @@ from playwright.sync_api import Browser
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import NUMBER, PAGE, Website
 from tests.adapters.web.story import CAST
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
+
+
+def test_one_of_400_organisations_walks_in_and_is_marked_from_a_light_page(hall: Website) -> None:
+    names = [f"Zone {number:03} Humanitarian Logistics Association" for number in range(400)]
+    last = hall.run(lambda tx: [tx.organisations.add(name, "ngo", votes=True) for name in names])[-1]
+    secretary = hall.member("Ingrid Solberg")
+
+    first_part = secretary.press(secretary.get(PAGE), "Mark who is there")
+    last_part = secretary.press(first_part, find_in(first_part.text, r"(Zone \d+ Hum – Zone 399 Hum)"))
+    form = last_part.form("form")
+    fields = {name: value for name, value in form.fields.items() if not name.startswith("tick-")}
+    answer = secretary.post(form.action, fields | {"tick-1-called": f"#{last.id}", "field-how": "in"})
+
+    assert len(first_part.html.encode()) < 50_000
+    assert names[-1] in last_part.text
+    assert f"I have also signed up {names[-1]}." in answer.text
+    assert names[-1] in secretary.press(answer, "Mark who is here").text
 
 
 def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: Website) -> None:
