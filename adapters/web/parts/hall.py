@@ -14,6 +14,7 @@ from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.time_spent import measure_time_spent
 from bot.domain.policy import Action, is_allowed
 from bot.domain.spelling import hash_text, read_number
 from bot.domain.votes.quorum import Gathering
@@ -66,7 +67,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
         (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
     ]
     votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
-    current = _find_current_vote(votes, progress.now)
+    current = _find_current_vote(tx, votes, progress.now)
     results = [
         v for v in _list_counted(tx, meeting) if _is_under(v, progress.now) and v.ended_at > tx.now - HOUR
     ]
@@ -99,11 +100,16 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     }
 
 
-def _find_current_vote(votes: Sequence[Vote], item: Item | None) -> Vote | None:
-    """The vote on the current item. If there is none, the latest vote opened during this item."""
-    about = (vote for vote in votes if item and item.source == Source(SourceKind.VOTE, vote.id))
-    since = [vote for vote in votes if _is_under(vote, item)]
-    return next(about, None) or max(since, key=lambda vote: (vote.opened_at, vote.id), default=None)
+def _find_current_vote(tx: Transaction, votes: Sequence[Vote], item: Item | None) -> Vote | None:
+    """The newest of the open votes that concern the room: those of the current item, and shows of hands."""
+    in_room = (
+        vote
+        for vote in votes
+        if _is_under(vote, item)
+        or is_show_of_hands(tx, vote)
+        or (item and item.source == Source(SourceKind.VOTE, vote.id))
+    )
+    return max(in_room, key=lambda vote: (vote.opened_at, vote.id), default=None)
 
 
 def _is_under(vote: Vote, item: Item | None) -> bool:
@@ -114,7 +120,8 @@ def _is_under(vote: Vote, item: Item | None) -> bool:
 def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
     if item.minutes is None or item.begun_at is None:
         return ""
-    left = ceil(item.minutes - (tx.now - item.begun_at) / MINUTE)
+    spent = measure_time_spent(item.begun_at, tx.now, tx.sessions.of_meeting(item.meeting_id))
+    left = ceil(item.minutes - spent / MINUTE)
     if left > 0:
         return visit.speech.count_words("{count} minute left", "{count} minutes left", left)
     return visit.speech.count_words("{count} minute over", "{count} minutes over", 1 - left)
