@@ -122,7 +122,7 @@ def _describe_update(tx: Transaction, update: Update, characters: int, speech: S
     return {
         "number": update.id,
         "day": write_day(tx, update, speech),
-        "author": name_author(tx, update),
+        "author": name_author(tx, update, speech),
         "text": text,
         "is_cut": text != whole,
     }

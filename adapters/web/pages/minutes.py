@@ -19,6 +19,7 @@ from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Part, Version, can_take
 from bot.facts.minutes import read_minutes_state
+from bot.facts.people import name_in_document
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_summary, minutes_versions
@@ -229,7 +230,8 @@ def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Au
 def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
     rows: list[tuple[Spans, ...]] = []
     for version in minutes.versions:
-        by = tx.people.member(version.member_id).name if version.member_id is not None else "–"
+        member = tx.people.member(version.member_id) if version.member_id is not None else None
+        by = name_in_document(member, speech) if member else "–"
         link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
         rows.append(((link,), (Moment(version.at),), (by,), (Code(version.hash[:16]),)))
     header = (

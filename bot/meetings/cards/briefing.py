@@ -21,6 +21,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import briefing as facts
 from bot.facts.agenda import find_timetable, read_background
 from bot.facts.briefing import list_nominating, list_votes_to_read
+from bot.facts.people import name_in_document
 from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards import agenda
@@ -193,9 +194,10 @@ def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) 
 def build_report(
     tx: Transaction, report: Update, meeting: Meeting, speech: Speech, url: str, anchor: str = ""
 ) -> Topic:
-    group, author = tx.groups.get(report.group_id), tx.people.member(report.member_id).name
+    group, member = tx.groups.get(report.group_id), tx.people.member(report.member_id)
+    author = name_in_document(member, speech)
     done = describe_facts(tx, collect_facts(tx, group, meeting), speech, url) if report.is_report else ()
-    if report.kind is UpdateKind.ENTERED:
+    if report.kind is UpdateKind.ENTERED and member.has_name:
         author = speech.words("Entered by {person} of the secretariat", person=author)
     label = name_state(report.state, speech) if report.state else ""
     return Topic(

@@ -74,7 +74,8 @@ def name_persons(tx: Transaction, elements: Iterable[Element]) -> tuple[Element,
         if not isinstance(span, Person) or span.member_id is None:
             return (span,)
         try:
-            name = tx.people.member(span.member_id).name
+            member = tx.people.member(span.member_id)
+            name = member.name if member.has_name else ""
         except LookupError:  # merged with another member since
             name = ""
         if not name:

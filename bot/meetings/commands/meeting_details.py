@@ -91,7 +91,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "change-meeting",
     Action.ADMINISTER,
     hidden=True,
-    summary="Place, link and chair",
+    summary="Change the details",
     example="change-meeting 1 link https://meet.example.org/global",
     params=(replace(ANY_MEETING, key=True), *DETAILS),
     submit="Save the meeting",

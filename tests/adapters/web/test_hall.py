@@ -26,8 +26,8 @@ def test_one_of_400_organisations_walks_in_and_is_marked_from_a_light_page(hall:
 
     assert len(first_part.html.encode()) < 50_000
     assert names[-1] in last_part.text
-    assert f"I have also signed up {names[-1]}." in answer.text
-    assert names[-1] in secretary.press(answer, "Mark who is here").text
+    assert f"Marked as in the room: {names[-1]}." in answer.text
+    assert hall.run(lambda tx: tx.sign_ups.registration(NUMBER, last.id)) is not None
 
 
 def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: Website) -> None:
