@@ -27,7 +27,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands.sign_ups import register_organisation
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
 from bot.requests import Args, Reply
-from bot.views import Button, Choice, Element, Form, Several, Strong, Style
+from bot.views import Button, Choice, Form, Several, Strong, Style, Text, plain
 
 router = Router()
 
@@ -125,12 +125,17 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
     return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])
 
 
-def _show_roll(ctx: Context, meeting: Meeting, session: Session, lines: list[Element]) -> Reply:
+def _show_roll(ctx: Context, meeting: Meeting, session: Session, news: list[Text]) -> Reply:
+    """The roll under its `news`. A page shows only the title, so the news comes first."""
     number = find_session_number(ctx.tx, session)
     more = _build_form_button(ctx, ctx.speech.words("Mark who is here"), meeting, session, _read_part(ctx))
+    heading = ctx.speech.text(
+        "Who is there: {session}", Style.HEADING, session=name_session(session, number, ctx.speech)
+    )
+    title, *body = (*news, heading)
     return ctx.show(
-        ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
-        *lines,
+        plain(title.spans).removesuffix("."),
+        *body,
         *render_roll(ctx.tx, meeting, session, ctx.speech),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         replace(more, style=Style.PRIMARY),
@@ -235,12 +240,12 @@ def _refuse_unknown(ctx: Context, words: str) -> Refusal:
 
 def _describe_marks(
     ctx: Context, marked: Sequence[Organisation], newcomers: Sequence[Organisation], how: Presence
-) -> list[Element]:
+) -> list[Text]:
     def join(organisations: Sequence[Organisation]) -> str:
         return ctx.speech.join_some([o.name for o in organisations[:MOST_NAMED]], len(organisations))
 
     way = Strong(ctx.speech.name("presence", how.value))
-    lines: list[Element] = [ctx.speech.text("Marked as {how}: {names}.", how=way, names=join(marked))]
+    lines = [ctx.speech.text("Marked as {how}: {names}.", how=way, names=join(marked))]
     if newcomers:
         lines.append(
             ctx.speech.text(

@@ -26,7 +26,7 @@ def test_one_of_400_organisations_walks_in_and_is_marked_from_a_light_page(hall:
 
     assert len(first_part.html.encode()) < 50_000
     assert names[-1] in last_part.text
-    assert f"Marked as in the room: {names[-1]}." in answer.text
+    assert f"Marked as in the room: {names[-1]}" in answer.text
     assert hall.run(lambda tx: tx.sign_ups.registration(NUMBER, last.id)) is not None
 
 

@@ -27,12 +27,12 @@ def test_home_asks_for_a_name_until_it_is_given(site: Website) -> None:
 
 def test_briefing_and_minutes_show_no_address_in_place_of_a_name(hall: Website) -> None:
     secretary, reader = hall.member(SECRETARY), hall.member("Helena Brandt")
-    secretary.says("report training on track: We held two courses.")
+    secretary.says("report training on track: We held two courses.")  # it goes to the next meeting
     secretary.says(f"action “Send the list” “{SECRETARY}” in 30d")
     secretary.says(f"note {NUMBER} draft")
     hall.run(take_name)
 
-    briefing, minutes = reader.get(f"{PAGE}/briefing"), reader.get(f"{PAGE}/minutes")
+    briefing, minutes = reader.get(f"/meetings/{NUMBER + 1}/briefing"), reader.get(f"{PAGE}/minutes")
 
     assert "We held two courses." in briefing.text
     assert "Send the list" in minutes.text

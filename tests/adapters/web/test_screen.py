@@ -84,11 +84,9 @@ def test_the_night_does_not_count_against_the_last_item_of_a_day(hall: Website) 
     assert "5 minutes left" in hall.member("Ingrid Solberg").get(SCREEN).text
 
 
-def test_a_show_of_hands_comes_before_the_motion_of_the_current_item(hall: Website) -> None:
+def test_a_show_of_hands_comes_before_the_vote_of_the_current_item(hall: Website) -> None:
     secretary = hall.member("Ingrid Solberg")
-    secretary.says("motion plenary “Adopt the budget?”")
-    motion = hall.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1].id)
-    secretary.says(f"open {motion}")
+    (motion,) = hall.run(lambda tx: [vote.id for vote in tx.votes.of_meeting(NUMBER)])
     source = Source(SourceKind.VOTE, motion)
     (item,) = hall.run(lambda tx: [item for item in tx.agenda.of_meeting(NUMBER) if item.source == source])
     secretary.says(f"item {item.id} now")
