@@ -477,3 +477,15 @@ def test_an_upgrade_finds_the_minutes_that_an_earlier_erasure_has_changed(
     held.office.do(upgrade)
 
     assert held.note().erased is erased
+
+
+def test_the_minutes_name_the_organisation_of_somebody_who_has_only_an_address(minuted: HeldMeeting) -> None:
+    assert "Beni (Beni Aid)" in read(minuted.edition())
+
+    minuted.office.do(
+        lambda tx: tx.people.correct(tx.people.find_by_name("Beni")[0].id, name="b@example.org")
+    )
+
+    text = read(minuted.edition())
+    assert "b@example.org" not in text
+    assert "Beni Aid" in text

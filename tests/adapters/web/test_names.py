@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.ports import Transaction
-from tests.adapters.web.rig import NUMBER, PAGE, Website
+from tests.adapters.web.rig import Website
 
 SECRETARY, ADDRESS = "Ingrid Solberg", "office@example.org"
 
@@ -25,15 +25,13 @@ def test_home_asks_for_a_name_until_it_is_given(site: Website) -> None:
     assert secretary.press(secretary.get("/me"), "Name").form("form").fields["field-name"] == "Ingrid Berg"
 
 
-def test_briefing_and_minutes_show_no_address_in_place_of_a_name(hall: Website) -> None:
-    secretary, reader = hall.member(SECRETARY), hall.member("Helena Brandt")
-    secretary.says("report training on track: We held two courses.")  # it goes to the next meeting
-    secretary.says(f"action “Send the list” “{SECRETARY}” in 30d")
-    secretary.says(f"note {NUMBER} draft")
-    hall.run(take_name)
+def test_the_briefing_shows_no_address_in_place_of_a_name(site: Website) -> None:
+    site.member(SECRETARY).says("report training on track: We held two courses.")
+    reader = site.member("Helena Brandt")
+    site.run(take_name)
+    number = site.run(lambda tx: tx.meetings.upcoming()[0].id)
 
-    briefing, minutes = reader.get(f"/meetings/{NUMBER + 1}/briefing"), reader.get(f"{PAGE}/minutes")
+    briefing = reader.get(f"/meetings/{number}/briefing")
 
     assert "We held two courses." in briefing.text
-    assert "Send the list" in minutes.text
-    assert ADDRESS not in briefing.html + minutes.html
+    assert ADDRESS not in briefing.html
