@@ -99,7 +99,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "sign_ups": _erased_with_member(Kept.WORK, codes="attendance"),
     "backgrounds": Holding(Kept.WORK, words="text papers", codes="about"),
     "marks": Holding(Kept.WORK, codes="presence"),
-    "agenda_items": Holding(Kept.WORK, words="title", codes="kind state source"),
+    "agenda_items": Holding(Kept.WORK, words="title", codes="kind state source usual"),
     "agenda_freezes": Holding(Kept.WORK),
     "minutes": Holding(Kept.WORK, words="text", codes="kind"),
     "minute_versions": Holding(Kept.WORDINGS, words="text"),

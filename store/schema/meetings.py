@@ -174,6 +174,10 @@ agenda_items = table(
     Column("minutes", Integer),
     words("source"),
     instant_if_any("begun_at"),
+    Column("session_id", Id),
+    instant_if_any("placed_at"),
+    Column("usual", Text),
+    Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     numbered=True,
 )
 

@@ -11,6 +11,7 @@ from bot.domain.profiles import Body
 from bot.facts.meetings import find_phases
 from bot.facts.missing import Missing, find_missing
 from bot.meetings.cards.missing import list_gaps
+from bot.requests import Args
 from bot.views import Fields, plain
 from tests.rigs.office import HOME, WORDS
 from tests.rigs.room import Room
@@ -55,7 +56,7 @@ def test_items_nobody_has_accepted_and_motions_nobody_has_opened_wait_for_the_se
     assert [item.title for item in found.items if item.title] == ["Sharing warehouses"]
     assert [vote.rule.body for vote in found.motions] == [Body.PLENARY]
 
-    room.says("clerk", f"item {found.items[0].id} accept")
+    room.office.asks("clerk", "item", Args.from_button(str(found.items[0].id), "accept"))
     room.office.does("clerk", f"void {found.motions[0].id} Too early")
     assert "Sharing warehouses" not in [item.title for item in missing(room).items]
     assert not missing(room).motions

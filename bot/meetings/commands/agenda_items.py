@@ -18,8 +18,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import can_handle, list_agenda_items
+from bot.facts.agenda import can_handle, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
@@ -334,11 +335,13 @@ def _find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tu
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
-    """Accepts or drops an item. A dropped one comes back at the end."""
+    """Accepts or drops an item. A dropped one comes back at the end, before other business."""
     if item.state is state:
         return
     if item.state is rules.ItemState.DROPPED:
-        ctx.tx.agenda.set_order([*(other.id for other in list_agenda_items(ctx.tx, meeting)), item.id])
+        order = [*list_agenda_items(ctx.tx, meeting), item]
+        order.sort(key=lambda other: other.source_kind is rules.SourceKind.OTHER_BUSINESS)
+        ctx.tx.agenda.set_order([other.id for other in order])
     ctx.tx.agenda.change(item.id, state=state.value)
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
@@ -359,7 +362,9 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
         )
     order = rules.place_item(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):
-        ctx.tx.agenda.set_order(order)
+        sessions = {other.id: other.session_id for other in items}
+        sessions[item.id] = items[ctx.number("place") - 1].session_id
+        place_items(ctx.tx, meeting, {item_id: sessions[item_id] for item_id in order})
         ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=ctx.number("place"))
 
 
@@ -378,4 +383,4 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
         item = ctx.tx.agenda.get(number)
     if item is None:
         raise Refusal("I cannot find item {number}.", number=words).offer("Agenda", "agenda")
-    return item
+    return settle_item(ctx.tx, item)

@@ -216,7 +216,7 @@ def hand_in(ctx: Context) -> Reply:
             "Draft {number} cannot go on an agenda: it is for no meeting, or the agenda is closed.",
             number=vote.id,
         ).offer("See the draft", "drafts", str(vote.id))
-    put_on_agenda(ctx.tx, vote)
+    put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     meeting_id = expect(vote.meeting_id)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
