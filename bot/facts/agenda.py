@@ -161,7 +161,7 @@ def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
 def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> None:
     """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
     is_motion = vote.rule.body == Body.PLENARY and tx.minutes.find_by_call(vote.id) is None
-    if vote.meeting_id is None or not is_motion:
+    if vote.meeting_id is None or not is_motion or vote.item_id is not None:
         return
     source = Source(SourceKind.VOTE, vote.id)
     stored = tx.agenda.of_meeting(vote.meeting_id)
