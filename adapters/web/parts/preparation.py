@@ -13,8 +13,8 @@ from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_phases, is_next_meeting, list_votes_held
 from bot.facts.minutes import read_minutes_state
 from bot.groups.cards.reports import name_state
-from bot.meetings.cards.preparation import list_tasks
 from bot.ports import Transaction
+from bot.prompts.cards.tasks import list_tasks
 from bot.prompts.upcoming import Sending, count_audience, list_sendings
 
 Stage = tuple[str, str, str]
@@ -25,7 +25,10 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails:
     is_coming = meeting.starts_at > tx.now
     return {
         "stages": _list_stages(tx, meeting, visit),
-        "tasks": list_tasks(tx, meeting, visit.speech),
+        "now": tx.now,
+        "tasks": [
+            task for task in list_tasks(tx, visit.speech, mails=mails) if task.meeting_id == meeting.id
+        ],
         "reports": [
             _build_row(tx, group, meeting, visit) for group in list_reporting_groups(tx) if is_coming
         ],

@@ -34,7 +34,7 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     fill(secretary, press("Add the link"), link="https://meet.test/1")
     draft = fill(secretary, press("Prepare a vote"), group="global-meeting", question="Meet in Nairobi?")
     secretary.press(draft, "Put it on the agenda")
-    press("Accept all")
+    press("Add it")
     question = press("Close the agenda")
     assert "I then send the briefing" in question.text  # to the delegates, although nobody has signed up
     secretary.press(question, "Close the agenda")
@@ -50,8 +50,8 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
 
     wait(site, days=6)
     secretary = wait(site, days=6)
-    assert "Decided" in secretary.press(press("Make it final"), "Make it final").text
-    press("Draft the minutes")
+    assert "Decided" in secretary.press(press(f"Make vote {vote.id} final"), "Make it final").text
+    press("Write the draft")
     secretary.press(press("Send it round"), "Send them round")
     secretary = wait(site, days=11)
     secretary.press(press("Publish"), "Publish the minutes")
