@@ -9,11 +9,14 @@ from datetime import datetime
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
+from bot.domain.meetings.minutes import MinutesStep
+from bot.domain.meetings.routine import Routine
 from bot.domain.prompts.desk import AGENDA_CHECK, MANDATE_NOTICE, NEAR, Need
 from bot.facts.agenda import list_agenda_items, waits_for_meeting
 from bot.facts.meetings import find_phases, find_report_deadline, is_asked_for, is_next_meeting
 from bot.facts.missing import Missing, find_missing
 from bot.facts.people import name_own_organisation
+from bot.facts.routine import will_plenary_take
 from bot.facts.tasks import Task, join_names
 from bot.meetings.cards import agenda
 from bot.meetings.cards.minutes import name_minutes
@@ -25,20 +28,19 @@ from bot.votes.cards.questions import say_numbered_question
 
 MOST_PROPOSALS = 5
 """Proposals that are tasks of their own. The others share one."""
+_ROUTINES = {MinutesStep.DRAFT.value: Routine.DRAFT, MinutesStep.PUBLISH.value: Routine.PUBLISH}
 
 
 def list_meeting_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
-    tasks: list[Task] = []
-    if is_under_way(meeting, tx.now):
-        tasks.append(_build_leading_task(tx, meeting, speech))
-    if meeting.ends_at <= tx.now:
-        tasks += _list_minutes_steps(tx, meeting, speech)
+    is_running = is_under_way(meeting, tx.now)
+    if meeting.ends_at <= tx.now or (meeting.starts_at <= tx.now and not is_running):
+        found = [*_list_minutes_steps(tx, meeting, speech)]
     elif is_next_meeting(tx, meeting.starts_at):
-        tasks += list_gaps(tx, meeting, speech)
-        tasks += _list_arrangements(tx, meeting, speech)
+        found = [*list_gaps(tx, meeting, speech), *_list_arrangements(tx, meeting, speech)]
     else:
-        tasks += _list_proposals(tx, meeting, speech)
-    return [replace(task, meeting_id=meeting.id) for task in tasks]
+        found = [*_list_proposals(tx, meeting, speech)]
+    tasks = [replace(task, meeting_id=meeting.id) for task in found]
+    return [_build_leading_task(meeting, speech), *tasks] if is_running else tasks
 
 
 def list_gaps(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
@@ -143,7 +145,8 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, speech:
 def _list_votes_to_open(
     tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech
 ) -> Iterator[Task]:
-    due = [vote for vote in missing.motions if not waits_for_meeting(tx, vote, meeting)]
+    by_hand = (vote for vote in missing.motions if not will_plenary_take(tx, Routine.OPEN, vote.id))
+    due = [vote for vote in by_hand if not waits_for_meeting(tx, vote, meeting)]
     if not due:
         return
     title = speech.count_words("{count} vote to open", "{count} votes to open", len(due))
@@ -191,21 +194,20 @@ def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
     return not meeting.place or Attendance.ONLINE in tx.sign_ups.answers(meeting.id).values()
 
 
-def _build_leading_task(tx: Transaction, meeting: Meeting, speech: Speech) -> Task:
-    number = str(meeting.id)
-    mark = (speech.button("Mark who is there", "attendance", number),) if meeting.starts_at <= tx.now else ()
-    buttons = (
-        *agenda.build_next_buttons(tx, meeting, speech),
-        speech.button("Record a decision", "decide", number),
-        *mark,
-    )
-    return Task(Need.LEADING, speech.words("Lead the meeting"), buttons=buttons)
+def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
+    """It leads to the meeting's page, so that page does not show it."""
+    page = speech.button("See the meeting", "web", f"meetings/{meeting.id}")
+    see = speech.button("See agenda", "agenda", str(meeting.id))
+    return Task(Need.LEADING, speech.words("Lead the meeting"), buttons=(page, see))
 
 
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
     step = find_next_step(tx, meeting, speech)
     if step is None or step.button is None or step.button.command == "certify":
+        return
+    routine = _ROUTINES.get(step.button.args[-1])
+    if routine and will_plenary_take(tx, routine, meeting.id):
         return
     name = speech.words("{note}: {meeting}", note=name_minutes(tx, speech), meeting=meeting)
     read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")

@@ -91,3 +91,23 @@ def test_buttons_create_rename_and_close_a_group(site: Website) -> None:
     secretary.press(question, "Close the group")
 
     assert "Aircraft Closed" in secretary.get("/groups/drones").text
+
+
+def test_home_secretariat_and_meeting_show_a_task_once_and_in_the_same_words(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    site.member(DELEGATE).says("item “Customs delays”")
+
+    pages = [secretary.get(path) for path in ("/chat", "/desk", "/meetings/2")]
+
+    assert [page.text.count("proposes “Customs delays” Add it Decline") for page in pages] == [1, 1, 1]
+    assert all("Reports due" in page.text for page in pages[1:])
+
+
+def test_one_press_declines_a_proposal(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    site.member(DELEGATE).says("item “Customs delays”")
+    before = secretary.get("/desk").text.count(" proposes “")
+
+    secretary.press(secretary.get("/desk"), "Decline")
+
+    assert secretary.get("/desk").text.count(" proposes “") == before - 1
