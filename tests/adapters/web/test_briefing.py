@@ -99,13 +99,14 @@ def test_the_files_have_headings_and_links_in_the_language_of_the_reader(site: W
 def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site: Website) -> None:
     secretary = site.member("Ingrid Solberg")
     page = secretary.get(PAGE)
-    assert list_filled(page) == ["Add it"]
+    assert list_filled(page) == ["Remind them"]
     assert "What Plenary will send" in page.text
     assert "What Plenary will send" not in site.member("Omar Haddad").get(PAGE).text
 
     hand_in_reports(site)
-    assert list_filled(secretary.get(PAGE)) == ["Accept all"]
-    secretary.press(secretary.get(PAGE), "Accept all")
+    site.member("Lucia Ferrante").says("item “Customs delays”")
+    assert list_filled(secretary.get(PAGE)) == ["Add it"]
+    secretary.press(secretary.get(PAGE), "Add it")
     assert list_filled(secretary.get(PAGE)) == ["Remind them"]
     assert "have not said if they come" in secretary.get(PAGE).text
     assert "The agenda is changed" in secretary.press(secretary.get(PAGE), "Down").text
