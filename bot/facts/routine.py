@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.routine import Routine
+from bot.domain.meetings.routine import Notice, Routine, RoutineStep
 from bot.domain.meetings.sessions import EARLY
-from bot.domain.votes.history import StepKind, is_final
+from bot.domain.votes.history import StepKind, find_challenge_deadline, is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import list_agenda_items
+from bot.facts.minutes import can_publish
 from bot.ports import Transaction
+from bot.ports.timers import TimerKind
+
+MOST_RESULTS = 1000
+"""How many of the latest closed votes are searched for results that are not final."""
 
 
 def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> bool:
@@ -70,3 +77,52 @@ def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
 
 def find_vote_item(items: list[Item], vote: Vote) -> Item | None:
     return next((item for item in items if item.source == Source(SourceKind.VOTE, vote.id)), None)
+
+
+def list_routine_steps(tx: Transaction) -> list[RoutineStep]:
+    """The steps that Plenary will take and whose time is known, the earliest first."""
+    if not tx.community.runs_itself:
+        return []
+    steps = (step for step in _list_candidates(tx) if will_plenary_take(tx, step.routine, step.subject_id))
+    return sorted(steps, key=lambda step: (step.at, step.subject_id))
+
+
+def _list_candidates(tx: Transaction) -> Iterator[RoutineStep]:
+    for meeting in (*tx.meetings.list_ended(tx.now - tx.community.phases.record), *tx.meetings.upcoming()):
+        yield from _list_openings(tx, meeting)
+        yield RoutineStep(Routine.DRAFT, meeting.id, meeting.ends_at)
+    for vote in tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True):
+        if not is_final(vote) and (until := find_challenge_deadline(vote, tx.vote_history.steps(vote.id))):
+            yield RoutineStep(Routine.FINAL, vote.id, until)
+    for minutes in tx.minutes.list_latest():
+        if minutes.number is None and can_publish(tx, minutes):
+            yield RoutineStep(Routine.PUBLISH, minutes.meeting_id, tx.now)
+
+
+def _list_openings(tx: Transaction, meeting: Meeting) -> Iterator[RoutineStep]:
+    for vote in tx.votes.of_meeting(meeting.id):
+        if vote.state is not VoteState.DRAFT:
+            continue
+        if vote.opens_at is not None:
+            yield RoutineStep(Routine.OPEN, vote.id, vote.opens_at)
+        elif (item := find_vote_item(list_agenda_items(tx, meeting), vote)) and item.begun_at:
+            yield RoutineStep(Routine.OPEN, vote.id, item.begun_at)
+
+
+def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> Notice | None:
+    """A notice from before a restored backup does not count, because its answer may be lost."""
+    for notice in tx.routine.list_notices():
+        if (notice.routine, notice.subject_id) == (routine, subject_id):
+            backed_up_at = tx.epochs.current().backed_up_at
+            return None if backed_up_at and notice.announced_at < backed_up_at else notice
+    return None
+
+
+def is_announced(tx: Transaction, routine: Routine, subject_id: int) -> bool:
+    return find_notice(tx, routine, subject_id) is not None and will_plenary_take(tx, routine, subject_id)
+
+
+def wake_routine(tx: Transaction) -> None:
+    """Plans the routine steps again. Call it after a change that may add or remove one."""
+    if tx.community.runs_itself:
+        tx.timers.hasten(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, tx.now)

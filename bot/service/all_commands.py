@@ -51,6 +51,7 @@ from bot.meetings.commands import (
     minutes,
     minutes_corrections,
     proceedings,
+    routine,
     search,
     session_changes,
     sessions,
@@ -119,5 +120,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         call_series,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
         chosen_messages,
+        routine,
     )  # fmt: skip
     return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

@@ -209,6 +209,13 @@ CERTIFY = PromptKind(
     is_to_do=True,
     is_on_desk=True,
 )
+NOT_OPENED = PromptKind(
+    "not-opened",
+    officer_cards.render_not_opened,
+    afterwards=officer_cards.render_over,
+    topic=_name_topic,
+    is_to_do=True,
+)
 CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_name_topic)
 RULED = PromptKind("ruled", notices.render_ruling, topic=_name_topic)
 VOIDED = PromptKind("voided", notices.render_voided, topic=_name_topic)

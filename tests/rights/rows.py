@@ -420,6 +420,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "token": {"-": Row(("Our website",), frozenset({"secretary"}))},
         "webhook": {"-": Row(("https://tools.example.org/",), frozenset({"secretary"}))},
         "load": {"-": Row(("name,class\nHeron,ngo",), frozenset({"secretary"}))},
+        "hold-step": {"-": Row(("final", str(votes["plenary"])), frozenset({"secretary"}))},
         "certify": {"-": Row((str(votes["plenary"]),), frozenset({"secretary"}))},
         "recuse": {
             "group": Row((str(votes["training"]),), frozenset({"delegate", "alternate"})),

@@ -15,6 +15,7 @@ from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
 from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
@@ -23,6 +24,7 @@ from bot.facts.agenda import find_timetable, read_background
 from bot.facts.briefing import list_nominating, list_votes_to_read
 from bot.facts.people import name_in_document
 from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
+from bot.facts.routine import will_plenary_take
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards import agenda
 from bot.meetings.cards.whereabouts import name_place
@@ -163,6 +165,12 @@ def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         return speech.say("Voting closes {at}", at=vote.closes_at)
     if vote.state is VoteState.SCHEDULED:
         return speech.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
+    if will_plenary_take(tx, Routine.OPEN, vote.id):
+        return (
+            speech.say("Voting opens {at}", at=vote.opens_at)
+            if vote.opens_at
+            else speech.say("Voting opens at its item")
+        )
     return speech.say("The chair or the secretariat opens this vote")
 
 

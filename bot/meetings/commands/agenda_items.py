@@ -20,6 +20,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import can_handle, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.routine import wake_routine
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
@@ -301,6 +302,7 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
         if before and (rules.is_slip(before, ctx.now) or rules.is_going_back(items, before, item)):
             ctx.tx.agenda.change(before.id, begun_at=None)
         ctx.tx.agenda.change(item.id, begun_at=ctx.now)
+        wake_routine(ctx.tx)
         ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
         ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
     return ctx.done(
@@ -343,6 +345,7 @@ def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.It
         order.sort(key=lambda other: other.source_kind is rules.SourceKind.OTHER_BUSINESS)
         ctx.tx.agenda.set_order([other.id for other in order])
     ctx.tx.agenda.change(item.id, state=state.value)
+    wake_routine(ctx.tx)
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
 

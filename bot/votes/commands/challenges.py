@@ -12,6 +12,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import history
 from bot.domain.votes.votes import Unit, Vote, VoteState
+from bot.facts.routine import wake_routine
 from bot.facts.votes import lock_vote
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -51,6 +52,7 @@ def challenge(ctx: Context) -> Reply:
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, officers.list_judges(ctx.tx, vote), unit.id)
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, readers, unit.id)
+    wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",

@@ -14,6 +14,8 @@ from bot.commands.values import read_move
 from bot.domain.expecting import expect
 from bot.domain.instants import is_by, shift, write_moment
 from bot.domain.keys import Key, join_key
+from bot.domain.meetings.agenda import ItemState
+from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
@@ -25,6 +27,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.prompts import tell
+from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form
@@ -178,8 +181,17 @@ def redraft(ctx: Context) -> Reply:
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
+    _ask_to_accept_again(ctx, vote)
     ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=plan.rule.code())
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
+
+
+def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
+    """Plenary opens only a text that the secretariat has accepted."""
+    if ctx.is_allowed(Action.OPEN_PLENARY_VOTE) or not will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
+        return
+    item = expect(find_vote_item(list(ctx.tx.agenda.of_meeting(expect(vote.meeting_id))), vote))
+    ctx.tx.agenda.change(item.id, state=ItemState.PROPOSED.value)
 
 
 def _refuse_rerun(ctx: Context, vote: Vote) -> None:
