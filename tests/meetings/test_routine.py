@@ -12,9 +12,10 @@ from bot.domain.meetings.meetings import Attendance
 from bot.domain.votes.votes import VoteState
 from bot.people.founding import load_community
 from bot.ports import Transaction
+from bot.prompts.upcoming import forecast_steps
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.communities import described
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 
 
 def switch(held: HeldMeeting, answer: str) -> None:
@@ -70,6 +71,12 @@ def test_an_accepted_endorsement_opens_with_the_meeting(running: HeldMeeting) ->
     running.office.now = running.first.starts_at
     running.passes()
     assert read_state(running) is VoteState.OPEN
+
+
+def test_the_steps_are_listed_before_the_meeting(running: HeldMeeting) -> None:
+    prepare(running)
+    steps = running.office.do(lambda tx: sorted(forecast_steps(tx, running.first, WORDS("en"))))
+    assert [what for _, what in steps] == ["Open vote 1", "Draft the minutes", "Make the results final"]
 
 
 def test_a_motion_that_is_not_accepted_stays_a_draft(running: HeldMeeting) -> None:

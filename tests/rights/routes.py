@@ -206,7 +206,7 @@ MEETINGS = (
     part("/meetings/{next}", c.AGENDA_ITEM, CONFIRMED),
     part("/meetings/{next}", c.MEETING_LINK, CONFIRMED),
     part("/meetings/{next}", "Andes Supply", CONFIRMED),
-    part("/meetings/{next}", "What Plenary will send", SECRETARY),
+    part("/meetings/{next}", "What Plenary will do", SECRETARY),
     part("/meetings/{unpublished}", c.PENDING_VOTE, CONFIRMED),
     part("/meetings/{published}", c.ROOM_DECISION, CONFIRMED),
     form("/meetings/{next}/desk", {"item": "{item}", "notes": "Costs differ."}, "minutes", CHAIR | SECRETARY),

@@ -1,4 +1,4 @@
-"""What the secretariat sees on a meeting's page: its stages, the reports, and what Plenary will send."""
+"""What the secretariat sees on a meeting's page: its stages, the reports, and what Plenary will do."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bot.facts.minutes import read_minutes_state
 from bot.groups.cards.reports import name_state
 from bot.ports import Transaction
 from bot.prompts.cards.tasks import list_tasks
-from bot.prompts.upcoming import Sending, count_audience, list_sendings
+from bot.prompts.upcoming import Sending, count_audience, forecast_steps, list_sendings
 
 Stage = tuple[str, str, str]
 """A stage of a meeting: its name, its days, and whether it is "done" or "now"."""
@@ -33,10 +33,19 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails:
             _build_row(tx, group, meeting, visit) for group in list_reporting_groups(tx) if is_coming
         ],
         "takes_reports": is_next_meeting(tx, meeting.starts_at),
-        "sendings": [
-            _describe_sending(sending, visit) for sending in list_sendings(tx, meeting, mails=mails)
-        ],
+        "sendings": _list_plans(tx, meeting, visit, mails=mails),
     }
+
+
+def _list_plans(
+    tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool
+) -> list[tuple[str, str, str]]:
+    """The messages and the routine steps that are still to come, in order."""
+    rows = [(one.first, _describe_sending(one, visit)) for one in list_sendings(tx, meeting, mails=mails)]
+    for at, what in forecast_steps(tx, meeting, visit.speech):
+        rows.append((at, (format_weekday(at, visit.zone, visit.speech.language), what, "")))
+    rows.sort(key=lambda row: row[0])
+    return list(dict.fromkeys(row for _, row in rows))
 
 
 def _describe_sending(sending: Sending, visit: Visit) -> tuple[str, str, str]:

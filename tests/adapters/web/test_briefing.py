@@ -100,8 +100,8 @@ def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site:
     secretary = site.member("Ingrid Solberg")
     page = secretary.get(PAGE)
     assert list_filled(page) == ["Remind them"]
-    assert "What Plenary will send" in page.text
-    assert "What Plenary will send" not in site.member("Omar Haddad").get(PAGE).text
+    assert "What Plenary will do" in page.text
+    assert "What Plenary will do" not in site.member("Omar Haddad").get(PAGE).text
 
     hand_in_reports(site)
     site.member("Lucia Ferrante").says("item “Customs delays”")
