@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form
+from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.links import check_link
@@ -101,6 +101,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def change_details(ctx: Context) -> Reply:
     """Place and chair can still be corrected after the meeting, because the minutes name them."""
     details = read_details(ctx)
+    if not details:
+        return Reply(open_form(ctx, ctx.words))
     before = find_held_meeting(ctx)
     if "link" in _find_changed(before, details):
         before = find_coming_meeting(ctx)
