@@ -134,6 +134,8 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
         return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
     before = set(version.results)
     now = set(list_results(tx, meeting))
+    if version.entries is None:  # an earlier release drafted it, and its rule holds
+        return before != now
     # Seats are taken when a result becomes final, so a seat that is new is no change.
     return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
 

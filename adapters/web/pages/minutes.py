@@ -71,6 +71,8 @@ class MinutesPage:
         if self.version is None:
             return False
         content = self.read_content(tx, speech)
+        if Edition.MEMBERS not in self.editions and content.has_struck_words:
+            return False
         return select_edition(tx, self.meeting.id, content, self.editions[0], speech) == content
 
 
