@@ -43,7 +43,7 @@ def plan(office: Office, days: int) -> None:
 def test_an_empty_community_begins_with_its_people_unless_they_are_in_its_workspace(
     tmp_path: Path, members: str, has_workspace: bool, first: list[str]
 ) -> None:
-    file = tmp_path / "community.yaml"
+    file = tmp_path / f"{members}.yaml"  # the rig keeps one database for each path
     groups = "{all: {kind: plenary, name: Everybody}}"
     file.write_text(f"community: river\nname: River\nmembers: {members}\ngroups: {groups}\n")
     with Office(tmp_path, str(file)) as office:

@@ -151,7 +151,7 @@ def _list_votes_to_open(
         return
     title = speech.count_words("{count} vote to open", "{count} votes to open", len(due))
     questions = join_names([plain(say_numbered_question(vote, speech)) for vote in due], speech, 2)
-    see = speech.button("See the draft", "drafts", str(due[0].id))
+    see = speech.button("See the vote", "drafts", str(due[0].id))
     yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 
 

@@ -107,7 +107,7 @@ def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site:
     site.member("Lucia Ferrante").says("item “Customs delays”")
     assert list_filled(secretary.get(PAGE)) == ["Add it"]
     secretary.press(secretary.get(PAGE), "Add it")
-    assert list_filled(secretary.get(PAGE)) == ["Remind them"]
+    assert list_filled(secretary.get(PAGE)) == ["Give a role"]
     assert "have not said if they come" in secretary.get(PAGE).text
     assert "The agenda is changed" in secretary.press(secretary.get(PAGE), "Down").text
     assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
