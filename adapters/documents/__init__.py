@@ -33,6 +33,13 @@ class Document:
     footer: str
     annex: Element | None = None
     """the element that begins a new page"""
+    number: str = ""
+    """such as “NFR 2026/2”"""
+
+    @property
+    def label(self) -> str:
+        """The line above the title."""
+        return " · ".join(filter(None, (self.author, self.number)))
 
     @property
     def subtitle(self) -> Spans:
