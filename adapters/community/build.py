@@ -75,6 +75,7 @@ def build_community(shape: CommunityShape) -> Community:
         keep={kept: getattr(shape.keep, kept.value) for kept in PERIODS},
         members=shape.members,
         runs_itself=shape.runs_itself,
+        logo=shape.logo,
     )
 
 

@@ -9,6 +9,7 @@ from datetime import datetime
 from types import MappingProxyType
 
 from adapters.text.times import format_moment
+from bot.domain.community import Logo
 from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.
@@ -35,6 +36,7 @@ class Document:
     """the element that begins a new page"""
     number: str = ""
     """such as “NFR 2026/2”"""
+    logo: Logo | None = None
 
     @property
     def label(self) -> str:
@@ -73,6 +75,11 @@ class Document:
                 return make_printable(url)
             case _:
                 return make_printable(plain((span,)))
+
+
+def fit_logo(logo: Logo) -> float:
+    """The width of a logo in centimetres, so that it is at most 5 wide and 1.6 high."""
+    return min(5, 1.6 * logo.width / logo.height)
 
 
 def make_printable(text: str) -> str:

@@ -14,7 +14,7 @@ from adapters.text.addresses import is_local
 from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Audience, Content
-from bot.domain.community import choose_name
+from bot.domain.community import Logo, choose_name
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Part
 from bot.facts.minutes import read_minutes_state
 from bot.facts.people import name_in_document
@@ -46,6 +46,8 @@ def routes(site: Site) -> list[Route]:
         if isinstance(content, dict):
             template = "minutes_files.html" if name else "minutes.html"
             return await site.page(visit, template, is_long=True, page=content)
+        if isinstance(content, Logo):
+            return Response(content.image, media_type=content.media)
         ending = name.rpartition(".")[2]
         file = content if isinstance(content, bytes) else await site.workshop.fetch(content)
         file_name = f"minutes-{path['meeting']}-{path.get('version', 'draft')}-{name}"
@@ -57,10 +59,12 @@ def routes(site: Site) -> list[Route]:
 
 def _read(
     tx: Transaction, meeting_id: int, number: int | None, name: str, site: Site, visit: Audience
-) -> Content | Order | bytes | None:
+) -> Content | Order | Logo | bytes | None:
     wanted = _find_minutes(tx, meeting_id, number, site, visit)
     if wanted is None:
         return None
+    if name == "logo":
+        return tx.community.logo
     if name == "downloads":
         return _build_downloads(tx, wanted, site, visit)
     return _find_file(tx, wanted, name, site, visit) if name else build_sheet(tx, wanted, visit, site.url)
@@ -149,7 +153,8 @@ def _build_document(
     if read_summary(content.find_outcomes(speech.language)) is None:
         return replace(document, annex=_find_annex(card, content, speech))
     title = cards.write_title(tx, minutes, speech, has_number=False)
-    return replace(document, card=replace(card, title=title), number=cards.write_number(tx, minutes))
+    number = cards.write_number(tx, minutes)
+    return replace(document, card=replace(card, title=title), number=number, logo=tx.community.logo)
 
 
 def _find_annex(card: Card, content: minutes_versions.Content, speech: Speech) -> Text:

@@ -19,6 +19,7 @@ from bot.meetings.cards.minutes_parts import list_minuted_items, write_item_head
 from bot.meetings.cards.minutes_public import select_edition
 from bot.meetings.cards.minutes_sheet import read_item_number
 from bot.meetings.cards.minutes_steps import find_next_step
+from bot.meetings.cards.minutes_summary import read_summary
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text, plain
@@ -58,6 +59,8 @@ class MinutesPage:
         if self.version is None:
             return False
         content = self.read_content(tx, speech)
+        if Edition.MEMBERS not in self.editions and content.has_struck_words:
+            return False
         return select_edition(tx, self.meeting.id, content, self.editions[0], speech) == content
 
 
@@ -94,6 +97,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "title": card.title,
         "heading": cards.write_title(tx, minutes, speech, has_number=False),
         "number": cards.write_number(tx, minutes),
+        "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(speech.language))),
         "badge": (speech.words(word), tone),
         "sections": sections,
         "parts": [
