@@ -18,6 +18,7 @@ from adapters.web.api.routes import mount_api
 from adapters.web.live_updates import Hub
 from adapters.web.middleware import Compressed, Guard
 from adapters.web.pages import (
+    agenda_editor,
     answer,
     board,
     briefing,
@@ -59,7 +60,7 @@ from bot.service.dispatch import Dispatch
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
-    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk,
+    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk, agenda_editor,
 )  # fmt: skip
 """The modules with `routes(site)`. The first route that matches a request gets it."""
 FOR_EVER = "public, max-age=31536000, immutable"

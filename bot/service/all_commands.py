@@ -39,12 +39,14 @@ from bot.home.commands import help as help_commands
 from bot.meetings.commands import (
     actions,
     agenda,
+    agenda_form,
     agenda_items,
     attendance,
     backgrounds,
     briefing,
     calendar_feeds,
     decisions,
+    item_form,
     meeting_changes,
     meeting_details,
     meetings,
@@ -121,5 +123,6 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
         chosen_messages,
         routine,
+        agenda_form, item_form,
     )  # fmt: skip
     return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)

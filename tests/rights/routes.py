@@ -210,6 +210,7 @@ MEETINGS = (
     part("/meetings/{unpublished}", c.PENDING_VOTE, CONFIRMED),
     part("/meetings/{published}", c.ROOM_DECISION, CONFIRMED),
     form("/meetings/{next}/desk", {"item": "{item}", "notes": "Costs differ."}, "minutes", CHAIR | SECRETARY),
+    form("/meetings/{next}/agenda", {"t1-0": "Customs delays"}, "agenda_items", SECRETARY),
     page("/meetings/{next}/screen", c.MEETING, CONFIRMED),
     page("/meetings/{next}/briefing", c.REPORT, CONFIRMED),
     page("/meetings/{next}/briefing.md", c.REPORT, CONFIRMED),

@@ -249,6 +249,10 @@ def is_under_way(meeting: Meeting, now: datetime) -> bool:
     return is_held and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
 
 
+def can_be_edited(meeting: Meeting, now: datetime) -> bool:
+    return meeting.is_ahead(now) or is_under_way(meeting, now)
+
+
 def find_progress(items: Sequence[Item]) -> Progress:
     """The progress through these items, some of which may have been removed from the agenda."""
     begun = [(item.begun_at, place) for place, item in enumerate(items) if item.begun_at]

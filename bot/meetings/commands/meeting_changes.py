@@ -17,7 +17,7 @@ from bot.domain.elections.elections import UNDER_WAY
 from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase, can_be_at
-from bot.domain.meetings.sessions import USUAL, Sitting, check_session_title
+from bot.domain.meetings.sessions import USUAL, Sitting, check_days, check_session_title, repeat_sitting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import fold_text
@@ -80,6 +80,7 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(
         Param("title", Takes.LINE, "Title"),
         PERIOD,
+        Param("days", Takes.WORD, "Number of days", optional=True, after="for", hint="Each has these hours"),
         ZONE,
         Param("lasts", Takes.LINE, "How long", optional=True, after="lasts", typed_only=True),
         *DETAILS,
@@ -91,18 +92,20 @@ def add_meeting(ctx: Context) -> Reply:
     title = check_session_title(ctx.text("title"))
     details = read_details(ctx)
     sitting = _read_first_sitting(ctx)
+    with name_parameter("days"):
+        sittings = [repeat_sitting(sitting, day) for day in range(check_days(ctx.text("days"), sitting))]
     starts_at = sitting.starts_at
     if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
         raise Refusal("You can plan at most {count} meetings ahead.", count=MOST_AHEAD)
     key = join_key("single", fold_text(title), starts_at)  # planned twice, it is the same meeting
-    added = ctx.tx.meetings.add(title, starts_at, sitting.ends_at, sitting.zone, key, (sitting,))
+    added = ctx.tx.meetings.add(title, starts_at, sittings[-1].ends_at, sitting.zone, key, sittings)
     added = save_details(ctx, added, {name: text for name, text in details.items() if text})
     keep_agenda_open(ctx.tx, added)
     plan_meeting(ctx.tx, added)
     ctx.log("meeting-planned", Key.MEETING.of(added.id), title=ctx.quote(title), at=starts_at.isoformat())
     ctx.propose(
         ctx.speech.words("Plan “{name}”?", name=title),
-        describe_sitting(sitting, ctx.speech),
+        *(describe_sitting(planned, ctx.speech) for planned in sittings),
         *cards.render_details(ctx.tx, added, ctx.speech),
         yes=ctx.speech.words("Plan the meeting"),
     )

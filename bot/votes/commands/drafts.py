@@ -37,9 +37,9 @@ from bot.votes.cards.ballots import render_options
 from bot.votes.choosers import choose_vote
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
-from bot.votes.drafting import create_draft, list_drafts, plan_draft, preview_draft
+from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draft, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
-from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote
+from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
 from bot.votes.options import build_options, limit_to_one_answer, read_option_names, read_seats
 from bot.votes.prompts import SUGGESTED
@@ -223,7 +223,7 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
 def hand_in(ctx: Context) -> Reply:
     """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
     vote = _lock_draft(ctx)
-    if not (can_be_handed_in(ctx.tx, vote) or was_on_agenda(ctx.tx, vote)):
+    if not (may_hand_in(ctx, vote) or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
             "Draft {number} cannot go on an agenda: it is for no meeting, or the agenda is closed.",
             number=vote.id,
@@ -232,6 +232,8 @@ def hand_in(ctx: Context) -> Reply:
     meeting_id = expect(vote.meeting_id)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
+    if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
+        return ctx.show(name_draft(ctx.tx, vote, ctx.speech), questions.quote_question(vote, ctx.speech))
     return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
 
 

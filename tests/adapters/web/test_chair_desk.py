@@ -13,7 +13,7 @@ from store.schema.record import events
 from tests.adapters.web.rig import NUMBER, PAGE, Browser, Page, Website
 
 CHAIR, SECRETARY = "Helena Brandt", "Ingrid Solberg"
-FIRST, SECOND = "Report of Strategic Advisory Group", "Report of Service Provision"
+FIRST, SECOND = "Opening and adoption of the agenda", "Report of Strategic Advisory Group"
 NEXT = f"Next: {SECOND}"
 
 

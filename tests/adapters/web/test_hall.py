@@ -40,7 +40,7 @@ def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: We
     helena.press(helena.get(PAGE), "Next item")
     page = omar.get(PAGE)
 
-    assert "Report of Strategic Advisory Group Next: Report of Service Provision" in page.text
+    assert "Opening and adoption of the agenda Next: Report of Strategic Advisory Group" in page.text
     assert "1 of 6 voting organisations is here 3 more are needed to decide." in page.text
     assert "you are checked in, in the room" in page.text
     (vote,) = (a for a in page.elements.of("a") if "primary" in a.get("class", ""))
@@ -110,7 +110,7 @@ def test_an_open_page_follows_the_room_by_itself(hall: Website, chromium: Browse
         helena = hall.member("Helena Brandt")
         helena.press(helena.get(PAGE), "Next item")
         hall.wait(hall.duties.tick())
-        page.locator("h1", has_text="Report of Strategic Advisory Group").wait_for()
+        page.locator("h1", has_text="Opening and adoption of the agenda").wait_for()
 
         page.get_by_role("link", name="Vote now").first.focus()  # an element with the focus does not change
         helena.says("item 2 now")
@@ -134,7 +134,7 @@ def test_a_page_that_is_cut_off_says_so_and_comes_back(hall: Website, chromium: 
         helena.press(helena.get(PAGE), "Next item")
         member.set_offline(False)
         until(lambda: page.clock.run_for(20_000) or page.locator("#stale").is_hidden())
-        page.locator("h1", has_text="Report of Strategic Advisory Group").wait_for()
+        page.locator("h1", has_text="Opening and adoption of the agenda").wait_for()
 
 
 def test_the_screen_fits_its_wall_and_renews_itself_without_scripts(hall: Website, chromium: Browser) -> None:
