@@ -121,6 +121,8 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
     sources = [Source(SourceKind.ACTIONS), *(Source(SourceKind.GROUP, number) for number in sorted(groups))]
     if is_usual:
         sources += [Source(SourceKind.OPENING), Source(SourceKind.OTHER_BUSINESS)]
+    if is_usual and not _is_usual(stored):
+        _give_usual_lengths(tx, stored)
     known = {item.source for item in stored}
     for source in sources:
         if source not in known:
@@ -138,6 +140,13 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
 def suggest_to_coming(tx: Transaction) -> None:
     for meeting in tx.meetings.upcoming():
         suggest_items(tx, meeting.id)
+
+
+def _give_usual_lengths(tx: Transaction, stored: Sequence[Item]) -> None:
+    """Earlier versions added items without a length, and no later item would show a time."""
+    for item in stored:
+        if item.source and item.minutes is None:
+            tx.agenda.change(item.id, minutes=USUAL_MINUTES[item.source.kind])
 
 
 def _is_handmade(stored: Sequence[Item]) -> bool:

@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.groups.reports import ReportState
-from bot.domain.meetings.agenda import Item, find_progress
+from bot.domain.meetings.agenda import Item, ItemKind, Source, SourceKind, find_progress
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.meetings.agenda import plan_agenda
 from bot.meetings.cards.agenda import name_item
@@ -91,6 +91,17 @@ def test_next_skips_what_members_have_proposed_and_nobody_has_accepted(planned: 
     planned.says("chair", f"item {place(planned, 'Adopt the plan?') - 1} now")
 
     assert find_progress(list(read(planned).values())).next == read(planned)[OTHER]
+
+
+def test_an_untouched_agenda_of_an_earlier_version_gets_the_usual_lengths(room: Room) -> None:
+    def suggest(tx: Transaction) -> None:
+        training = find_group(tx, "training").id
+        tx.agenda.suggest(1, Source(SourceKind.GROUP, training), ItemKind.INFORMATION, training)
+        plan_agenda(tx, room.first)
+
+    room.office.do(suggest)
+
+    assert (place(room, OPENING), read(room)[TRAINING].minutes) == (1, 20)
 
 
 def test_a_meeting_that_has_begun_gets_no_usual_items(room: Room) -> None:
