@@ -109,7 +109,10 @@ def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site:
     secretary.press(secretary.get(PAGE), "Add it")
     assert list_filled(secretary.get(PAGE)) == ["Give a role"]
     assert "have not said if they come" in secretary.get(PAGE).text
-    assert "The agenda is changed" in secretary.press(secretary.get(PAGE), "Down").text
+    moved = secretary.press(secretary.get(PAGE), "↓").form("rows").fields
+    assert [title for name, title in moved.items() if name[1:].isdecimal() and name[0] == "t"][1].startswith(
+        "Opening"
+    )
     assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
 
     site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
