@@ -107,6 +107,7 @@ def read_pages(client: WebClient, reader: Credentials) -> dict[str, str]:
     return pages
 
 
+@pytest.mark.timeout(600)  # every command and every page, for four readers
 @pytest.mark.parametrize(("club", "language"), [(code, code) for code in languages()], indirect=["club"])
 def test_nobody_reads_of_organisations_or_a_name_twice(club: LivelyClub, language: str) -> None:
     readers = {name: club.sign_in(name) for name in READERS}
