@@ -37,7 +37,7 @@ def read_entry(tx: Transaction, organisation: Organisation) -> Entry:
 
 def find_entries(tx: Transaction, words: str, *, by_address: bool, skip: int = 0) -> Iterator[Hit]:
     """The entries with all of these words, by name. It reads only as far as the caller asks."""
-    wanted = fold_text(words).split()
+    wanted = fold_text(words.replace("\0", " ")).split()  # PostgreSQL refuses this character
     if not wanted:
         return ((entry, []) for entry in _walk_entries(tx, skip))
     candidates = _walk_entries(tx, 0, [fold_text(word) for word in wanted[:MOST_WORDS]])
