@@ -421,6 +421,8 @@ class Vote:
         """of each unit the ballot that counts"""
         self.found = [told.get("result", told["state"])]
         self._check()
+        steps = {"open": "opened by Plenary", "final": "made final by Plenary"}
+        self.found += [steps[said["step"]] for said in self.payloads("routine-step")]
 
     def refuse(self, problem: str) -> None:
         """Notes what is wrong."""

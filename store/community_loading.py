@@ -44,7 +44,11 @@ _IS_ORGANISATION = organisations.c.person_id.is_(None)
 _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
     "mandates": mandates.c.version > 1,
     "group_steps": group_steps.c.member_id.is_not(None),
-    "agenda_items": or_(agenda_items.c.source == "", agenda_items.c.state != ItemState.PROPOSED),
+    "agenda_items": or_(
+        agenda_items.c.title != "",
+        agenda_items.c.state != ItemState.PROPOSED,
+        agenda_items.c.placed_at.is_not(None),
+    ),
     "seats": or_(seats.c.holder_id.is_not(None), seats.c.stand_in_id.is_not(None)),
 }
 """Conditions for tables that also have automatic rows: which rows show that somebody did something."""

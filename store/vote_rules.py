@@ -96,4 +96,5 @@ def read_vote(row: Any, rule: Rule, stamp: str = "") -> Vote:  # noqa: ANN401 - 
         row.root,
         stamp,
         row.chose_close,
+        row.item_id,
     )

@@ -56,7 +56,7 @@ def test_a_broken_part_takes_no_page_with_it(office: Office, monkeypatch: pytest
     def fail(*_: object) -> None:
         raise RuntimeError(clerk.name)
 
-    monkeypatch.setattr("bot.prompts.cards.desk_tasks._list_late_actions", fail)
+    monkeypatch.setattr("bot.prompts.cards.tasks._list_late_actions", fail)
     monkeypatch.setattr("bot.home.cards.start.render_profile", fail)
 
     for page in ("home", "home everything", "desk"):

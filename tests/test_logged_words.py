@@ -21,6 +21,8 @@ BEFORE = {
     "meeting-dropped": (f"meeting 2 drop {WORD} is flooded",),
     "meeting-planned": (f"meeting new {WORD} date 2027-02-01 09:00",),
     "meeting-linked": (f"meeting 1 link https://meet.example.org/{WORD}",),
+    "meeting-placed": (f"change-meeting 1 {WORD}",),
+    "meeting-chaired": (f"change-meeting 1 “Rome” “Ana {WORD}”",),
     "site-set": (f"site 1 {WORD} zone Africa/Nairobi",),
     "item-proposed": (f"item “{WORD} and its port”",),
     "action-given": (f"action “Visit {WORD}” lead 2026-12-01",),

@@ -12,6 +12,7 @@ from adapters.community.checks import check_entries
 from adapters.community.defaults import fill_in_defaults, find_languages
 from adapters.community.document import LARGEST, CommunityErrors, parse_document
 from adapters.community.errors import explain_errors
+from adapters.community.logo import embed_logo
 from adapters.community.schema import CommunityShape
 from adapters.community.writing import write_community
 from adapters.file_problems import Problem
@@ -52,7 +53,7 @@ def require_spoken(source: str, name: str) -> None:
 
 
 def find(name: str) -> tuple[str, str]:
-    """Returns text and name of a file, or of a shipped community.
+    """Returns text and name of a file, or of a shipped community. The text contains the logo.
 
     Raises CommunityErrors if there is none, or it cannot be read.
     """
@@ -62,7 +63,7 @@ def find(name: str) -> tuple[str, str]:
     try:
         with Path(name).open("rb") as file:
             content = file.read(LARGEST + 1)
-        return decode_text(content), name
+        return embed_logo(decode_text(content), name), name
     except UnicodeDecodeError as error:
         line = line_of(error)
         raise CommunityErrors([Problem(name, line, "not UTF-8", "save the file as UTF-8")]) from None

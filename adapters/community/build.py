@@ -74,6 +74,8 @@ def build_community(shape: CommunityShape) -> Community:
         record=RecordRule(_build_names(shape.record.name), shape.record.series) if shape.record else None,
         keep={kept: getattr(shape.keep, kept.value) for kept in PERIODS},
         members=shape.members,
+        runs_itself=shape.runs_itself,
+        logo=shape.logo,
     )
 
 

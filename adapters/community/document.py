@@ -89,6 +89,17 @@ def parse_document(source: str, file: str) -> Document:
     return Document(file, tree, walk.lines, walk.written, tuple(walk.problems))
 
 
+def locate_value(source: str, key: str) -> yaml.ScalarNode | None:
+    """The text of a key at the top level, with its place. `parse_document` explains a file that is broken."""
+    try:
+        root = _compose(source) if key in source and len(source) <= LARGEST else None
+    except (yaml.YAMLError, ValueError, OverflowError):
+        return None
+    pairs = root.value if isinstance(root, yaml.MappingNode) else ()
+    node = next((value for name, value in pairs if name.value == key), None)
+    return node if isinstance(node, yaml.ScalarNode) and node.tag != _NULL else None
+
+
 @lru_cache(4)
 def _compose(source: str) -> yaml.Node | None:
     """A start reads the same text from the settings and from the database, and PyYAML is slow."""

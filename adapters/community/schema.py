@@ -9,10 +9,11 @@ from typing import Annotated, Literal
 from pydantic import AfterValidator, Field, PlainValidator, WithJsonSchema
 
 from adapters.community import values
+from adapters.community.logo import parse_logo
 from adapters.community.profile_schema import ProfileShape
 from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from adapters.file_problems import suggest_word
-from bot.domain.community import GroupKind, Members, Milestone, PhasePlan
+from bot.domain.community import GroupKind, Logo, Members, Milestone, PhasePlan
 from bot.domain.people.retention import LEAST, PERIODS, Kept
 from bot.domain.spelling import quote_text
 from bot.prompts.kinds import REMINDERS
@@ -250,6 +251,8 @@ class CommunityShape(Entry):
     languages: _Languages = ("en",)
     zone: _Zone = "UTC"
     members: Members = Members.ORGANISATIONS
+    runs_itself: bool = False
+    logo: Annotated[Logo | None, PlainValidator(parse_logo), WithJsonSchema({"type": "string"})] = None
     operator: Name | None = None
     strategy: Name | None = None
     organisations: dict[Slug, OrganisationsShape] = Field(default={})

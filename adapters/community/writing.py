@@ -10,6 +10,7 @@ from typing import Any
 import yaml
 
 from adapters.community.defaults import list_later_prompts
+from adapters.community.logo import write_logo
 from adapters.community.values import write_duration, write_limit, write_share
 from bot.domain.community import (
     CalendarRule,
@@ -41,6 +42,7 @@ def write_community(community: Community) -> str:
         "languages": community.languages,
         "zone": community.zone,
         "members": community.members,
+        "runs_itself": community.runs_itself,
         "operator": _write_text(community.operator),
         "strategy": _write_text(community.pillar) if community.pillar else None,
         "organisations": None if community.is_of_people else _write_classes(community),
@@ -53,6 +55,7 @@ def write_community(community: Community) -> str:
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
         "standing": None if community.is_of_people else asdict(community.standing),
         "keep": {kept.value: period for kept, period in community.keep.items()},
+        "logo": write_logo(community.logo) if community.logo else None,
     }
     return yaml.dump(_simplify_values(tree), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
 

@@ -6,10 +6,10 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from functools import lru_cache
 from types import MappingProxyType
 
 from adapters.text.times import format_moment
+from bot.domain.community import Logo
 from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.
@@ -34,6 +34,14 @@ class Document:
     footer: str
     annex: Element | None = None
     """the element that begins a new page"""
+    number: str = ""
+    """such as “NFR 2026/2”"""
+    logo: Logo | None = None
+
+    @property
+    def label(self) -> str:
+        """The line above the title."""
+        return " · ".join(filter(None, (self.author, self.number)))
 
     @property
     def subtitle(self) -> Spans:
@@ -69,6 +77,11 @@ class Document:
                 return make_printable(plain((span,)))
 
 
+def fit_logo(logo: Logo) -> float:
+    """The width of a logo in centimetres, so that it is at most 5 wide and 1.6 high."""
+    return min(5, 1.6 * logo.width / logo.height)
+
+
 def make_printable(text: str) -> str:
     """Removes characters that documents cannot contain, and uses newlines for all line breaks."""
     return _UNPRINTABLE.sub("", _BREAKS.sub("\n", text))
@@ -88,9 +101,8 @@ MEDIA: Mapping[str, str] = MappingProxyType(
 )
 
 
-@lru_cache(maxsize=32)
 def write_document(document: Document, ending: str) -> bytes:
-    """Writes a document. The library for its format is loaded on first use."""
+    """Writes a document, and loads only the library for its format. The server uses `Workshop` instead."""
     match ending:
         case "pdf":
             from adapters.documents.pdf import write  # noqa: PLC0415

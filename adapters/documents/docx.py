@@ -20,8 +20,8 @@ from docx.shared import Cm, Emu, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
-from adapters.documents import Document, find_web_address, make_printable
-from adapters.documents.tables import Column, fit_table
+from adapters.documents import Document, find_web_address, fit_logo, make_printable
+from adapters.documents.tables import Column, fit_table, share_width
 from adapters.files import write_zip
 from adapters.text.blocks import Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
@@ -33,8 +33,8 @@ INK = RGBColor(0x14, 0x21, 0x1D)
 GREEN = RGBColor(0x0B, 0x5D, 0x52)
 CELL = "Table Text"
 _LOOKS = {
-    "Normal": (10.5, INK), "Title": (22, INK), "Subtitle": (11, MUTED), "Heading 1": (15, GREEN),
-    "Heading 2": (12, INK), "Footer": (8.5, MUTED), CELL: (9.5, INK),
+    "Normal": (10.5, INK), "Title": (20, INK), "Subtitle": (10.5, MUTED), "Heading 1": (13, GREEN),
+    "Heading 2": (11, INK), "Footer": (8.5, MUTED), CELL: (9.5, INK),
 }  # fmt: skip
 """The size and colour of each style."""
 _HEADINGS = {views.Style.HEADING: "Heading 1", views.Style.SUBHEADING: "Heading 2"}
@@ -45,8 +45,13 @@ WIDTH = Cm(16.2)
 def write(document: Document) -> bytes:
     word = docx.Document()
     _set_up(word, document)
-    sender = word.sections[0].header.paragraphs[0].add_run(make_printable(document.author))
-    sender.bold, sender.font.color.rgb = True, GREEN
+    if document.logo:
+        picture = word.add_picture(io.BytesIO(document.logo.image), Cm(fit_logo(document.logo)))
+        picture._inline.docPr.set("descr", make_printable(document.author))  # noqa: SLF001 - for screen readers
+    label = word.add_paragraph().add_run(make_printable(document.label))
+    label.bold = True
+    label.font.size = Pt(9)
+    label.font.color.rgb = MUTED
     word.add_paragraph(make_printable(document.card.title), "Title")
     if document.subtitle:
         _fill(word.add_paragraph(style="Subtitle"), document.subtitle, document)
@@ -150,7 +155,8 @@ def _set_direction(paragraph: Paragraph, words: str) -> bool:
 
 
 def _add_table(word: Word, rows: list[tuple[views.Spans, ...]], document: Document) -> None:
-    grid = _add_grid(word, len(rows), [1 / len(rows[0])] * len(rows[0]))
+    shares = share_width([[document.join_words(cell) for cell in row] for row in rows])
+    grid = _add_grid(word, len(rows), shares)
     for paragraphs, cells in zip(grid, rows, strict=True):
         for paragraph, spans in zip(paragraphs, cells, strict=True):
             _fill(paragraph, spans, document)
@@ -167,7 +173,9 @@ def _add_grid(word: Word, rows: int, shares: Sequence[float]) -> list[list[Parag
     for paragraph in chain.from_iterable(grid):
         paragraph._p.style = style  # noqa: SLF001 - the public way searches all styles for each cell
     table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))  # noqa: SLF001 - python-docx has no public method for this
-    word.add_paragraph().paragraph_format.space_after = Pt(2)
+    gap = word.add_paragraph().paragraph_format  # Word would join two tables that touch
+    gap.space_after = Pt(0)
+    gap.line_spacing = Pt(6)
     return grid
 
 
@@ -178,6 +186,7 @@ def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted
         run.font.rtl = leftwards or None
         if muted:
             run.font.color.rgb = MUTED
+            run.font.size = run.font.size or Pt(9.5)
 
 
 def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
@@ -221,15 +230,7 @@ def _set_up(word: Word, document: Document) -> None:
     section.page_width, section.page_height = Cm(21), Cm(29.7)
     section.left_margin = section.right_margin = Cm(2.4)
     section.top_margin, section.bottom_margin = Cm(2.4), Cm(2.6)
-    word.styles.add_style(CELL, WD_STYLE_TYPE.PARAGRAPH).paragraph_format.space_after = Pt(2)
-    for name, (size, colour) in _LOOKS.items():
-        font = word.styles[name].font
-        font.size, font.color.rgb, font.italic, font.name = Pt(size), colour, False, "Calibri"
-    word.styles["Normal"].paragraph_format.space_after = Pt(6)
-    for name in ("Title", "Table Grid"):
-        for line in word.styles[name].element.xpath(".//w:pBdr/* | .//w:tblBorders/*"):
-            line.attrib.pop(qn("w:themeColor"), None)
-            line.set(qn("w:color"), str(GREEN) if name == "Title" else "C9D2CE")
+    _set_styles(word)
     for stops in word.styles["Footer"].element.xpath(".//w:tabs"):
         stops.getparent().remove(stops)
     for lang in word.styles.element.iter(qn("w:lang")):
@@ -246,6 +247,31 @@ def _set_up(word: Word, document: Document) -> None:
     )
     about.language, about.comments, about.last_modified_by = document.language, "", ""
     about.created = about.modified = document.at.replace(tzinfo=None)
+
+
+def _set_styles(word: Word) -> None:
+    """The same look as in `styles.typ`."""
+    cell = word.styles.add_style(CELL, WD_STYLE_TYPE.PARAGRAPH).paragraph_format
+    cell.space_before = cell.space_after = Pt(3)
+    for name, (size, colour) in _LOOKS.items():
+        style = word.styles[name]
+        for themed in style.element.xpath(".//w:rFonts | .//w:pBdr | .//w:rPr/w:spacing"):
+            themed.getparent().remove(themed)
+        style.font.name = "Arial"
+        style.font.size = Pt(size)
+        style.font.color.rgb = colour
+        style.font.italic = False
+    word.styles["Normal"].paragraph_format.space_after = Pt(5)
+    word.styles["Title"].font.bold = True
+    word.styles["Title"].paragraph_format.space_after = Pt(8)
+    for name in _HEADINGS.values():
+        word.styles[name].paragraph_format.space_before = Pt(14)
+        word.styles[name].paragraph_format.space_after = Pt(4)
+    for line in word.styles["Table Grid"].element.xpath(".//w:tblBorders/*"):
+        if line.tag in (qn("w:bottom"), qn("w:insideH")):
+            line.set(qn("w:color"), "C9D2CE")
+        else:
+            line.getparent().remove(line)
 
 
 def _add_page_numbers(foot: Paragraph) -> None:

@@ -12,8 +12,8 @@ from typing import assert_never
 
 import typst
 
-from adapters.documents import Document, find_web_address, make_printable
-from adapters.documents.tables import Column, fit_table
+from adapters.documents import Document, find_web_address, fit_logo, make_printable
+from adapters.documents.tables import Column, fit_table, share_width
 from adapters.text.blocks import WIDE_SPACE, Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views
@@ -57,6 +57,8 @@ def _write_source(document: Document) -> str:
         "title": _quote(document.card.title),
         "subtitle": _join_spans(document.subtitle, document),
         "author": _quote(document.author),
+        "label": _quote(document.label),
+        "logo": _write_logo(document),
         "footer": _quote(document.footer),
         "language": _quote(document.language),
         "at": f"datetime(year: {at.year}, month: {at.month}, day: {at.day})",
@@ -67,6 +69,13 @@ def _write_source(document: Document) -> str:
         for element in document.body
     )
     return "\n".join((_STYLES, f"#show: written.with({show})", *body))
+
+
+def _write_logo(document: Document) -> str:
+    if document.logo is None:
+        return "none"
+    image = f"bytes({_write_list(map(str, document.logo.image))})"
+    return f"image({image}, width: {fit_logo(document.logo):.3f}cm, alt: {_quote(document.author)})"
 
 
 def _write_element(element: views.Element, document: Document) -> str:
@@ -90,7 +99,9 @@ def _write_element(element: views.Element, document: Document) -> str:
             cells = (
                 _set_direction(cell, _join_spans(cell, document), document) for row in rows for cell in row
             )
-            return f"sheet({_write_list(map(_quote, header))}, {_write_list(cells)})"
+            shares = share_width([header, *([document.join_words(cell) for cell in row] for row in rows)])
+            widths = _write_list(f"{share:.2%}" for share in shares)
+            return f"sheet({_write_list(map(_quote, header))}, {_write_list(cells)}, columns: {widths})"
         case views.Chart(title=title, bars=bars):
             return f"chart({_quote(title)}, {_write_list(f'({_quote(label)}, {n})' for label, n in bars)})"
         case views.Divider():

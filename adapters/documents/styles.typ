@@ -5,9 +5,11 @@
 
 #let broken(it) = it.text.clusters().join("\u{200b}")
 
-#let written(title: "", subtitle: none, author: "", footer: "", language: "en", at: none, body) = {
+#let written(title: "", subtitle: none, author: "", label: "", logo: none, footer: "", language: "en", at: none, body) = {
   set document(title: title, author: author, date: at)
-  set text(lang: language, size: 11pt, fill: ink, hyphenate: true)
+  set text(lang: language, size: 10.5pt, fill: ink, hyphenate: false)
+  // Word files use Arial. Typst includes the last of these fonts, so every machine has one.
+  set text(font: ("Arial", "Liberation Sans", "Noto Sans", "Libertinus Serif"))
   set par(leading: 0.68em, spacing: 1em)
   set page(
     paper: "a4",
@@ -17,18 +19,17 @@
       grid(columns: (1fr, auto), footer, counter(page).display("1 / 1", both: true))
     },
   )
-  show heading.where(level: 1): set text(size: 15pt, fill: green)
-  show heading.where(level: 2): set text(size: 12pt)
-  show heading: set text(hyphenate: false)
+  show heading.where(level: 1): set text(size: 13pt, fill: green)
+  show heading.where(level: 2): set text(size: 11pt)
   show heading: set block(above: 1.5em, below: 0.8em)
-  show std.title: set text(size: 22pt, hyphenate: false)
+  show std.title: set text(size: 20pt)
   show link: it => underline(text(fill: green, it))
   show raw: set text(size: 9pt)
   show regex("\S{28,}"): broken
-  block(below: 1.2em, text(fill: green, strong(author)))
+  if logo != none { block(below: 1.2em, logo) }
+  block(below: 1em, text(size: 9pt, fill: rail, strong(label)))
   std.title()
   if subtitle != none { par(text(fill: rail, subtitle)) }
-  line(length: 100%, stroke: 1.2pt + green)
   body
 }
 
@@ -36,7 +37,7 @@
 #let leftwards(body) = align(right, text(dir: rtl, body))
 
 #let paragraph(style, body) = {
-  if style == "muted" { par(text(fill: rail, body)) } else { par(body) }
+  if style == "muted" { par(text(size: 9.5pt, fill: rail, body)) } else { par(body) }
 }
 
 // A member's heading stays with its text, and out of the document's outline.
@@ -56,11 +57,10 @@
 )
 
 #let sheet(header, cells, ..layout) = {
-  set text(size: 10pt)
+  set text(size: 9.5pt)
   show table.cell.where(y: 0): strong
   table(
-    columns: if header.len() == 2 { (1fr, 1fr) } else { header.len() },
-    stroke: (x, y) => (bottom: if y == 0 { 0.9pt + ink } else { 0.4pt + rail.lighten(50%) }),
+    stroke: (x, y) => (bottom: 0.5pt + rgb("#c9d2ce")),
     inset: (x: 5pt, y: 5pt),
     ..layout,
     table.header(..header),

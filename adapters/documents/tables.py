@@ -1,4 +1,4 @@
-"""Fits a member's table to the width of a page, for PDF and Word."""
+"""Fits a table to the width of a page, for PDF and Word."""
 
 from __future__ import annotations
 
@@ -39,6 +39,18 @@ def fit_table(rows: Sequence[Cells]) -> Iterator[list[Column]]:
         granted = min(spare / wanted, 1) if wanted else 0
         widths = {at: least[at] + granted * (most[at] - least[at]) for at in part}
         yield [Column(columns[at], figures[at], width / LINE) for at, width in widths.items()]
+
+
+def share_width(rows: Sequence[Sequence[str]]) -> list[float]:
+    """Each column's part of the page's width, for a table of our own. Short columns stay narrow."""
+    columns = [[(Run(cell),) for cell in cells] for cells in zip(*rows, strict=True)]
+    least = list(map(_measure_least, columns))
+    longest = [max(_measure(join_words(cell)) for cell in cells) + PADDING for cells in columns]
+    wanted = [max(min(most, LINE) - width, 0) for width, most in zip(least, longest, strict=True)]
+    spare = max(LINE - sum(least), 0)
+    growth = [spare * one / sum(wanted) if any(wanted) else spare / len(wanted) for one in wanted]
+    widths = [width + more for width, more in zip(least, growth, strict=True)]
+    return [width / sum(widths) for width in widths]
 
 
 def _split_columns(widths: Sequence[float]) -> list[list[int]]:

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from ipaddress import ip_address
-from urllib.parse import urlsplit
-
 from adapters.program.settings import Settings
 from adapters.slack.platform import SLACK
+from adapters.text.addresses import is_local
 from bot.domain.people.people import Platform
 
 
@@ -17,15 +15,3 @@ def list_platforms_without_pages(settings: Settings, url: str) -> frozenset[Plat
     """
     has_socket = any(workspace.app_token.get_secret_value() for workspace in settings.connections(SLACK))
     return frozenset({Platform.SLACK} if has_socket and is_local(url) else ())
-
-
-def is_local(url: str) -> bool:
-    """Whether the address is missing, or names whichever machine opens it."""
-    try:
-        host = urlsplit(url).hostname
-        if not host or host.rpartition(".")[2] == "localhost":
-            return True
-        address = ip_address(host)
-    except ValueError:  # a name
-        return False
-    return address.is_loopback or address.is_unspecified

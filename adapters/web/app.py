@@ -18,9 +18,11 @@ from adapters.web.api.routes import mount_api
 from adapters.web.live_updates import Hub
 from adapters.web.middleware import Compressed, Guard
 from adapters.web.pages import (
+    agenda_editor,
     answer,
     board,
     briefing,
+    chair_desk,
     decisions,
     desk,
     draft,
@@ -50,6 +52,7 @@ from adapters.web.pages import (
 from adapters.web.pages.error import make_handlers
 from adapters.web.retrying import RetryingStore, retry_requests
 from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
+from adapters.web.slow_lane import SlowLane
 from bot.phrases import Speeches
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
@@ -57,7 +60,7 @@ from bot.service.dispatch import Dispatch
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
-    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails,
+    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk, agenda_editor,
 )  # fmt: skip
 """The modules with `routes(site)`. The first route that matches a request gets it."""
 FOR_EVER = "public, max-age=31536000, immutable"
@@ -85,8 +88,10 @@ class WebApp:
         signer: Signer | None = None,
     ) -> None:
         self._hub = Hub()
+        patient_store = RetryingStore(store)
         site = Site(
-            store=RetryingStore(store),
+            store=patient_store,
+            lane=SlowLane(patient_store),
             dispatch=retry_requests(dispatch),
             speeches=speeches,
             url=url,

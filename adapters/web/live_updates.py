@@ -16,7 +16,7 @@ from starlette.routing import Route
 from adapters.chat.asgi import Refused
 from adapters.web import session
 from adapters.web.pages.home import fingerprint_home
-from adapters.web.parts import hall
+from adapters.web.parts import chair_desk, hall
 from adapters.web.parts.vote_panel import format_turnout
 from adapters.web.site import Site
 from adapters.web.visits import Visit
@@ -183,6 +183,8 @@ def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
             "missing": plain(say_missing_votes(vote, counts, visit.speech)),
         }
     meeting = hall.find_meeting_of(tx, known)
+    if meeting and known.endswith(chair_desk.MARK):
+        return Live(turnout, chair_desk.fingerprint_chair_desk(tx, meeting))
     if meeting:
         return Live(turnout, hall.fingerprint_hall(tx, meeting))
     return Live(turnout, fingerprint_home(tx, visit.member, (vote.id for vote in open_now)))

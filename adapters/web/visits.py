@@ -30,6 +30,16 @@ LANGUAGE_COOKIE = "plenary-language"
 
 
 @dataclass(frozen=True, slots=True)
+class Audience:
+    """Readers who get the same content. It has nothing about a single person, so they can share it."""
+
+    speech: Speech
+    languages: tuple[str, ...]
+    sees: bool
+    runs: bool
+
+
+@dataclass(frozen=True, slots=True)
 class Visit:
     """The reader of a page. `token` is the browser's, or a new one; members always have a `session`."""
 
@@ -65,6 +75,10 @@ class Visit:
     @property
     def reader(self) -> Reader:
         return Reader(self.speech, self.zone, self.now)
+
+    @property
+    def audience(self) -> Audience:
+        return Audience(self.speech, self.languages, self.sees, self.runs)
 
     @property
     def clock(self) -> str:

@@ -2,12 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.backgrounds import About, Background
 from bot.domain.community import GroupKind
-from bot.domain.meetings.agenda import Item, ItemKind, ItemState, Source, SourceKind, schedule_items
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import ENDED_STATES, Group, GroupState
+from bot.domain.groups.reports import TROUBLED
+from bot.domain.meetings.agenda import (
+    USUAL_MINUTES,
+    Item,
+    ItemKind,
+    ItemState,
+    Source,
+    SourceKind,
+    assign_sessions,
+    order_as_usual,
+    schedule_items,
+)
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Session
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.profiles import Body
 from bot.domain.votes.history import StepKind
@@ -17,24 +33,70 @@ from bot.ports import Transaction
 
 
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
-    """The items on the agenda, in order. Dropped items and those whose source is gone are left out."""
-    return [item for item in tx.agenda.of_meeting(meeting.id) if _is_on_agenda(tx, item, meeting)]
+    """The items on the agenda in order, each with its session.
+
+    Dropped items and those whose source is gone are left out.
+    """
+    stored = tx.agenda.of_meeting(meeting.id)
+    groups = _list_groups_on_agenda(tx, meeting, is_usual=_is_usual(stored)) if stored else set()
+    items = [settle_item(tx, item) for item in stored if _is_on_agenda(tx, item, meeting, groups)]
+    return assign_sessions(items, _list_sessions(tx, meeting))
 
 
-def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting) -> bool:
+def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
+    return tx.sessions.of_meeting(meeting.id, dropped=meeting.dropped_at is not None)
+
+
+def settle_item(tx: Transaction, item: Item) -> Item:
+    """The item with the state that counts. Only a member's item or draft waits to be accepted."""
+    if item.source is None or not item.is_waiting:
+        return item
+    if item.source.kind is SourceKind.VOTE:
+        vote = read_vote(tx, item.source.id)
+        if vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None:
+            return item
+    return replace(item, state=ItemState.ACCEPTED)
+
+
+def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting, groups: set[int]) -> bool:
     if item.state is ItemState.DROPPED:
         return False
     if item.source is None:
         return True
     match item.source.kind:
+        case SourceKind.OPENING | SourceKind.OTHER_BUSINESS:
+            return True
         case SourceKind.ACTIONS:
             return bool(tx.actions.list_carried_over(meeting))
         case SourceKind.VOTE:
             vote = tx.votes.get(item.source.id)
             return vote is not None and vote.state is not VoteState.VOID
         case SourceKind.GROUP:
-            group = tx.groups.get(item.source.id)
-            return group.kind is GroupKind.ADVISORY or group.id in _list_presenting(tx, meeting.id)
+            return item.source.id in groups
+
+
+def _is_usual(stored: Sequence[Item]) -> bool:
+    """Whether an agenda began with the usual items. Those of earlier versions did not."""
+    return any(item.source_kind is SourceKind.OPENING for item in stored)
+
+
+def _list_groups_on_agenda(tx: Transaction, meeting: Meeting, *, is_usual: bool) -> set[int]:
+    """The groups that have an item. A group that has nothing to report has none."""
+    groups = tx.groups.all()
+    presenting = _list_presenting(tx, meeting.id) | {g.id for g in groups if g.kind is GroupKind.ADVISORY}
+    if not is_usual:
+        return presenting
+    answered = {r.group_id for r in tx.updates.list_reports(meeting.id) if r.withdrawn_at is None}
+    expected = {group.id for group in groups if _is_expected(tx, group, meeting)}
+    return presenting | (expected - answered)
+
+
+def _is_expected(tx: Transaction, group: Group, meeting: Meeting) -> bool:
+    """Whether a group is expected to report. If it ends after the meeting, it keeps its item."""
+    if group.kind is not GroupKind.WORKING or group.state is GroupState.PROPOSED:
+        return False
+    steps = tx.groups.steps(group.id) if group.state in ENDED_STATES else ()
+    return not any(step.state in ENDED_STATES and step.at < meeting.starts_at for step in steps)
 
 
 def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
@@ -46,28 +108,84 @@ def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
 def suggest_items(tx: Transaction, meeting_id: int) -> None:
     """Adds an item for each source to the agenda, until the agenda closes. It can run again without harm.
 
-    Sources are open actions of earlier meetings, the advisory group, groups with a report for the meeting,
-    and motions of the global meeting.
+    Sources are the opening, open actions of earlier meetings, the groups, motions of the global meeting,
+    and other business.
     """
-    if tx.agenda.get_freeze(meeting_id) is not None:
+    meeting = tx.meetings.get(meeting_id)
+    if meeting is None or tx.agenda.get_freeze(meeting_id) is not None:
         return
-    tx.agenda.suggest(meeting_id, Source(SourceKind.ACTIONS), ItemKind.DISCUSSION)
-    posted = _list_presenting(tx, meeting_id)
-    for group in tx.groups.all():
-        if group.kind is GroupKind.ADVISORY or group.id in posted:
-            tx.agenda.suggest(meeting_id, Source(SourceKind.GROUP, group.id), ItemKind.INFORMATION, group.id)
+    stored = tx.agenda.of_meeting(meeting_id)
+    is_coming = tx.now < meeting.starts_at
+    is_usual = _is_usual(stored) or (is_coming and not _is_handmade(stored))
+    groups = _list_groups_on_agenda(tx, meeting, is_usual=is_usual and is_coming)
+    sources = [Source(SourceKind.ACTIONS), *(Source(SourceKind.GROUP, number) for number in sorted(groups))]
+    if is_usual:
+        sources += [Source(SourceKind.OPENING), Source(SourceKind.OTHER_BUSINESS)]
+    if is_usual and not _is_usual(stored):
+        _give_usual_lengths(tx, stored)
+    known = {item.source for item in stored}
+    for source in sources:
+        if source not in known:
+            is_group = source.kind is SourceKind.GROUP
+            kind = ItemKind.INFORMATION if is_group else ItemKind.DISCUSSION
+            minutes = USUAL_MINUTES[source.kind] if is_usual else None
+            tx.agenda.suggest(meeting_id, source, kind, source.id or None, minutes=minutes)
     for vote in tx.votes.of_meeting(meeting_id):
         is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
         if not is_draft and not was_discarded_unseen(tx, vote):
             put_on_agenda(tx, vote)
+    _keep_usual_order(tx, meeting)
 
 
-def put_on_agenda(tx: Transaction, vote: Vote) -> None:
+def suggest_to_coming(tx: Transaction) -> None:
+    for meeting in tx.meetings.upcoming():
+        suggest_items(tx, meeting.id)
+
+
+def _give_usual_lengths(tx: Transaction, stored: Sequence[Item]) -> None:
+    """Earlier versions added items without a length, and no later item would show a time."""
+    for item in stored:
+        if item.source and item.minutes is None:
+            tx.agenda.change(item.id, minutes=USUAL_MINUTES[item.source.kind])
+
+
+def _is_handmade(stored: Sequence[Item]) -> bool:
+    """Whether somebody has written or ordered an agenda that has no usual items. It then gets none."""
+    item_ids = [item.id for item in stored]
+    is_written = any(item.source is None and item.state is ItemState.ACCEPTED for item in stored)
+    return is_written or item_ids != sorted(item_ids)
+
+
+def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
+    stored = tx.agenda.of_meeting(meeting.id)
+    is_fixed = any(item.placed_at or item.begun_at for item in stored)
+    if is_fixed or not _is_usual(stored) or meeting.starts_at <= tx.now:
+        return
+    reports = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
+    order = order_as_usual(stored, {report.group_id for report in reports if report.state in TROUBLED})
+    if order != list(stored):
+        tx.agenda.set_order([item.id for item in order])
+
+
+def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> None:
     """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
     is_motion = vote.rule.body == Body.PLENARY and tx.minutes.find_by_call(vote.id) is None
-    if vote.meeting_id is not None and is_motion:
-        source = Source(SourceKind.VOTE, vote.id)
-        tx.agenda.suggest(vote.meeting_id, source, ItemKind.DECISION, vote.group_id, vote.mover_id)
+    if vote.meeting_id is None or not is_motion or vote.item_id is not None:
+        return
+    source = Source(SourceKind.VOTE, vote.id)
+    stored = tx.agenda.of_meeting(vote.meeting_id)
+    if any(item.source == source for item in stored):
+        return
+    tx.agenda.suggest(
+        vote.meeting_id,
+        source,
+        ItemKind.DECISION,
+        vote.group_id,
+        vote.mover_id,
+        minutes=USUAL_MINUTES[SourceKind.VOTE] if _is_usual(stored) else None,
+        state=ItemState.ACCEPTED if is_accepted else ItemState.PROPOSED,
+    )
+    _keep_usual_order(tx, expect(tx.meetings.get(vote.meeting_id)))
 
 
 def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
@@ -103,7 +221,7 @@ def read_background(tx: Transaction, item: Item) -> Background:
 def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, datetime | None]]:
     """The items on the agenda, with their planned start if it is known."""
     items = list_agenda_items(tx, meeting)
-    starts = schedule_items(items, tx.sessions.of_meeting(meeting.id, dropped=meeting.dropped_at is not None))
+    starts = schedule_items(items, _list_sessions(tx, meeting))
     return [(item, starts.get(item.id)) for item in items]
 
 

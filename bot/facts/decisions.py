@@ -37,7 +37,7 @@ def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:
 
 
 def list_discussion(tx: Transaction, meeting: Meeting) -> list[Entry]:
-    return [entry for entry in tx.decisions.of_meeting(meeting.id) if not entry.is_decision]
+    return [entry for entry in tx.decisions.of_meeting(meeting.id) if not entry.is_decision and entry.text]
 
 
 def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:

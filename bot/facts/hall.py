@@ -9,9 +9,9 @@ from bot.domain.meetings.attendance import Mark, Presence, find_recorded_presenc
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import read_unit_id
-from bot.domain.profiles import Body, Kind, Secrecy
+from bot.domain.profiles import Body, Kind, Profile, Secrecy
 from bot.domain.votes.votes import Ballot, Vote, VoteState
-from bot.facts.meetings import list_votes_held
+from bot.facts.meetings import find_current_meeting, list_votes_held
 from bot.ports import Transaction
 
 BY_HANDS = timedelta(hours=1)
@@ -22,6 +22,18 @@ def is_show_of_hands(tx: Transaction, vote: Vote) -> bool:
     profile = tx.community.profile(vote.rule.profile)
     is_short = profile is not None and profile.window <= BY_HANDS
     return is_short and vote.rule.body == Body.PLENARY and vote.rule.kind is not Kind.CONSENSUS
+
+
+def find_hands_profile(tx: Transaction) -> Profile | None:
+    """The rules for asking the room a question, if the community has any."""
+    profiles = (profile for profile in tx.community.profiles if profile.body is Body.PLENARY)
+    return next((p for p in profiles if p.kind is Kind.MOTION and p.window <= BY_HANDS), None)
+
+
+def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
+    """The meeting for a new vote of all organisations. One that runs over still takes a show of hands."""
+    running = find_current_meeting(tx) if profile.window <= BY_HANDS else None
+    return running or tx.meetings.next()
 
 
 def count_silent(tx: Transaction, vote: Vote) -> int:

@@ -20,6 +20,7 @@ class Fact(StrEnum):
     START = "start"
     LAST_DAY = "last-day"
     LINK = "link"
+    PLACE = "place"
     SITE = "site"
     """with the site's name: its time zone"""
     SESSION = "session"
@@ -38,7 +39,7 @@ class Fact(StrEnum):
                 yield rest, value
 
 
-_FOR_TRAVEL = (Fact.CANCELLED, Fact.START, Fact.SITE)
+_FOR_TRAVEL = (Fact.CANCELLED, Fact.START, Fact.PLACE, Fact.SITE)
 
 
 def collect_facts(tx: Transaction, meeting: Meeting) -> Facts:
@@ -47,6 +48,7 @@ def collect_facts(tx: Transaction, meeting: Meeting) -> Facts:
         Fact.START: meeting.starts_at.isoformat(),
         Fact.LAST_DAY: to_local(meeting.ends_at, meeting.zone).date().isoformat(),
         Fact.LINK: hash_text(meeting.link) if meeting.link else "",
+        Fact.PLACE: meeting.place,
     }
     for site in tx.sites.of_meeting(meeting.id):
         facts[Fact.SITE.of(site.name)] = site.zone

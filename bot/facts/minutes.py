@@ -2,17 +2,81 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+from enum import Enum, auto
+
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState
-from bot.domain.votes.history import is_final
+from bot.domain.votes.history import find_chair_deadline, is_final
 from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
+from bot.facts.votes import is_ready_to_certify
 from bot.ports import Transaction
 
 MOST_ELECTIONS = 100
+_SEAT = "seat "
+
+
+class Wait(Enum):
+    """What minutes wait for before they can be published."""
+
+    RESULT = auto()
+    """a vote is open, or its tie is not decided"""
+    NEW_VERSION = auto()
+    """a result, a decision or a note has changed, so members have to read the minutes again"""
+    AGREEMENT = auto()
+    FINALITY = auto()
+    """a result is not final yet"""
+
+
+@dataclass(frozen=True, slots=True)
+class Obstacle:
+    wait: Wait
+    vote: Vote | None = None
+    """the vote that `RESULT` and `FINALITY` wait for"""
+
+
+def find_obstacle(tx: Transaction, minutes: Minutes) -> Obstacle | None:
+    """What unpublished minutes wait for; None if they can be published now.
+
+    Other changes need no new agreement, because `publish_minutes` brings the text up to date.
+    """
+    meeting = read_meeting(tx, minutes.meeting_id)
+    if awaited := list_awaited_votes(tx, meeting):
+        return Obstacle(Wait.RESULT, max(awaited, key=lambda vote: vote.closes_at))
+    state = read_minutes_state(tx, minutes)
+    if state is not MinutesState.DRAFT and needs_new_version(tx, minutes):
+        return Obstacle(Wait.NEW_VERSION)
+    if state is not MinutesState.AGREED:
+        return Obstacle(Wait.AGREEMENT)
+    pending = _list_pending_votes(tx, meeting)
+    pending.sort(key=lambda vote: _can_become_final_with_minutes(tx, vote))
+    return Obstacle(Wait.FINALITY, pending[0]) if pending else None
+
+
+def list_votes_to_make_final(tx: Transaction, minutes: Minutes) -> list[Vote]:
+    """The results that a secretary makes final by publishing. Empty if the minutes wait for more."""
+    obstacle = find_obstacle(tx, minutes)
+    if obstacle is None or obstacle.wait is not Wait.FINALITY:
+        return []
+    pending = _list_pending_votes(tx, read_meeting(tx, minutes.meeting_id))
+    return pending if all(_can_become_final_with_minutes(tx, vote) for vote in pending) else []
+
+
+def _list_pending_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    return [vote for vote in list_minuted_votes(tx, meeting) if not is_final(vote)]
+
+
+def _can_become_final_with_minutes(tx: Transaction, vote: Vote) -> bool:
+    """An election cannot, because its final result may start a run-off."""
+    return is_ready_to_certify(tx, vote) and tx.elections.of_vote(vote.id) is None
+
+
+def can_publish(tx: Transaction, minutes: Minutes) -> bool:
+    return minutes.number is None and find_obstacle(tx, minutes) is None
 
 
 def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
@@ -25,7 +89,8 @@ def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
 
 def list_awaited_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes of a meeting that have no result yet. Its minutes wait for them."""
-    votes = (v for v in tx.votes.of_meeting(meeting.id) if v.state in (*LIVE_STATES, VoteState.SCHEDULED))
+    undecided = (*LIVE_STATES, VoteState.SCHEDULED)
+    votes = (v for v in tx.votes.of_meeting(meeting.id) if v.state in undecided or find_chair_deadline(v))
     return [vote for vote in votes if not _is_about_own_minutes(tx, vote)]
 
 
@@ -49,15 +114,35 @@ def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
     candidates = (
         c for election in list_minuted_elections(tx, meeting) for c in tx.elections.candidates(election.id)
     )
-    return sorted(votes + [f"seat {c.seat}: {c.key}" for c in candidates if c.seat])
+    return sorted(votes + [f"{_SEAT}{c.seat}: {c.key}" for c in candidates if c.seat])
+
+
+def list_entry_versions(tx: Transaction, meeting: Meeting) -> list[str]:
+    """The version of each decision and note, which a version of the minutes keeps for comparison."""
+    entries = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.text)
+    return sorted(f"{e.reference} {e.kind} {e.version} {e.saved_at or ''}".strip() for e in entries)
+
+
+def needs_new_version(tx: Transaction, minutes: Minutes) -> bool:
+    return has_changed_result(tx, minutes) or _has_changed_entry(tx, minutes)
 
 
 def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
     """Whether a result differs from the latest version. Early versions only have their time to go by."""
     meeting, version = read_meeting(tx, minutes.meeting_id), minutes.latest
-    if version.results is not None:
-        return version.results != list_results(tx, meeting)
-    return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
+    if version.results is None:
+        return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
+    before = set(version.results)
+    now = set(list_results(tx, meeting))
+    if version.entries is None:  # an earlier release drafted it, and its rule holds
+        return before != now
+    # Seats are taken when a result becomes final, so a seat that is new is no change.
+    return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
+
+
+def _has_changed_entry(tx: Transaction, minutes: Minutes) -> bool:
+    before = minutes.latest.entries
+    return before is not None and before != list_entry_versions(tx, read_meeting(tx, minutes.meeting_id))
 
 
 def read_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:

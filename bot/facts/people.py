@@ -116,6 +116,15 @@ def name_organisation(tx: Transaction, organisation_id: int | None) -> str:
     return "" if organisation is None or organisation.is_person else organisation.name
 
 
+def name_in_document(member: Member, speech: Speech) -> str:
+    """A person's name in a text that is passed on, which must not give away their mail address."""
+    if member.has_name:
+        return member.name
+    return (
+        speech.words("the secretariat") if "secretary" in member.community_roles else speech.words("a member")
+    )
+
+
 def name_with_organisation(tx: Transaction, member_id: int, organisation_id: int | None) -> str:
     """“Ana Reyes (Cordillera Relief)”, or the name alone."""
     return _add_organisation(tx, tx.people.member(member_id).name, organisation_id)

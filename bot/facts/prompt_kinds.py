@@ -158,9 +158,9 @@ class Reminder(PromptKind):
     repeats: Reminder | None = None
     """the reminder whose question this one asks again. If both are due, only the later one is shown"""
     label: str = ""
-    """its name under *What Plenary will send* on a meeting's page; without one it is not listed there"""
+    """its name under *What Plenary will do* on a meeting's page; without one it is not listed there"""
     belongs_to: Callable[[Transaction, Deadline, Meeting], bool] = _is_meeting_start
-    """says whether *What Plenary will send* lists a deadline for this meeting"""
+    """says whether *What Plenary will do* lists a deadline for this meeting"""
 
     @property
     def names(self) -> tuple[str, ...]:

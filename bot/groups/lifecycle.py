@@ -8,6 +8,7 @@ from bot.commands.due_timers import Steps
 from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
+from bot.facts.agenda import suggest_to_coming
 from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import list_secretary_ids, tell
@@ -33,6 +34,7 @@ def take_step(
     tell_members(tx, group_id, kind or COME_TO[step.state], concerned - {step.member_id}, about)
     plan_next_step(tx, tx.groups.get(group_id))
     follow_group(tx, group_id)
+    suggest_to_coming(tx)
     tx.slots.touch(Key.GROUP.of(group_id))
 
 

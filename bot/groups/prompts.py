@@ -121,7 +121,7 @@ REPORT_DUE = Reminder(
     whom="leads",
     why=_explain_report,
     can_nudge=meeting_facts.is_for_next_meeting,
-    label=marked("Report due"),
+    label=marked("Reports due"),
 )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
 
 from bot.domain.keys import Key
@@ -26,6 +27,22 @@ def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
     # Each time has its own key, because a timer that has fired cannot be set again.
     key = Key.MEETING.of(meeting.id, "freeze", f"{due:%Y-%m-%dT%H:%M:%S}")
     tx.timers.set(key, TimerKind.AGENDA_FREEZE, meeting.id, due)
+
+
+def place_items(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:
+    """Orders an agenda by hand. `sessions` has the session of each item's id, in the new order."""
+    tx.agenda.set_order(list(sessions))
+    tx.agenda.note_placed(meeting.id)
+    keep_in_sessions(tx, meeting, sessions)
+
+
+def keep_in_sessions(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:
+    """Stores the session of each item's id. With only one session, they can still run on into a new one."""
+    if len(tx.sessions.of_meeting(meeting.id)) == 1:
+        return
+    for item in tx.agenda.of_meeting(meeting.id):
+        if sessions.get(item.id, item.session_id) != item.session_id:
+            tx.agenda.change(item.id, session_id=sessions[item.id])
 
 
 def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from bot.domain.calendar_events import MAILED_AS_FILE, CalendarEntry
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.meetings.sessions import Session
+from bot.domain.meetings.sessions import Session, list_places
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import hash_text
 from bot.facts.addresses import find_calendar_address
@@ -80,7 +80,7 @@ def _list_sessions(tx: Transaction) -> Iterator[Appointment]:
         answers = {one: how is not Attendance.NO for one, how in tx.sign_ups.answers(meeting.id).items()}
         for session in tx.sessions.of_meeting(meeting.id):
             if session.ends_at > tx.now:
-                places = (site.name for site in sites if session.takes_place_at(site))
+                places = list_places(meeting, sites, session)
                 yield Appointment(session, _digest(session, meeting.link, *places), answers)
 
 

@@ -4,16 +4,27 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from bot.domain.instants import to_local
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.minutes import Minutes
+from bot.domain.meetings.minutes import Minutes, MinutesState
+from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
 from bot.domain.votes.consensus import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.meetings import find_phases
-from bot.facts.minutes import find_minutes_of, list_minutes_calls
-from bot.facts.prompts import tell
+from bot.facts.minutes import (
+    can_publish,
+    find_minutes_of,
+    list_minutes_calls,
+    needs_new_version,
+    read_minutes_state,
+)
+from bot.facts.prompts import replan_prompts, tell
+from bot.facts.routine import wake_routine, will_plenary_take
+from bot.meetings.audience import show_to_community
+from bot.meetings.cards.minutes import write_number
 from bot.meetings.cards.minutes_versions import Content, draft_content
 from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.phrases import Speeches
@@ -58,6 +69,19 @@ def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote) -> None:
     tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, (m.id for m in everybody))
 
 
+def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
+    """Brings agreed minutes up to date and publishes them. The caller has asked `find_obstacle`."""
+    draft_minutes(tx, meeting, speeches, None)
+    published = tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
+    key = Key.MINUTES.of(meeting.id)
+    facts = {"number": write_number(tx, published), "hash": published.latest.hash}
+    tx.log.append("note-published", key, facts, by)
+    show_to_community(tx, key)
+    wake_routine(tx)
+    replan_prompts(tx)  # for the link to the minutes
+    return published
+
+
 def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
     """Plans when the minutes are drafted, unless somebody does it earlier. It can run again without harm."""
     due = find_phases(tx, meeting)[Phase.RECORD]
@@ -77,18 +101,28 @@ def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches:
         return
     if tx.minutes.get(meeting_id) is None:
         draft_minutes(tx, meeting, speeches, None)
-        _ask_secretariat(tx, meeting_id, "drafted")
+        ask_secretariat(tx, meeting_id, "drafted")
 
 
 def ask_next_step(tx: Transaction, vote: Vote) -> None:
-    """Asks the secretariat for the next step after a vote about the minutes has ended."""
+    """Asks the secretariat for the next step after a vote that the minutes have waited for."""
     if minutes := find_minutes_of(tx, vote):
         tx.slots.touch(Key.MINUTES.of(minutes.meeting_id))
-        _ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+    elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)) and can_publish(tx, minutes):
+        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
 
 
-def _ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
-    """Asks the secretariat for the next step, once for each occasion."""
+def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
+    """Asks the secretariat for the next step, once for each occasion, unless Plenary takes it."""
+    minutes = tx.minutes.get(meeting_id)
+    if (
+        minutes
+        and will_plenary_take(tx, Routine.PUBLISH, meeting_id)
+        and read_minutes_state(tx, minutes) is MinutesState.AGREED
+        and not needs_new_version(tx, minutes)
+    ):
+        return
     tell(
         tx,
         Key.MINUTES.of(meeting_id, occasion),

@@ -17,6 +17,7 @@ from bot.domain.people.organisation_import import COLUMNS, OrganisationList, rea
 from bot.domain.people.people import Member, Platform
 from bot.domain.people.people_lists import fold_role
 from bot.domain.spelling import fold_text
+from bot.facts.agenda import suggest_to_coming
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids, replan_prompts, tell
@@ -103,6 +104,8 @@ def load_plan(tx: Transaction, plan: Plan, by: int | None) -> None:
         names = ((tx.community.languages[0], name),)
         founded = tx.groups.found(GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, ()), founder)
         tx.log.append("group-founded", Key.GROUP.of(founded.id), {"group": founded.slug}, by)
+    if plan.groups:
+        suggest_to_coming(tx)
     groups = {group.name_in(tx.community.languages[0]): group for group in tx.groups.all()}
     for entry, member in members.items():
         for name, role in entry.places:

@@ -25,6 +25,11 @@ class TimerKind(StrEnum):
     PROMPTS = "prompts"
     QUICK_POLL_CLOSE = "quick-poll-close"
     RETENTION = "retention"
+    ROUTINE = "routine"
+    ROUTINE_DRAFT = "routine-draft"
+    ROUTINE_FINAL = "routine-final"
+    ROUTINE_OPEN = "routine-open"
+    ROUTINE_PUBLISH = "routine-publish"
     SECRET_EXPIRES = "secret-expires"  # noqa: S105 - a name
     STANDING_SETTLE = "standing-settle"
     STANDING_WARN = "standing-warn"

@@ -20,7 +20,7 @@ from bot.facts.prompts import RECENT, REWRITTEN, build_rewriting
 from bot.facts.to_do import find_open_duties
 from bot.groups import calls, chat_updates, replies, unposted
 from bot.groups import prompts as groups
-from bot.meetings import announcements, briefing, calendar_invitations, changes
+from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
 from bot.phrases import Speech, Speeches
@@ -33,7 +33,7 @@ from bot.votes import prompts as votes
 
 _DECLARING_MODULES = (
     votes, groups, calls, unposted, chat_updates, meetings, briefing, announcements, elections, people,
-    weekly_news, replies, changes, calendar_invitations, date_polls,
+    weekly_news, replies, changes, calendar_invitations, date_polls, routine,
 )  # fmt: skip
 
 

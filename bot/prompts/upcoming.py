@@ -1,4 +1,4 @@
-"""What Plenary will send about a meeting, when, and to how many."""
+"""What Plenary will do and do about a meeting, and when."""
 
 from __future__ import annotations
 
@@ -6,8 +6,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from bot.domain.meetings.agenda import SourceKind
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.routine import NOTICE, Routine
+from bot.domain.votes.drafts import calculate_close
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import find_timetable
 from bot.facts.audience import list_reached
+from bot.facts.routine import find_notice, will_plenary_take
+from bot.facts.votes import read_vote
 from bot.meetings.announcements import SESSION
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -51,6 +58,36 @@ def _forecast(tx: Transaction, case: Case, *, mails: bool) -> Iterator[Sending]:
         readers = list_reached(tx, case.kind, due, case.deadline.subject_id, at=at, mails=mails)
         if readers or case.kind.asks_nothing:
             yield Sending(case.kind.name, at, at, frozenset(readers), channels)
+
+
+def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[datetime, str]]:
+    """When Plenary expects to take each routine step of a meeting."""
+    for item, starts_at in find_timetable(tx, meeting):
+        if item.source and item.source.kind is SourceKind.VOTE:
+            yield from _forecast_vote(
+                tx, read_vote(tx, item.source.id), starts_at or meeting.starts_at, speech
+            )
+    if will_plenary_take(tx, Routine.DRAFT, meeting.id):
+        yield meeting.ends_at, speech.words("Draft the minutes")
+    notice = find_notice(tx, Routine.PUBLISH, meeting.id)
+    if notice and will_plenary_take(tx, Routine.PUBLISH, meeting.id):
+        yield notice.announced_at + NOTICE, speech.words("Publish the minutes")
+
+
+def _forecast_vote(
+    tx: Transaction, vote: Vote, item_at: datetime, speech: Speech
+) -> Iterator[tuple[datetime, str]]:
+    closes_at = vote.closed_at or vote.closes_at
+    if vote.state is VoteState.DRAFT:
+        profile = tx.community.profile(vote.rule.profile)
+        if profile is None or not will_plenary_take(tx, Routine.OPEN, vote.id):
+            return
+        yield vote.opens_at or item_at, speech.words("Open vote {number}", number=vote.id)
+        closes_at = vote.closes_at if vote.opens_at else calculate_close(vote, profile, item_at)
+    if will_plenary_take(tx, Routine.FINAL, vote.id):
+        notice = find_notice(tx, Routine.FINAL, vote.id)
+        earliest = (notice.announced_at if notice else tx.now) + NOTICE
+        yield max(closes_at + vote.rule.challenge, earliest), speech.words("Make the results final")
 
 
 def count_audience(people: int, channels: int, speech: Speech) -> str:

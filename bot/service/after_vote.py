@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.results import apply_result, handle_no_result, keep_winners
+from bot.facts.routine import wake_routine
 from bot.groups.lifecycle import close_if_over
 from bot.meetings.announcements import renew_outcome
 from bot.meetings.minutes import ask_next_step
@@ -14,6 +15,7 @@ from bot.ports.votes import Seals
 
 def _follow_end(tx: Transaction, vote: Vote) -> None:
     close_if_over(tx, vote.group_id)
+    wake_routine(tx)
     renew_outcome(tx, vote)
 
 

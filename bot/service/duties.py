@@ -18,6 +18,7 @@ from bot.groups.lifecycle import GROUP_TIMERS
 from bot.meetings.agenda import plan_agenda
 from bot.meetings.calendar import MEETING_TIMERS
 from bot.meetings.calendar_invitations import list_invitations
+from bot.meetings.routine import ROUTINE_TIMERS
 from bot.people.timers import PEOPLE_TIMERS
 from bot.phrases import Speeches, fit_speeches
 from bot.ports import Store, Transaction
@@ -47,6 +48,7 @@ STEPS: Steps = {
     **GROUP_TIMERS,
     **MEETING_TIMERS,
     **PEOPLE_TIMERS,
+    **ROUTINE_TIMERS,
     **VOTE_TIMERS,
     # `Duties.plan` does the work once nothing else is due. This tries again if it could not finish.
     TimerKind.PROMPTS: lambda due: due.tx.timers.set(

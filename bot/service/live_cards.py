@@ -65,7 +65,7 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
             tx.decisions.get_by_id, lambda entry: decisions.render_decision(tx, entry, speech)
         ),
         Key.MINUTES: _chain(
-            tx.minutes.get, lambda minutes: minutes_cards.render_summary(tx, minutes, speech, url)
+            tx.minutes.get, lambda minutes: minutes_cards.render_notice(tx, minutes, speech, url)
         ),
         Key.CHANGE: lambda change_id: meeting_changes.render_channel_change(tx, change_id, speech),
         "digest": _chain(

@@ -11,7 +11,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.instants import read_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.policy import Actor, Target
+from bot.domain.policy import Action, Actor, Target
 from bot.domain.profiles import Body, Profile
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes import rights
@@ -19,6 +19,7 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
 from bot.facts.agenda import suggest_items, was_on_agenda
+from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -41,7 +42,7 @@ class DraftPlan:
 
 
 def plan_draft(ctx: Context, profile: Profile, rule: Rule) -> DraftPlan:
-    meeting = ctx.tx.meetings.next() if profile.body is Body.PLENARY else None
+    meeting = find_voting_meeting(ctx.tx, profile) if profile.body is Body.PLENARY else None
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
     chosen_close = _read_close(ctx, profile, opens_at, meeting)
     closes_at = chosen_close or (opens_at or ctx.now) + profile.window
@@ -119,8 +120,12 @@ def preview_draft(
     opens = ctx.is_allowed(rights.MAY_OPEN[profile.body], Target(group_id=vote.group_id))
     buttons = [ctx.button("Open the vote", "open", number, style=Style.PRIMARY)] if opens else []
     buttons = [*instead, *buttons] if prefers_other else [*buttons, *instead]
-    if can_be_handed_in(ctx.tx, vote):
-        buttons.append(ctx.button("Put it on the agenda", "hand in", number))
+    hand_in = ctx.button("Put it on the agenda", "hand in", number)
+    if may_hand_in(ctx, vote) and _is_prepared_ahead(ctx, vote):
+        others = (replace(button, style=Style.NORMAL) for button in buttons)
+        buttons = [replace(hand_in, style=Style.PRIMARY), *others]
+    elif may_hand_in(ctx, vote):
+        buttons.append(hand_in)
     if ctx.tx.vote_history.rerun_of(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     buttons.append(ctx.button("Keep as a draft", "drafts"))
@@ -136,6 +141,21 @@ def preview_draft(
         title = name_question(vote.rule, ctx.speech)
         card = ctx.speech.card(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND)))
+
+
+def may_hand_in(ctx: Context, vote: Vote) -> bool:
+    """Whether the reader can put a draft on the agenda now. The secretariat can also change a closed one."""
+    is_for_agenda = vote.meeting_id is not None and vote.rule.body == Body.PLENARY
+    if is_for_agenda and ctx.is_allowed(Action.ADMINISTER):
+        return not was_on_agenda(ctx.tx, vote)
+    return can_be_handed_in(ctx.tx, vote)
+
+
+def _is_prepared_ahead(ctx: Context, vote: Vote) -> bool:
+    """Whether a draft was written in the form on a page, before its meeting."""
+    meeting = ctx.tx.meetings.get(vote.meeting_id or 0)
+    is_from_page = bool(ctx.request.args.fields) and not ctx.in_chat
+    return is_from_page and meeting is not None and ctx.now < meeting.starts_at
 
 
 def accept_as_draft(ctx: Context) -> None:

@@ -13,6 +13,7 @@ from bot.domain.votes.history import WITHOUT_RESULT, is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.audience import list_people_in
+from bot.facts.hall import is_show_of_hands
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR, build_rewriting, tell
@@ -116,7 +117,9 @@ def _list_opener(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
 
 
 def _list_votes_lacking_ballots(tx: Transaction) -> Iterator[Deadline]:
-    return (deadline for vote, deadline in _list_open_votes(tx) if facts.count_missing_ballots(tx, vote))
+    """A show of hands is left out, because its opener is in the room and sees the count."""
+    votes = ((vote, deadline) for vote, deadline in _list_open_votes(tx) if not is_show_of_hands(tx, vote))
+    return (deadline for vote, deadline in votes if facts.count_missing_ballots(tx, vote))
 
 
 def _explain_forecast(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
@@ -205,6 +208,13 @@ CERTIFY = PromptKind(
     topic=_name_topic,
     is_to_do=True,
     is_on_desk=True,
+)
+NOT_OPENED = PromptKind(
+    "not-opened",
+    officer_cards.render_not_opened,
+    afterwards=officer_cards.render_over,
+    topic=_name_topic,
+    is_to_do=True,
 )
 CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_name_topic)
 RULED = PromptKind("ruled", notices.render_ruling, topic=_name_topic)

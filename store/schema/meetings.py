@@ -21,6 +21,9 @@ meetings = table(
     words("zone"),
     Column("link", Text),
     instant_if_any("dropped_at"),
+    Column("place", Text),
+    Column("chair", Text),
+    instant_if_any("adjourned_at"),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
     numbered=True,
@@ -171,6 +174,10 @@ agenda_items = table(
     Column("minutes", Integer),
     words("source"),
     instant_if_any("begun_at"),
+    Column("session_id", Id),
+    instant_if_any("placed_at"),
+    Column("usual", Text),
+    Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     numbered=True,
 )
 
@@ -202,6 +209,7 @@ minutes = table(
     instant("at"),
     Column("item_id", Id, ForeignKey("agenda_items.id")),
     Column("markdown_from", Integer),
+    instant_if_any("saved_at"),
     UniqueConstraint("meeting_id", "kind", "number"),
     numbered=True,
 )
@@ -232,5 +240,6 @@ actions = table(
     instant_if_any("done_at"),
     Column("done_by", Id, ForeignKey("members.id")),
     Column("group_id", Id),
+    Column("item_id", Id),
     numbered=True,
 )

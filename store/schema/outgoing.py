@@ -1,10 +1,11 @@
-"""Timers, messages and senders."""
+"""Timers, messages, senders and routine steps."""
 
 from __future__ import annotations
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
-from store.schema.types import Flag, Id, instant, instant_if_any, number, partial_index, table, words
+from bot.domain.meetings.routine import Routine
+from store.schema.types import Choice, Flag, Id, instant, instant_if_any, number, partial_index, table, words
 
 timers = table(
     "timers",
@@ -122,3 +123,20 @@ enquiries = table(
     numbered=True,
 )
 """What people write to the secretariat, and its reply."""
+
+routine_notices = table(
+    "routine_notices",
+    Column("routine", Choice(Routine), primary_key=True),
+    Column("subject_id", Id, primary_key=True, autoincrement=False),
+    Column("message_id", Id, nullable=False),
+    instant("announced_at"),
+    keyed=True,
+)
+
+routine_holds = table(
+    "routine_holds",
+    Column("routine", Choice(Routine), primary_key=True),
+    Column("subject_id", Id, primary_key=True, autoincrement=False),
+    instant("held_at"),
+    keyed=True,
+)

@@ -38,6 +38,7 @@ votes = table(
     Column("stamp", Text),
     Column("edition", Integer),
     Column("chose_close", Flag),
+    Column("item_id", Id),
     Index(None, "state", "closes_at"),
     numbered=True,
 )

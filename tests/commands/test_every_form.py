@@ -63,6 +63,9 @@ CASES = {
     "correct-decision": change_text("text", MEETING_BEGINS, "decide 1 Old words", entry="1.1"),
     "correct-discussion": change_text("text", ITEM, MEETING_BEGINS, "discussion 1 Old words", entry="1.1"),
     "correct-parts": change_text("text-agenda", MEETING_BEGINS, "note 1 draft", meeting="1", part="agenda"),
+    "correct-passage": change_text(
+        "text", ITEM, MEETING_BEGINS, "discussion 1 Old words", "note 1 draft", meeting="1", number="1"
+    ),
     "edit": change_text("text", "update training: - Old **words**", update="1"),
     "edit group": change_text("name", group="training"),
     "edit links": Case(
@@ -71,7 +74,7 @@ CASES = {
     "extend": replace(change_date("until", *VOTE, vote="1"), also={"reason": "Travel"}),
     "follow": Case("languages", "fr", "es", before=("follow training",)),
     "language": Case("language", "fr", "es"),
-    "link-meeting": Case("link", f"{LINK}1", f"{LINK}2", {"meeting": "1"}, (f"meeting 1 link {LINK}",)),
+    "change-meeting": Case("link", f"{LINK}1", f"{LINK}2", {"meeting": "1"}, (f"meeting 1 link {LINK}",)),
     "mail": Case("address", "", ""),
     "move call": change_text("topic", f"call training 2026-09-17 15:00-18:00 {LINK} Old words", call="1"),
     "move calls": change_text("topic", f"call training 2026-09-17 15:00 weekly {LINK} Old words", call="1"),
@@ -80,6 +83,7 @@ CASES = {
     "person": change_text("name", person="#2"),
     "quiet": Case("hours", "19:00-08:00", "20:00-07:00", before=("quiet 22:00-06:00 weekends",)),
     "reason": change_text("text", *VOTE, "vote 1 yes because Old words", vote="1"),
+    "change-action": change_text("text", "action “Send it” Ben in 9d", action="1"),
     "reassign": Case("person", "#1", "#3", {"action": "1"}, ("action “Send it” Ben in 9d",)),
     "redraft": change_text("question", DRAFT, vote="1"),
     "rename": change_text("name", organisation="Blue Ridge Relief"),
@@ -196,7 +200,16 @@ def test_a_form_that_is_saved_after_another_overwrites_nothing(ana: Writer, name
     assert ana.read_state() != theirs
 
 
-NEVER_PROPOSED = {"change-session", "correct-parts", "edit links", "follow", "mail", "seat", "send-report"}
+NEVER_PROPOSED = {
+    "change-session",
+    "correct-parts",
+    "correct-passage",
+    "edit links",
+    "follow",
+    "mail",
+    "seat",
+    "send-report",
+}
 """A guess only opens their form, or they need a channel or a code."""
 
 

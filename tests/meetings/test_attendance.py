@@ -12,6 +12,7 @@ from bot.facts.meetings import list_attendees
 from bot.facts.votes import find_circumstances, read_vote
 from bot.meetings.cards.briefing_message import describe_tasks
 from tests.meetings.planning import DAY, HOUR, now_is
+from tests.rigs.club import Club
 from tests.rigs.office import HOME, WORDS, Office
 from tests.rigs.reading import reads
 from tests.rigs.timely import Timely
@@ -185,7 +186,9 @@ def test_the_roll_is_called_for_several_at_once(office: Office, organisations: M
     assert "Ridge Relief" in reads(office, "clerk", "attendance 1")
 
     marked = reads(office, "clerk", "attendance 1 Harbour, Aid and Co, Ridge Relief in the room")
-    assert "cannot vote until" in marked
+    assert "I have also signed up Harbour, Aid and Co." in marked
+    assert answered(office)[organisations["Harbour, Aid and Co"]] is Attendance.IN
+    assert answered(office)[organisations["Ridge Relief"]] is Attendance.ONLINE
     assert there(office) == {
         organisations["Harbour, Aid and Co"]: Presence.IN, organisations["Ridge Relief"]: Presence.IN,
     }  # fmt: skip
@@ -212,8 +215,32 @@ def test_the_form_offers_first_whoever_has_not_been_marked(
 
     form = reads(office, "clerk", "attendance 1 form")
 
-    assert form.index("Ridge Relief") < form.index(HOME)
-    assert "Harbour" not in form
+    assert form.index("Harbour") < form.index("\nRidge Relief") < form.index(f"{HOME} · online")
+
+
+def test_an_organisation_that_is_marked_as_absent_is_not_signed_up(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
+    office.now = now_is(office).starts_at
+
+    reads(office, "clerk", "attendance 1 Harbour, Aid and Co absent")
+
+    assert organisations["Harbour, Aid and Co"] not in answered(office)
+
+
+def test_a_person_who_had_declined_is_expected_once_they_are_marked(tmp_path: Path) -> None:
+    with Club(tmp_path) as club:
+        club.member("clerk", "secretary")
+        ana = club.member("ana")
+        spring = club.do(
+            lambda tx: tx.meetings.add("Spring", tx.now + DAY, tx.now + DAY + HOUR, "UTC", "key")
+        )
+        club.says("ana", f"attend {spring.id} no")
+        club.now = spring.starts_at
+
+        club.says("clerk", f"attendance {spring.id} ana online")
+
+        assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.ONLINE}
 
 
 def test_after_the_meeting_the_roll_may_be_corrected(

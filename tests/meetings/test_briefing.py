@@ -104,6 +104,8 @@ def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_cl
     room.says("ana", f"background item {place} It takes nine days.")
     assert "Only for" in room.says("bob", f"background item {place} It does not.")
     room.office.fills("clerk", "freeze", {"meeting": "1", "sure": "yes"})
+    titles = [item.title for item in room.office.do(lambda tx: list_agenda_items(tx, room.first))]
+    place = titles.index("Customs delays") + 1
 
     assert "Too late" in room.says("ana", f"background item {place} Ten days.")
     assert "Too late" in room.says("ana", f"paper {LINK}2 Fuel prices")
@@ -165,7 +167,8 @@ def test_a_form_changes_the_time_of_an_item_and_proposes_no_new_one(room: Room) 
 def test_an_item_that_does_not_fit_begins_the_next_session_and_no_time_is_guessed() -> None:
     start = datetime(2026, 10, 20, 12, tzinfo=UTC)
     hour = timedelta(hours=1)
-    sessions = [Session(1, 1, Sitting(at, at + hour, "UTC"), "", 0, at) for at in (start, start + 24 * hour)]
+    days = enumerate((start, start + 24 * hour), 1)
+    sessions = [Session(number, 1, Sitting(at, at + hour, "UTC"), "", 0, at) for number, at in days]
     items = [
         Item(number, 1, "", ItemKind.DISCUSSION, ItemState.ACCEPTED, number, start, minutes=minutes)
         for number, minutes in enumerate((30, 45, None, 10))

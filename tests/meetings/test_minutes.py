@@ -50,29 +50,21 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
 
     for words in (
         "Minutes: Rome",
-        "In the room: 2",
-        "Online: 1",
-        "Not called: 1",
-        "People who checked in: 3",
-        "Alba Aid | NGO | in the room",
-        "Cora Aid | NGO | online",
-        "Dede Aid | NGO | not called",
-        "Fuel # and *prices* — for discussion\nAlba Aid asked for lower prices.",
+        "3 of 5 organisations took part.",
+        "In the room: Alba Aid (Alba), Beni Aid (Beni)\nOnline: Cora Aid (Cora)\n",
+        "Fuel # and *prices*\nAlba Aid asked for lower prices.",
         "All well.",
-        "Shared, not endorsed.",
-        "1.1. We meet in Nairobi.",
-        "Decided in the room, without a vote. Not endorsed.",
-        "Adopt the plan?",
-        "Passed. 2 for, 1 against, 0 abstained.",
+        "The groups’ reports are shared for information.",
+        "Decision: We meet in Nairobi.",
+        "Adopt the plan?\nPassed, with 2 for, 1 against and 0 abstained.",
         "For: 2 of 3 (66.67%)",
         "Quorum reached (3).",
-        "No. | Action | Owner | Due\n1 | Send the list | Beni (Beni Aid) | ",
-        "3 organisations took part · 1 report · 1 vote · 1 action\nDecided",
-        "Question | Result\nAdopt the plan?",
+        "Item | Action | Owner\n– | Send the list | Beni (Beni Aid), by 1 Dec 2026",
+        " | Adopt the plan? | Passed",
         "We meet in Nairobi. | Agreed in the room",
     ):
         assert words in english
-    for words in ("Compte rendu\u00a0: Rome", "Alba Aid | ONG | dans la salle", "(66,67\u00a0%)"):
+    for words in ("Compte rendu\u00a0: Rome", "Dans la salle\u00a0: Alba Aid", "(66,67\u00a0%)"):
         assert words in french
     assert "Elections" not in english
     assert "Ring the guard" not in english
@@ -82,13 +74,13 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
 
 def test_only_members_read_names_and_both_editions_have_one_hash(minuted: HeldMeeting) -> None:
     members, public = (read(minuted.edition(edition)) for edition in Edition)
-    names = ("ana", "Beni (", "Alba (")
+    names = ("ana", "Beni (", "(Alba)", "clerk")
 
-    assert [name in members for name in names] == [True, True, False]
+    assert all(name in members for name in names)
     assert not any(name in public for name in names)
-    assert "ana (Blue Ridge Relief), " in members
-    assert "\nBlue Ridge Relief, " in public
-    assert "| Beni Aid |" in public
+    assert "Reported by ana (Blue Ridge Relief)" in members
+    assert "Reported by Blue Ridge Relief" in public
+    assert "| Beni Aid, by" in public
     assert minuted.note().latest.hash in public
     content = minuted.note().latest.content
     assert '"ana"' not in content
@@ -102,7 +94,7 @@ def test_a_name_that_the_register_has_no_more_is_nowhere_and_the_hash_stays(minu
 
     minuted.office.do(lambda tx: tx.people.set(tx.people.find_by_name("Beni")[0].id, name=""))
 
-    assert "| Beni Aid |" in read(minuted.edition())
+    assert "| Beni Aid, by" in read(minuted.edition())
     assert "Beni (" not in read(minuted.edition())
     assert minuted.note() == before
 
@@ -113,7 +105,7 @@ def test_it_keeps_its_words_whatever_is_recorded_later(minuted: HeldMeeting) -> 
     minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
     assert read(minuted.edition()) == before
     assert "Nothing has changed since" not in minuted.says("clerk", "note 1 draft")
-    assert "1.2. We meet in Dakar as well." in read(minuted.edition())
+    assert "Decision: We meet in Dakar as well." in read(minuted.edition())
     assert "Nothing has changed since version 2." in minuted.says("clerk", "note 1 draft")
     assert [v.number for v in minuted.note().versions] == [1, 2]
 
@@ -151,7 +143,7 @@ def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(minute
     assert "This is version 2." in answer
     assert "It says the same as before in: French, Spanish." in answer
     assert "Correct: French" in answer
-    assert "Actions\nOne action was agreed.\nNo. | Action" in read(minuted.edition())
+    assert "Actions\nOne action was agreed.\nItem | Action" in read(minuted.edition())
     assert "One action was agreed." not in read(minuted.edition(language="fr"))
     minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
     minuted.says("clerk", "note 1 draft")
@@ -171,7 +163,7 @@ def test_a_correction_of_minutes_from_before_the_summary_replaces_the_words_and_
     attendance = read(early.part(Part.ATTENDANCE, "en"))
 
     assert "Everybody came." in attendance
-    assert "Alba Aid | NGO | in the room" in attendance
+    assert "In the room | Alba Aid" in attendance
 
 
 def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMeeting) -> None:
@@ -182,7 +174,7 @@ def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMee
     minuted.office.fills("clerk", "correct", form | {"text-agenda": "Fuel was discussed."})
 
     corrections = read_content(minuted.note().latest.content).corrections
-    assert corrections == {
+    assert {key: text for key, text in corrections.items() if key[1] == "en"} == {
         (Part.UPDATES, "en"): "The module is late.",
         (Part.AGENDA, "en"): "Fuel was discussed.",
     }
@@ -210,7 +202,7 @@ def test_the_form_of_a_correction_offers_the_words_without_names(minuted: HeldMe
     form = minuted.says("clerk", "correct 1 agenda en")
 
     assert "All well." in form
-    assert "Blue Ridge Relief, " in form
+    assert "Reported by Blue Ridge Relief" in form
     assert "ana" not in form
 
 
@@ -380,10 +372,9 @@ def test_the_conversation_that_follows_the_global_meeting_shows_what_is_publishe
 
     shown = held.shown("note:1", "fr")
 
-    assert "Compte rendu NFR 2026/1" in shown.title
-    assert held.note().latest.hash in read(shown)
+    assert read(shown).splitlines()[1:] == ["Compte rendu NFR 2026/1", "Lire le compte rendu"]
+    assert "Rome" in shown.title
     assert "http://x.test/notes/1" in repr(shown)
-    assert f"http://x.test/votes/{call}" in repr(shown)
 
 
 def test_the_log_has_number_and_hash(held: HeldMeeting) -> None:
@@ -428,8 +419,10 @@ def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_correc
 
     minutes = read(held.edition())
     assert "It is open until" not in minutes
-    assert "Votes\nBoth votes were held online." in minutes
-    assert minutes.count("0 for, 3 against, 0 abstained.") == 2  # in the list of decisions, and in the part
+    assert "Other votes and decisions\nBoth votes were held online." in minutes
+    assert (
+        minutes.count("0 for, 3 against and 0 abstained.") == 2
+    )  # in the list of decisions, and in the part
 
 
 def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new_round(
@@ -478,3 +471,15 @@ def test_an_upgrade_finds_the_minutes_that_an_earlier_erasure_has_changed(
     held.office.do(upgrade)
 
     assert held.note().erased is erased
+
+
+def test_the_minutes_name_the_organisation_of_somebody_who_has_only_an_address(minuted: HeldMeeting) -> None:
+    assert "Beni (Beni Aid)" in read(minuted.edition())
+
+    minuted.office.do(
+        lambda tx: tx.people.correct(tx.people.find_by_name("Beni")[0].id, name="b@example.org")
+    )
+
+    text = read(minuted.edition())
+    assert "b@example.org" not in text
+    assert "Beni Aid" in text

@@ -10,8 +10,9 @@ from bot.domain.meetings.meetings import Phase
 from bot.domain.profiles import Body
 from bot.facts.meetings import find_phases
 from bot.facts.missing import Missing, find_missing
-from bot.meetings.cards.missing import list_gaps
-from bot.views import Fields, plain
+from bot.meetings.cards.tasks import list_gaps
+from bot.requests import Args
+from bot.views import Text, plain
 from tests.rigs.office import HOME, WORDS
 from tests.rigs.room import Room
 
@@ -55,7 +56,7 @@ def test_items_nobody_has_accepted_and_motions_nobody_has_opened_wait_for_the_se
     assert [item.title for item in found.items if item.title] == ["Sharing warehouses"]
     assert [vote.rule.body for vote in found.motions] == [Body.PLENARY]
 
-    room.says("clerk", f"item {found.items[0].id} accept")
+    room.office.asks("clerk", "item", Args.from_button(str(found.items[0].id), "accept"))
     room.office.does("clerk", f"void {found.motions[0].id} Too early")
     assert "Sharing warehouses" not in [item.title for item in missing(room).items]
     assert not missing(room).motions
@@ -73,7 +74,7 @@ def test_an_ordinary_motion_is_no_vote_to_open_until_the_meeting_begins(room: Ro
 def test_each_missing_thing_has_its_own_deadline(room: Room) -> None:
     def read_deadlines() -> dict[str, datetime | None]:
         gaps = room.office.do(lambda tx: list_gaps(tx, room.first, WORDS("en")))
-        return {gap.command: gap.until for gap in gaps}
+        return {" ".join((gap.buttons[0].command, *gap.buttons[0].args[-1:])): gap.until for gap in gaps}
 
     room.says("ana", "item “Sharing warehouses”")
     room.says("clerk", "motion plenary “Adopt the plan?”")
@@ -81,20 +82,20 @@ def test_each_missing_thing_has_its_own_deadline(room: Room) -> None:
     closes_at = room.office.do(lambda tx: find_phases(tx, room.first))[Phase.FREEZE]
 
     deadlines = read_deadlines()
-    assert deadlines["agenda"] == closes_at
-    assert {deadlines[command] for command in ("attendance", "delegate")} == {room.first.starts_at}
-    assert deadlines["report"] == room.office.do(lambda tx: find_phases(tx, room.first))[Phase.PAPERS]
+    assert deadlines["item accept"] == closes_at
+    assert {deadlines[command] for command in ("nudge registration", "delegate")} == {room.first.starts_at}
+    assert deadlines["nudge update"] == room.office.do(lambda tx: find_phases(tx, room.first))[Phase.PAPERS]
     assert deadlines["role"] is None
 
     room.office.now = closes_at
-    assert read_deadlines()["agenda"] == room.first.starts_at
+    assert read_deadlines()["item accept"] == room.first.starts_at
 
     room.begins(room.first)
-    assert read_deadlines()["drafts"] == room.first.ends_at
+    assert read_deadlines()["drafts 1"] == room.first.ends_at
 
 
 def test_the_secretarys_reminder_counts_what_is_missing(room: Room) -> None:
     card = expect(room.office.shows("clerk", "missing", room.first.id, room.first.starts_at))
 
-    (counts,) = (element for element in card.body if isinstance(element, Fields))
-    assert str(len(missing(room).updates)) in [plain(count) for _, count in counts.pairs]
+    lines = [plain(element.spans) for element in card.body if isinstance(element, Text)]
+    assert f"{len(missing(room).updates)} groups have no report yet" in lines

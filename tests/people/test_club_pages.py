@@ -138,7 +138,9 @@ def test_visitors_and_other_tools_get_no_names(club: LivelyClub) -> None:
     assert "Veto of a member: “We need it.”" in list_page_lines(seen["/votes/4"])
     assert "The lathe is repaired." in seen["/api/v1/updates"]
     assert [(address, name) for address, text in seen.items() for name in NAMES if name in text] == []
-    assert {f"Veto of {OBJECTOR}: “We need it.”", f"{OBJECTOR} in the room"} <= set(list_page_lines(minutes))
+    lines = list_page_lines(minutes)
+    assert f"Veto of {OBJECTOR}: “We need it.”" in lines
+    assert any(line.startswith("In the room") and OBJECTOR in line for line in lines)
 
 
 def export_record(club: LivelyClub) -> files.Files:

@@ -109,7 +109,7 @@ def test_after_the_deadline_a_lead_is_asked_once_and_everybody_reads_the_same_da
 
     assert "report was due on Fri, 28 Aug" in led.says("lea", "home")
     (line,) = [line for line in led.says("clerk", "desk everything").splitlines() if "no report yet" in line]
-    assert "It was due" in line
+    assert "Reports due" in line
     assert count_days(led.until(begins), "report was due on Fri, 28 Aug", begins) == [10]
 
 

@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 from sqlalchemy import insert
 
+from adapters import community
 from adapters.text.catalogues import languages
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
@@ -22,6 +23,7 @@ from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.routine import Routine
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.policy import Action
@@ -49,6 +51,7 @@ from bot.views import Card
 from store.schema.groups import updates
 from store.schema.outgoing import deliveries
 from store.schema.record import epochs
+from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office, find_group
 from tests.rigs.outgoing import deliver
 from tests.rigs.page_links import URL, list_faults
@@ -143,6 +146,12 @@ class World:
     def certified(self, *steps: StepKind) -> int:
         rule = {"certified": True, "challenge": timedelta(0)}
         return self.vote(VoteState.CLOSED, *steps, result=Result.PASSED, **rule)
+
+    def announced(self, routine: Routine, subject_id: int) -> int:
+        source = community.find("logistics")[0].replace("runs_itself: no", "runs_itself: yes")
+        self.tx.load_community(described(source), source)
+        self.tx.routine.announce(routine, subject_id, subject_id)
+        return subject_id
 
     def restored(self, state: VoteState) -> int:
         """A vote that was open in the restored backup."""
@@ -357,6 +366,9 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "no-result": lambda w: w.vote(VoteState.CLOSED, result=Result.NO_QUORUM),
     "key-lost": lambda w: w.vote(VoteState.VOID, StepKind.VOIDED, result=Result.VOID),
     "voided": lambda w: w.vote(VoteState.VOID, StepKind.VOIDED, result=Result.VOID),
+    "not-opened": lambda w: w.vote(VoteState.DRAFT),
+    "routine-final": lambda w: w.announced(Routine.FINAL, w.certified()),
+    "routine-publish": lambda w: w.announced(Routine.PUBLISH, w.past_note()),
     "certify": lambda w: w.certified(),
     "challenged": lambda w: w.certified(StepKind.CHALLENGED),
     "ruled": lambda w: w.certified(StepKind.CHALLENGED, StepKind.DISMISSED),

@@ -56,6 +56,17 @@ def test_a_move_to_another_place_makes_one_message_for_people_and_the_channel(br
         assert "Nairbi" not in message.text
 
 
+def test_a_new_place_is_told_once_and_a_new_chair_is_no_news(briefed: Coming) -> None:
+    assert change(briefed, "change-meeting 1 “” “Omar Haddad”") == {}
+    change(briefed, "change-meeting 1 Bonn", "site 1 Rome drop")
+
+    told = change(briefed, "change-meeting 1 Nairbi", "change-meeting 1 Nairobi")
+
+    for reader in ("al", "cy", "general"):
+        (message,) = told[reader]
+        assert "now takes place in Nairobi.\nMeeting no longer takes place in Bonn." in message.text
+
+
 def test_a_cancellation_reaches_the_channel_and_those_who_only_have_the_briefing(briefed: Coming) -> None:
     briefing = briefed.got("general", "Briefing")[0]
 

@@ -465,3 +465,18 @@ def test_the_secretary_is_asked_for_what_is_missing_before_a_meeting(bot: Prompt
     sent = [one for one in bot.until(begins) if one.user == "clerk" and "Missing before" in one.text]
 
     assert [(begins - one.at).days for one in sent] == [14, 2]
+
+
+def test_a_show_of_hands_brings_no_last_reminder_and_no_warning_about_its_quorum(bot: Prompted) -> None:
+    for name in "abc":
+        bot.person(name, name.upper(), "delegate")
+    bot.later(hours=(12 - bot.now.hour) % 24)
+    bot.do(lambda tx: tx.meetings.add("Meeting", bot.now - HOUR, bot.now + HOUR, "UTC", "m"))
+    bot.do(lambda tx: [tx.sign_ups.register(1, o.id, Attendance.IN, 1) for o in tx.organisations.all()])
+    bot.open_motion("clerk", "plenary “Take a break?” as show-of-hands")
+
+    texts = "\n".join(one.text for _ in range(3) for one in bot.later(minutes=3))
+
+    assert "Take a break?" in texts
+    assert "This is the last reminder." not in texts
+    assert "Quorum at half-time" not in texts

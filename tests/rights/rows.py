@@ -196,7 +196,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "plan-meeting": ("Extra", "date", "2027-05-14"),
                 "move-meeting": (str(world.meeting), "date", "2027-05-14"),
                 "set-phase": (str(world.meeting), "phase", "record", "by", "2027-05-14"),
-                "link-meeting": (str(world.meeting), "link", "https://example.org/"),
+                "change-meeting": (str(world.meeting), "link", "https://example.org/"),
                 "cancel-meeting": (str(world.meeting), "drop", "Nobody comes."),
                 "add-session": (str(world.meeting), "date", "2027-05-14"),
                 "change-session": (str(world.meeting), "1", "date", "2027-05-14"),
@@ -205,11 +205,24 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
                 "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
                 "correct-parts": (str(world.meeting),),
+                "correct-passage": (str(world.meeting), "1"),
             }.items()
         },
         "correct-decision": {"-": Row((f"{world.meeting}.1", "Dakar."), frozenset({"chair", "secretary"}))},
+        **{
+            name: {"-": Row(args, frozenset({"chair", "secretary"}))}
+            for name, args in {
+                "save-notes": (str(world.items["Fleet"]), "Costs differ."),
+                "item-decision": (str(world.items["Fleet"]), "We meet in Dakar."),
+                "item-action": (str(world.items["Fleet"]), "Count", f"#{world.members['lead']}", "in 5d"),
+                "change-action": (str(world.action), "Count", f"#{world.members['lead']}", "in 5d"),
+                "ask-room": (str(world.items["Fleet"]), "Take a break?"),
+                "end-meeting": (str(world.meeting),),
+            }.items()
+        },
         "show-item": {"-": Row((str(world.items["Fleet"]),), SEEING)},
         "item-step": {"-": Row((str(world.items["Fleet"]), "accept"), leads["training"])},
+        "save-agenda": {"-": Row((str(world.meeting),), frozenset({"secretary"}))},
         "time-item": {"-": Row((str(world.items["Fleet"]), "lasts", "20"), leads["training"])},
         "site": {"-": Row((str(world.meeting), "Rome"), frozenset({"secretary"}))},
         "calendar": {"-": Row((), SEEING), "new": Row(("new",), SEEING)},
@@ -408,6 +421,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "token": {"-": Row(("Our website",), frozenset({"secretary"}))},
         "webhook": {"-": Row(("https://tools.example.org/",), frozenset({"secretary"}))},
         "load": {"-": Row(("name,class\nHeron,ngo",), frozenset({"secretary"}))},
+        "hold-step": {"-": Row(("final", str(votes["plenary"])), frozenset({"secretary"}))},
         "certify": {"-": Row((str(votes["plenary"]),), frozenset({"secretary"}))},
         "recuse": {
             "group": Row((str(votes["training"]),), frozenset({"delegate", "alternate"})),

@@ -187,6 +187,7 @@ class WebWorld:
         meeting = self._plan_meeting("next", contents.MEETING, days=20)
         self._say("secretary", f"meeting {meeting} link https://{contents.MEETING_LINK}")
         self._say("member", f"item “{contents.AGENDA_ITEM}”")
+        self.places["item"] = str(self.office.do(lambda tx: tx.agenda.of_meeting(meeting)[-1].id))
         self._open_vote("open_vote", "chair", f"global-meeting “{contents.OPEN_VOTE}?”")
         draft = self._draft_vote("handed_in_draft", "lead", f"global-meeting “{contents.HANDED_IN_DRAFT}?”")
         self._say("lead", f"hand in {draft}")

@@ -160,7 +160,7 @@ def _invited(office: Week, sol: WebPerson) -> list[WebPerson]:
     office.presses(sol, "Load them", "Invite them all")
     office.writes(sol, "Send invitations")
     office.presses(sol, "Home")
-    assert "Open Secretariat" in sol.front.whole.text
+    assert "Next for you" in sol.front.whole.text
     assert "Sol Secretary" in office.types(sol, "name Sol Secretary")
     assert "You get mail at sol@example.org" in sol.says("mail")
     return _comes(office)

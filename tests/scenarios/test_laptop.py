@@ -121,8 +121,8 @@ def test_a_meeting_needs_no_page(laptop: Town) -> None:
     clerk.says("note")
     assert_whole(read_whole(clerk, "Read the minutes"), "d")
     assert "Sent round" in sure(clerk, clerk.presses("Send it round"))
-    told(ana, "Do you agree with")
-    assert_whole(read_whole(ana, "Read the minutes", "Do you agree with"), "d")
+    told(ana, "are ready")
+    assert_whole(read_whole(ana, "Read the minutes", "are ready"), "d")
 
     laptop.later(days=11)
     told(clerk, "Minutes to publish")

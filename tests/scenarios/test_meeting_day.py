@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
+from tests.scenarios.people import sure
 from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
@@ -51,3 +54,19 @@ def test_who_checks_in_or_is_called_is_there_whatever_they_use(stage: Town) -> N
         assert re.search(r"Organisations present\W+2", shown), shown
         assert "Europe/Rome" in shown
         assert "Agenda freeze" in shown
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_secretary_names_the_chair_and_marks_a_newcomer_with_buttons(stage: Town, platform: str) -> None:
+    clerk = stage.member(platform, next(stage.organisations))
+    sure(stage.secretary, stage.secretary.says(f"office {clerk.mail} as secretary"))
+    sure(clerk, clerk.says("meeting 1 date in 20min"))
+
+    clerk.says("meeting 1")
+    clerk.presses("Change the details")
+    assert "Omar Haddad" in sure(clerk, clerk.fills(place="Rome", chair="Omar Haddad"))
+
+    clerk.says("meeting 1")
+    clerk.presses("Mark who is there")
+    assert "also signed up" in clerk.fills(called="#7", how="in")
+    assert "How" in clerk.presses("Mark who is here")

@@ -86,7 +86,9 @@ def _list_people(tx: Transaction, answer: Answer) -> tuple[tuple[str, str], ...]
     inputs = form.inputs if isinstance(form, Form) else ()
     if not any(isinstance(field, Line) and field.holds == "person" for field in inputs):
         return ()
-    members = sorted(tx.people.list_all_confirmed(), key=lambda member: member.name.casefold())
+    officers = (member for role in ("chair", "secretary") for member in tx.people.list_with_role(role))
+    by_id = {member.id: member for member in (*tx.people.list_all_confirmed(), *officers)}
+    members = sorted(by_id.values(), key=lambda member: member.name.casefold())
     return tuple((f"#{m.id}", describe_member(tx, m)) for m in members) if len(members) <= MOST_PEOPLE else ()
 
 

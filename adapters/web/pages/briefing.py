@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Sequence
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.documents import MEDIA, Document, write_document
+from adapters.documents import MEDIA, Document
+from adapters.documents.workshop import Order, make_order
 from adapters.text.times import format_weekday
 from adapters.web.pages.meeting import build_own_part
 from adapters.web.site import NoSuchPage, Site, attach_file
 from adapters.web.visits import Content, Visit
+from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.groups.cards.reports import name_author, write_day
 from bot.meetings.cards.briefing import Briefing, collect_briefing, render_document
@@ -27,25 +28,35 @@ AROUND_UPDATE = 300
 
 
 def routes(site: Site) -> list[Route]:
+    async def show(request: HttpRequest, visit: Visit) -> Response:
+        shared = await site.lane.read(_build_page, request.path_params["number"], visit.speech, visit.url)
+        if shared is None:
+            raise NoSuchPage
+        page = shared | await site.lane.read(lambda tx: _build_for_reader(tx, shared, visit))
+        return await site.page(visit, "briefing.html", is_long=True, page=page)
+
     async def file(request: HttpRequest, visit: Visit) -> Response:
         number, ending = request.path_params["number"], request.path_params["ending"]
         if ending not in MEDIA:
             raise NoSuchPage
-        document = await site.find(lambda tx: _build_document(tx, number, visit))
-        content = await asyncio.to_thread(write_document, document, ending)
-        return attach_file(content, MEDIA[ending], f"briefing-{number}.{document.language}.{ending}")
+        order = await site.lane.read(_order_file, number, ending, visit.speech, visit.zone, visit.url)
+        if order is None:
+            raise NoSuchPage
+        content = await site.workshop.fetch(order)
+        return attach_file(content, MEDIA[ending], f"briefing-{number}.{visit.speech.language}.{ending}")
 
     return [
-        site.route("/meetings/{number:int}/briefing", "briefing.html", _build_page, confirmed=True),
+        Route("/meetings/{number:int}/briefing", site.for_members(show, confirmed=True)),
         Route("/meetings/{number:int}/briefing.{ending}", site.for_members(file, confirmed=True)),
     ]
 
 
-def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    meeting, speech = tx.meetings.get(number), visit.speech
+def _build_page(tx: Transaction, number: int, speech: Speech, url: str) -> Content | None:
+    """The part of the page that all readers of a language share."""
+    meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    briefing = collect_briefing(tx, meeting, speech, visit.url)
+    briefing = collect_briefing(tx, meeting, speech, url)
     reports = sum(bool(report.background.text or report.state) for report in briefing.reports)
     size = speech.count_words(
         "{votes} and {reports}. About {count} minute to read.",
@@ -62,14 +73,20 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "briefing": briefing,
         "room": _find_room(lengths, ROOM, SHORTEST),
         "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), speech),
-        "days": [
-            (format_weekday(at, visit.zone, speech.language), lines)
-            for at, lines in briefing.list_days(visit.zone)
-        ],
-        "own": build_own_part(tx, meeting, visit),
         "is_cancelled": meeting.dropped_at is not None,
         "is_ahead": meeting.is_ahead(tx.now),
         "is_final": tx.agenda.get_freeze(meeting.id) is not None or meeting.starts_at <= tx.now,
+    }
+
+
+def _build_for_reader(tx: Transaction, shared: Content, visit: Visit) -> Content:
+    meeting = tx.meetings.get(shared["number"])
+    return {
+        "days": [
+            (format_weekday(at, visit.zone, visit.speech.language), lines)
+            for at, lines in shared["briefing"].list_days(visit.zone)
+        ],
+        "own": meeting and build_own_part(tx, meeting, visit),
     }
 
 
@@ -105,17 +122,20 @@ def _describe_update(tx: Transaction, update: Update, characters: int, speech: S
     return {
         "number": update.id,
         "day": write_day(tx, update, speech),
-        "author": name_author(tx, update),
+        "author": name_author(tx, update, speech),
         "text": text,
         "is_cut": text != whole,
     }
 
 
-def _build_document(tx: Transaction, number: int, visit: Visit) -> Document | None:
+def _order_file(
+    tx: Transaction, number: int, ending: str, speech: Speech, zone: str, url: str
+) -> Order | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    card = render_document(tx, meeting, visit.zone, visit.speech, visit.url)
+    card = render_document(tx, meeting, zone, speech, url)
+    author = choose_name(tx.community.names, speech.language)
     # With the day as its time, the file is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
-    return Document(card, visit.zone, today, visit.community, card.title)
+    return make_order(Document(card, zone, today, author, card.title), ending)

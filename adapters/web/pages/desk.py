@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from datetime import datetime
 from http import HTTPStatus
 
 from starlette.datastructures import UploadFile
@@ -13,7 +12,6 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused, read_body
-from adapters.text.times import format_near
 from adapters.text_files import read_table_text
 from adapters.web import forms, session
 from adapters.web.answers import Answer
@@ -28,19 +26,13 @@ from bot.people.commands.organisation_import import PAGE
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
 from bot.requests import Args, Reply
-from bot.views import Spans
 
 
 def routes(site: Site) -> list[Route]:
     async def desk(_: HttpRequest, visit: Visit) -> Response:
         _refuse_others(visit)
-        now, content = await site.store.read(
-            lambda tx: (tx.now, build_desk(tx, visit.speech, mails=site.mails))
-        )
-        return await site.page(
-            visit, "desk.html", desk=content, cards=cards,
-            ends=lambda at: _describe_deadline(at, now, visit), header=ORGANISATIONS_HEADER,
-        )  # fmt: skip
+        content = await site.store.read(lambda tx: build_desk(tx, visit.speech, mails=site.mails))
+        return await site.page(visit, "desk.html", desk=content, cards=cards, header=ORGANISATIONS_HEADER)
 
     async def upload(request: HttpRequest) -> Response:
         visit = await site.visit(request)
@@ -61,13 +53,6 @@ def routes(site: Site) -> list[Route]:
         return await carry_out(site, request, visit, asked)
 
     return [Route("/desk", site.for_members(desk)), Route("/desk", upload, methods=["POST"])]
-
-
-def _describe_deadline(at: datetime, now: datetime, visit: Visit) -> Spans:
-    """The time until a deadline and the deadline itself; only the latter if it has passed."""
-    if at <= now:
-        return visit.speech.say("It was due {at}", at=format_near(at, visit.zone, visit.speech.language))
-    return visit.describe_time_left(at, now)
 
 
 def _refuse_others(visit: Visit) -> None:

@@ -14,6 +14,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 
 from adapters.chat.asgi import Disconnected, Refused
+from adapters.documents.workshop import NotReady, NotWritten
 from adapters.web import forms, session
 from adapters.web.site import Site
 from adapters.web.stored_answers import DONE
@@ -37,6 +38,8 @@ _FAILED_VIEWS = _FAILURES | {
 }
 """For pages that people only open. “Nothing changed” could sound as if an earlier step had failed."""
 _NOT_UNDERSTOOD = marked("I did not understand what your browser sent. Nothing changed.")
+_NOT_READY = marked("This file is not ready yet. Load this page again in a minute.")
+_NOT_WRITTEN = marked("I could not write this file. Choose another format, or read it on its page.")
 Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
 
 
@@ -56,10 +59,15 @@ def make_handlers(site: Site) -> dict[Any, Handler]:
                 return Response(status_code=400)  # the client has already gone
             case Overloaded():
                 return await _refuse(site, request, 503, "too busy", 2)
+            case NotReady():
+                return await _refuse(site, request, 503, "the file is not ready", 60, sentence=_NOT_READY)
+            case NotWritten():
+                return await _refuse(site, request, 500, "the file was not written", sentence=_NOT_WRITTEN)
             case _:
                 return await _refuse(site, request, 500, "page failed", error=error)
 
-    return dict.fromkeys((Refused, HTTPException, Disconnected, Overloaded, Exception), answer_error)
+    expected = (Refused, HTTPException, Disconnected, Overloaded, NotReady, NotWritten)
+    return dict.fromkeys((*expected, Exception), answer_error)
 
 
 async def _refuse(
@@ -68,7 +76,9 @@ async def _refuse(
     status: int,
     reason: str,
     wait: float = 0,
+    *,
     error: Exception | None = None,
+    sentence: str = "",
 ) -> Response:
     reference = secrets.token_hex(4)
     log.log(
@@ -76,7 +86,7 @@ async def _refuse(
         extra={"reference": reference}, exc_info=error,
     )  # fmt: skip
     if "text/html" in request.headers.get("accept", ""):
-        response = await _show_error(site, request, status, reference)
+        response = await _show_error(site, request, status, reference, sentence)
     else:
         response = JSONResponse({"error": reason, "reference": reference}, status)
     if wait:
@@ -84,16 +94,16 @@ async def _refuse(
     return response
 
 
-async def _show_error(site: Site, request: HttpRequest, status: int, reference: str) -> Response:
+async def _show_error(
+    site: Site, request: HttpRequest, status: int, reference: str, sentence: str
+) -> Response:
     try:
         visit = await site.identify(request)
     except Exception:  # noqa: BLE001 - the store itself may have failed, which is already logged
         visit = site.make_stranger(request)
-    if request.method == "GET":
-        sentence = visit.speech.words(_FAILED_VIEWS.get(status, _NOT_UNDERSTOOD))
-    else:
-        sentence = visit.speech.words(_FAILURES.get(status, _NOT_UNDERSTOOD))
-    return await site.page(visit, "error.html", status=status, sentence=sentence, reference=reference)
+    usual = _FAILED_VIEWS if request.method == "GET" else _FAILURES
+    words = visit.speech.words(sentence or usual.get(status, _NOT_UNDERSTOOD))
+    return await site.page(visit, "error.html", status=status, sentence=words, reference=reference)
 
 
 async def refuse_too_long(site: Site, request: HttpRequest, visit: Visit) -> Response:

@@ -37,7 +37,8 @@ from bot.groups.cards.joining import render_waiting
 from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.prompts.kinds import list_duties
+from bot.prompts.cards.tasks import list_tasks
+from bot.prompts.kinds import ON_DESK, list_duties
 from bot.views import Button, Card, Spans, Text, plain
 from bot.votes.cards import quick_polls
 from bot.votes.cards.questions import say_question
@@ -68,16 +69,17 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
         response = await redirect_to_answer(site, visit, answer, unsent.get("at", ""))
         unsent_forms.forget_form(response)
         return response
-    return await site.show(visit, "home.html", lambda tx: build_home(tx, visit))
+    return await site.show(visit, "home.html", lambda tx: build_home(tx, visit, mails=site.mails))
 
 
-def build_home(tx: Transaction, visit: Visit) -> Content:
+def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     """A member's home page. `others` are open votes that need nothing from them."""
     member, speech = expect(visit.member), visit.speech
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
-    duties = [card for _, card in list_duties(tx, member, speech, HERE)]
-    number = len(waiting) + len(duties)
+    tasks = render_part(lambda: list_tasks(tx, speech, mails=mails), []) if visit.runs else []
+    duties = [card for _, card in list_duties(tx, member, speech, HERE, besides=ON_DESK if tasks else ())]
+    number = len(waiting) + len(duties) + len(tasks)
     heading = speech.count_words("{count} thing to do", "{count} things to do", number)
     asker, most_results = visit.find_asker(tx), 1 if number else MOST_RESULTS
     claim = None if visit.sees else find_claim(tx, member)
@@ -99,6 +101,8 @@ def build_home(tx: Transaction, visit: Visit) -> Content:
         **select_waiting(open_votes, speech),
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": duties,
+        "tasks": tasks,
+        "now": tx.now,
         "polls": render_part(lambda: _render_polls(tx, member, speech), []) if visit.sees else (),
         "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])
         if visit.sees

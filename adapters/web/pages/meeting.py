@@ -12,13 +12,14 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.text.times import format_days, format_distance
+from adapters.web.parts.agenda_editor import Unsaved, build_editor
+from adapters.web.parts.chair_desk import build_chair_desk
 from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided, may_lead
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
-from bot.commands.seen_values import write_seen
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Item, ItemState, Progress, find_progress, is_under_way
+from bot.domain.meetings.agenda import Progress, can_be_edited, find_progress, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
 from bot.facts.agenda import list_agenda_items, read_background
@@ -40,6 +41,7 @@ from bot.meetings.cards.attendance import group_sign_ups, render_attendance, ren
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
 from bot.meetings.cards.sign_ups import render_participation, render_registration
+from bot.meetings.cards.whereabouts import name_place
 from bot.ports import Transaction
 from bot.views import Actions, Style
 
@@ -64,15 +66,22 @@ def routes(site: Site) -> list[Route]:
         card = speech.card(speech.words("Meeting"), speech.text("No meeting is planned yet."))
         return await site.page(visit, "card.html", page=card)
 
+    async def show(request: HttpRequest, visit: Visit) -> Response:
+        number = request.path_params["number"]
+        if desk := await site.store.read(partial(build_chair_desk, number=number, visit=visit)):
+            return await site.page(visit, "chair_desk.html", page=desk)
+        build = partial(build_page, number=number, visit=visit, mails=site.mails)
+        return await site.show(visit, "meeting.html", build)
+
     return [
         Route("/meetings", current),
-        site.route(
-            "/meetings/{number:int}", "meeting.html", partial(_build_page, mails=site.mails), visitors=True
-        ),
+        Route("/meetings/{number:int}", site.for_members(show, visitors=True)),
     ]
 
 
-def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> Content | None:
+def build_page(
+    tx: Transaction, number: int, visit: Visit, *, mails: bool, unsaved: Unsaved | None = None
+) -> Content | None:
     """The page of a meeting. Names, agenda and the link to take part are only for members."""
     meeting = tx.meetings.get(number)
     if meeting is None:
@@ -80,7 +89,8 @@ def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> C
     speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
     is_coming = meeting.starts_at > tx.now and is_held
     is_closed = tx.agenda.get_freeze(meeting.id) is not None
-    hall = build_hall(tx, meeting, visit) if sees else None
+    is_edited = visit.runs and can_be_edited(meeting, tx.now)
+    hall = build_hall(tx, meeting, visit) if sees and not is_edited else None
     panels = (hall["vote"], *hall["votes"]) if hall else ()
     taking_part = render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
     buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
@@ -91,7 +101,8 @@ def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> C
     return {
         "number": meeting.id,
         "title": speech.title(meeting),
-        "dates": ", ".join((days, *(site.name for site in tx.sites.of_meeting(meeting.id)))),
+        "dates": " · ".join(filter(None, (days, name_place(tx, meeting, speech)))),
+        "chair": meeting.chair if sees else "",
         "away": format_distance(meeting.starts_at, tx.now, speech.language) if is_coming else "",
         "is_ahead": meeting.is_ahead(tx.now),
         "is_cancelled": not is_held,
@@ -101,7 +112,9 @@ def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> C
         "owed": find_open_duties(tx, visit.member).updates if visit.member and is_next and is_coming else (),
         "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,
         "summary": render_part(lambda: list(summarise(tx, meeting, speech)), []) if sees and is_held else (),
-        "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees else (),
+        "editor": render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if is_edited else None,
+        "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
+        "is_under_way": is_under_way(meeting, tx.now),
         "may_propose": is_next and is_held and (visit.runs or (takes_part and not is_closed)),
         "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
@@ -111,8 +124,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> C
         "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
         "link": meeting.link if hall else "",
         "online": meeting.link if sees else "",
-        "facts": cards.render_times(meeting, speech, link=False)[-1:],
-        "write_seen": write_seen,
+        "facts": cards.render_times(meeting, speech)[-1:],
         "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
         "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),
         "signed_up": _count_signed_up(tx, meeting, visit),
@@ -174,18 +186,13 @@ def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Conten
             "papers": len(read_background(tx, item).papers),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,
-            "is_proposed": _is_proposed(item, visit) and meeting.starts_at > tx.now,
+            "is_proposed": item.is_waiting and meeting.is_ahead(tx.now),
             "buttons": agenda.build_item_buttons(tx, reader, item, (place, len(items)), speech)
             if can_change
             else (),
         }
         for place, item in enumerate(items, 1)
     ]
-
-
-def _is_proposed(item: Item, visit: Visit) -> bool:
-    """Reports and votes are on the agenda by themselves, so only the secretariat sees them as proposed."""
-    return item.state is ItemState.PROPOSED and (visit.runs or item.source is None)
 
 
 def _name_minutes(tx: Transaction, meeting: Meeting, visit: Visit) -> str:

@@ -141,6 +141,6 @@ def _describe_update(tx: Transaction, update: Update, draft: SavedReport | None,
     return {
         "excerpt": speech.prose(update.markdown).excerpt(IN_ROW),
         "day": cards.write_day(tx, update, speech),
-        "author": cards.name_author(tx, update),
+        "author": cards.name_author(tx, update, speech),
         "is_new": draft is not None and update.posted_at > draft.at,
     }

@@ -3,26 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import timedelta
 from functools import lru_cache
-from math import ceil
 
 from starlette.routing import Route
 
 from adapters.text.times import format_distance
-from adapters.web.parts.hall import build_hall, fingerprint_hall
+from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall
 from adapters.web.site import Site
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Item, SourceKind
-from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
 from bot.domain.prose import quote_plain
 from bot.domain.votes.votes import Result, Vote
-from bot.facts.agenda import read_background
 from bot.facts.votes import find_shown_figures
-from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards.questions import say_question
@@ -31,7 +25,6 @@ from bot.votes.cards.results import name_outcome, render_chart, say_outcome
 MOST_BARS = 6
 REQUEST = 200
 """Characters of a report's request that fit on the screen."""
-MINUTE = timedelta(minutes=1)
 _TONES = {Result.PASSED: "good", Result.AGREED: "good", Result.DECIDED: "good", Result.NOT_PASSED: "wrong"}
 _KINDS = {"no": "against", "abstain": "none"}
 
@@ -50,7 +43,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     item, vote, counted = (hall["item"], hall["vote"], hall["counted"]) if hall else (None, None, None)
     address = visit.url + (f"/votes/{vote['number']}" if vote else f"/meetings/{meeting.id}")
     is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
-    topic = _build_topic(tx, meeting, item, visit) if item else None
+    topic = build_topic(tx, meeting, item, visit) if item else None
     return {
         "number": meeting.id,
         "title": visit.speech.title(meeting),
@@ -58,31 +51,13 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "hall": hall,
         "fingerprint": fingerprint_hall(tx, meeting),
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
-        "left": _describe_time_left(tx, item, visit) if item else "",
+        "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,
         "request": visit.speech.prose(quote_plain(topic.request)).excerpt(REQUEST) if topic else "",
         "result": _build_result(tx, counted, visit) if counted else None,
         "address": address.partition("://")[2],
         "code": _draw_code(address),
     }
-
-
-def _describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
-    if item.minutes is None or item.begun_at is None:
-        return ""
-    left = ceil(item.minutes - (tx.now - item.begun_at) / MINUTE)
-    if left > 0:
-        return visit.speech.count_words("{count} minute left", "{count} minutes left", left)
-    return visit.speech.count_words("{count} minute over", "{count} minutes over", 1 - left)
-
-
-def _build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
-    """The report that an item is about; otherwise the item's background."""
-    is_group = item.source and item.source.kind is SourceKind.GROUP
-    report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
-    if report and report.is_report:
-        return build_report(tx, report, meeting, visit.speech, HERE)
-    return Topic("", "", background=read_background(tx, item))
 
 
 def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:

@@ -5,31 +5,35 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from math import ceil
 
 from adapters.text.times import format_length
 from adapters.web.parts.vote_panel import build_panel
-from adapters.web.visits import Content, Visit
+from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.time_spent import measure_time_spent
 from bot.domain.policy import Action, is_allowed
 from bot.domain.spelling import hash_text, read_number
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
-from bot.facts.agenda import list_agenda_items
+from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
 from bot.meetings.cards import agenda, sessions
+from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
-from bot.views import Button, Spans, Style
+from bot.views import Spans
 from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import name_outcome
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
+MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
 
 
@@ -63,7 +67,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
         (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
     ]
     votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
-    current = _find_current_vote(votes, progress.now)
+    current = _find_current_vote(tx, votes, progress.now)
     results = [
         v for v in _list_counted(tx, meeting) if _is_under(v, progress.now) and v.ended_at > tx.now - HOUR
     ]
@@ -90,24 +94,46 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
         "has_more": len(others) >= MOST_VOTES,
         "item": progress.now,
         "counted": counted,
-        "closable": [vote.id for vote in votes if may_lead(tx, visit) and is_complete(tx, vote)],
         "there": gathering,
         "here": _describe_presence(gathering, visit),
         "enough": _describe_quorum(gathering, visit),
-        "lead": _list_chair_buttons(tx, meeting, visit),
     }
 
 
-def _find_current_vote(votes: Sequence[Vote], item: Item | None) -> Vote | None:
-    """The vote on the current item. If there is none, the latest vote opened during this item."""
-    about = (vote for vote in votes if item and item.source == Source(SourceKind.VOTE, vote.id))
-    since = [vote for vote in votes if _is_under(vote, item)]
-    return next(about, None) or max(since, key=lambda vote: (vote.opened_at, vote.id), default=None)
+def _find_current_vote(tx: Transaction, votes: Sequence[Vote], item: Item | None) -> Vote | None:
+    """The newest of the open votes that concern the room: those of the current item, and shows of hands."""
+    in_room = (
+        vote
+        for vote in votes
+        if _is_under(vote, item)
+        or is_show_of_hands(tx, vote)
+        or (item and item.source == Source(SourceKind.VOTE, vote.id))
+    )
+    return max(in_room, key=lambda vote: (vote.opened_at, vote.id), default=None)
 
 
 def _is_under(vote: Vote, item: Item | None) -> bool:
     begun = item.begun_at if item else None
     return begun is None or (vote.opened_at is not None and vote.opened_at >= begun)
+
+
+def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
+    if item.minutes is None or item.begun_at is None:
+        return ""
+    spent = measure_time_spent(item.begun_at, tx.now, tx.sessions.of_meeting(item.meeting_id))
+    left = ceil(item.minutes - spent / MINUTE)
+    if left > 0:
+        return visit.speech.count_words("{count} minute left", "{count} minutes left", left)
+    return visit.speech.count_words("{count} minute over", "{count} minutes over", 1 - left)
+
+
+def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
+    """The report that an item is about; otherwise the item's background."""
+    is_group = item.source and item.source.kind is SourceKind.GROUP
+    report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
+    if report and report.is_report:
+        return build_report(tx, report, meeting, visit.speech, HERE)
+    return Topic("", "", background=read_background(tx, item))
 
 
 def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
@@ -146,14 +172,6 @@ def _describe_quorum(gathering: Gathering, visit: Visit) -> str:
         return visit.speech.words("Enough to decide.")
     return visit.speech.count_words(
         "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
-    )
-
-
-def _list_chair_buttons(tx: Transaction, meeting: Meeting, visit: Visit) -> tuple[Button, ...]:
-    if not may_lead(tx, visit):
-        return ()
-    return tuple(
-        replace(button, style=Style.NORMAL) for button in agenda.build_next_buttons(tx, meeting, visit.speech)
     )
 
 

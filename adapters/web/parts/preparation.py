@@ -1,4 +1,4 @@
-"""What the secretariat sees on a meeting's page: its stages, the reports, and what Plenary will send."""
+"""What the secretariat sees on a meeting's page: its stages, its tasks, and what Plenary will do."""
 
 from __future__ import annotations
 
@@ -6,34 +6,38 @@ from datetime import datetime
 
 from adapters.text.times import format_days, format_weekday
 from adapters.web.visits import Content, Visit
-from bot.domain.groups.groups import Group, Role
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState
-from bot.facts.groups import list_reporting_groups
-from bot.facts.meetings import find_phases, is_next_meeting, list_votes_held
+from bot.facts.meetings import find_phases, list_votes_held
 from bot.facts.minutes import read_minutes_state
-from bot.groups.cards.reports import name_state
-from bot.meetings.cards.preparation import list_tasks
 from bot.ports import Transaction
-from bot.prompts.upcoming import Sending, count_audience, list_sendings
+from bot.prompts.cards.tasks import list_tasks
+from bot.prompts.upcoming import Sending, count_audience, forecast_steps, list_sendings
 
 Stage = tuple[str, str, str]
 """A stage of a meeting: its name, its days, and whether it is "done" or "now"."""
 
 
 def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool) -> Content:
-    is_coming = meeting.starts_at > tx.now
     return {
         "stages": _list_stages(tx, meeting, visit),
-        "tasks": list_tasks(tx, meeting, visit.speech),
-        "reports": [
-            _build_row(tx, group, meeting, visit) for group in list_reporting_groups(tx) if is_coming
+        "now": tx.now,
+        "tasks": [
+            task for task in list_tasks(tx, visit.speech, mails=mails) if task.meeting_id == meeting.id
         ],
-        "takes_reports": is_next_meeting(tx, meeting.starts_at),
-        "sendings": [
-            _describe_sending(sending, visit) for sending in list_sendings(tx, meeting, mails=mails)
-        ],
+        "sendings": _list_plans(tx, meeting, visit, mails=mails),
     }
+
+
+def _list_plans(
+    tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool
+) -> list[tuple[str, str, str]]:
+    """The messages and the routine steps that are still to come, in order."""
+    rows = [(one.first, _describe_sending(one, visit)) for one in list_sendings(tx, meeting, mails=mails)]
+    for at, what in forecast_steps(tx, meeting, visit.speech):
+        rows.append((at, (format_weekday(at, visit.zone, visit.speech.language), what, "")))
+    rows.sort(key=lambda row: row[0])
+    return list(dict.fromkeys(row for _, row in rows))
 
 
 def _describe_sending(sending: Sending, visit: Visit) -> tuple[str, str, str]:
@@ -86,22 +90,3 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
         (name, days, "done" if place < now else "now" if place == now else "")
         for place, (name, days, _) in enumerate(stages)
     ]
-
-
-def _build_row(tx: Transaction, group: Group, meeting: Meeting, visit: Visit) -> Content:
-    speech, report = visit.speech, tx.updates.find_report(group.id, meeting.id)
-    if report is None:
-        has_draft = tx.report_drafts.get(group.id, meeting.id) is not None
-        label = speech.words("Draft") if has_draft else speech.words("Missing")
-    elif report.state:
-        label = name_state(report.state, speech)
-    else:
-        label = speech.words("Handed in") if report.text else speech.words("Nothing to report")
-    leads = (held.member_id for held in tx.memberships.of_group(group.id) if held.role is Role.LEAD)
-    return {
-        "slug": group.slug,
-        "name": group.name_in(speech.language),
-        "lead": ", ".join(tx.people.member(lead).name for lead in leads),
-        "label": label,
-        "report": report,
-    }

@@ -21,6 +21,8 @@ class ActionPoint:
     meeting_id: int | None = None
     done_at: datetime | None = None
     done_by: int | None = None
+    item_id: int | None = None
+    """the item of the agenda during which it was given"""
 
     def is_overdue(self, now: datetime) -> bool:
         return self.done_at is None and self.due_at <= now

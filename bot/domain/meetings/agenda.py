@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Container, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
+from itertools import pairwise
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
@@ -42,6 +43,17 @@ class SourceKind(StrEnum):
     """a motion of the global meeting"""
     ACTIONS = "actions"
     """actions of earlier meetings that are still open"""
+    OPENING = "opening"
+    OTHER_BUSINESS = "other"
+
+
+USUAL_MINUTES = {
+    SourceKind.OPENING: 15,
+    SourceKind.ACTIONS: 10,
+    SourceKind.GROUP: 20,
+    SourceKind.VOTE: 15,
+    SourceKind.OTHER_BUSINESS: 15,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +92,23 @@ class Item:
     minutes: int | None = None
     source: Source | None = None
     begun_at: datetime | None = None
+    session_id: int | None = None
+    """None in the store until somebody chooses one; `assign_sessions` fills it in"""
+    placed_at: datetime | None = None
+    """when somebody last ordered it by hand"""
+
+    @property
+    def source_kind(self) -> SourceKind | None:
+        return self.source.kind if self.source else None
+
+    @property
+    def is_waiting(self) -> bool:
+        return self.state is ItemState.PROPOSED
+
+    @property
+    def length(self) -> timedelta:
+        """The time that it takes from its session. A proposal takes none until it is accepted."""
+        return timedelta(minutes=0 if self.is_waiting else self.minutes or 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,23 +150,82 @@ def check_minutes(words: str) -> int | None:
     return minutes
 
 
-def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mapping[int, datetime]:
-    """When each item is planned to begin, up to the first one without a duration.
+def order_as_usual(items: Sequence[Item], troubled: Container[int]) -> list[Item]:
+    """The order of an agenda that nobody has ordered. `troubled` are the ids of groups that need help."""
+    ranks = (
+        SourceKind.OPENING,
+        SourceKind.ACTIONS,
+        SourceKind.GROUP,
+        SourceKind.VOTE,
+        None,
+        SourceKind.OTHER_BUSINESS,
+    )
 
-    An item that does not fit into the rest of a session begins the next one.
+    def rank(item: Item) -> tuple[int, bool, int]:
+        needs_help = item.source_kind is SourceKind.GROUP and item.group_id in troubled
+        return ranks.index(item.source_kind), not needs_help, item.id
+
+    return sorted(items, key=rank)
+
+
+def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
+    """The items in the order of their sessions, each with a `session_id`.
+
+    Items without a session, or with a cancelled one, fill the sessions one after the other.
+    Other business ends the last one.
     """
-    starts: dict[int, datetime] = {}
-    session, at = sessions[0], sessions[0].starts_at
+    if not sessions:
+        return list(items)
+    used = {session.id: timedelta(0) for session in sessions}
     for item in items:
-        length = timedelta(minutes=item.minutes or 0)
-        following = next((later for later in sessions if later.starts_at >= session.ends_at), None)
-        if following and at > session.starts_at and (at + length > session.ends_at or at >= session.ends_at):
-            session, at = following, following.starts_at
-        starts[item.id] = at
-        if not length:
-            break
-        at += length
+        if item.session_id in used:
+            used[item.session_id] += item.length
+    assigned, session = [], sessions[0]
+    for item in items:
+        if item.session_id in used:
+            assigned.append(item)
+        elif item is items[-1] and item.source_kind is SourceKind.OTHER_BUSINESS:
+            assigned.append(replace(item, session_id=sessions[-1].id))
+        else:
+            session = _find_room(item, session, sessions, used)
+            used[session.id] += item.length
+            assigned.append(replace(item, session_id=session.id))
+    order: list[int | None] = list(used)
+    return sorted(assigned, key=lambda item: order.index(item.session_id))
+
+
+def _find_room(
+    item: Item, session: Session, sessions: Sequence[Session], used: Mapping[int, timedelta]
+) -> Session:
+    """The first session from `session` on that has time for an item, or else the last."""
+    for later in sessions:
+        free = session.ends_at - session.starts_at - used[session.id]
+        is_full = bool(used[session.id]) and (item.length > free or free <= timedelta(0))
+        if later.starts_at >= session.ends_at and (is_full or session.ends_at <= item.proposed_at):
+            session = later
+    return session
+
+
+def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mapping[int, datetime]:
+    """When each accepted item is planned to begin; in each session up to the first one without a duration."""
+    starts: dict[int, datetime] = {}
+    assigned = assign_sessions(items, sessions)
+    for session in sessions:
+        at = session.starts_at
+        for item in assigned:
+            if item.session_id != session.id or item.is_waiting:
+                continue
+            starts[item.id] = at
+            if not item.length:
+                break
+            at += item.length
     return starts
+
+
+def count_free_minutes(items: Sequence[Item], session: Session) -> int:
+    """The minutes that the items leave in a session; negative if they take too long."""
+    used = sum((item.length for item in items if item.session_id == session.id), timedelta(0))
+    return (session.ends_at - session.starts_at - used) // timedelta(minutes=1)
 
 
 OVERRUN = timedelta(hours=1)
@@ -156,17 +244,27 @@ class Progress:
 
 
 def is_under_way(meeting: Meeting, now: datetime) -> bool:
-    """Whether the meeting takes place now: from check-in until some time after its planned end."""
-    return meeting.dropped_at is None and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
+    """Whether the meeting takes place now: from check-in until it is ended, or well after its end."""
+    is_held = meeting.dropped_at is None and meeting.adjourned_at is None
+    return is_held and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
+
+
+def can_be_edited(meeting: Meeting, now: datetime) -> bool:
+    return meeting.is_ahead(now) or is_under_way(meeting, now)
 
 
 def find_progress(items: Sequence[Item]) -> Progress:
     """The progress through these items, some of which may have been removed from the agenda."""
     begun = [(item.begun_at, place) for place, item in enumerate(items) if item.begun_at]
     place = max(begun)[1] if begun else -1
-    ahead = (item for item in items[place + 1 :] if item.begun_at is None)
+    ahead = (item for item in items[place + 1 :] if item.begun_at is None and not item.is_waiting)
     done = frozenset(items[other].id for _, other in begun if other != place)
     return Progress(items[place] if begun else None, next(ahead, None), done)
+
+
+def is_going_back(items: Sequence[Item], left: Item, begun: Item) -> bool:
+    """Whether the meeting returns to the item just before. The item that it leaves then comes again."""
+    return begun.begun_at is not None and (begun.id, left.id) in pairwise(item.id for item in items)
 
 
 def is_slip(item: Item, now: datetime) -> bool:

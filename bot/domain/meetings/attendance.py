@@ -84,12 +84,6 @@ def find_own_presence(marks: Iterable[Mark], session_id: int, member_id: int) ->
     return own[-1] if own and own[-1] is not Presence.ABSENT else None
 
 
-def list_unmarked(answers: Iterable[Registration], marks: Iterable[Mark], session_id: int) -> tuple[int, ...]:
-    """The organisations that registered and are not marked yet for a session."""
-    marked = group_by_session(marks)
-    return tuple(o for o in list_coming(answers) if (session_id, o) not in marked)
-
-
 def list_to_call(answers: Iterable[Registration], marks: Iterable[Mark], session_id: int) -> frozenset[int]:
     """The organisations to call at a session: those that registered or were marked."""
     marked = (organisation for session, organisation in group_by_session(marks) if session == session_id)

@@ -30,6 +30,8 @@ class Entry:
     """above 1 after a correction"""
     markdown_from: int | None = None
     """its first version that is Markdown. Decisions are plain text, and so are notes from earlier releases"""
+    saved_at: datetime | None = None
+    """when the notes on the chair's desk were last saved; None for all other entries"""
 
     def is_markdown(self, version: int) -> bool:
         return self.markdown_from is not None and version >= self.markdown_from

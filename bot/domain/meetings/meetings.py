@@ -32,6 +32,12 @@ class Meeting:
     dropped_at: datetime | None = None
     names: Names = ()
     """from the calendar rule. If there are any, people read them and the month instead of the title"""
+    place: str = ""
+    """where people meet in person, such as “Rome”"""
+    chair: str = ""
+    """the name of the person who chairs it, for members only"""
+    adjourned_at: datetime | None = None
+    """when the chair or the secretariat ended it, if they did"""
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is not over yet, and not cancelled."""

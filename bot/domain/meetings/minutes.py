@@ -88,8 +88,14 @@ class Version:
         return results
 
     @property
+    def entries(self) -> list[str] | None:
+        """The versions of the decisions and notes that it reports; None in early versions."""
+        entries: list[str] | None = json.loads(self.content).get("entries")
+        return entries
+
+    @property
     def overturns(self) -> int | None:
-        """The call whose agreement no longer holds, because a result has changed since."""
+        """The call whose agreement no longer holds, because a result, decision or note has changed since."""
         call: int | None = json.loads(self.content).get("overturns")
         return call
 

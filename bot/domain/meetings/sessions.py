@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta
@@ -9,6 +10,7 @@ from datetime import datetime, time, timedelta
 from bot.domain.instants import from_local, to_local
 from bot.domain.meetings.meetings import Meeting, shift_instant
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import fold_text, read_number
 from bot.domain.text_limits import check_length
 
 MORNING, NIGHT = time(7), time(22)
@@ -17,6 +19,7 @@ EARLY = timedelta(minutes=30)
 """How long before a session people can check in."""
 USUAL = timedelta(hours=4)
 MOST_SESSIONS, MOST_SITES = 40, 20
+MOST_DAYS = 14
 LONGEST_TITLE = 120
 """Of a meeting, session or site, in code points."""
 _DAY = timedelta(days=1)
@@ -110,6 +113,24 @@ class Session:
         return not self.sitting.sites or site.id in self.sitting.sites
 
 
+def list_places(meeting: Meeting, sites: Sequence[Site], session: Session | None = None) -> list[str]:
+    """Where people meet in person: the meeting's place, then the sites that it does not already name.
+
+    A session that is only at some of the sites has only these.
+    """
+    if session and session.sitting.sites:
+        return [site.name for site in sites if session.takes_place_at(site)]
+    if not meeting.place:
+        return [site.name for site in sites]
+    others = (site.name for site in sites if not is_named_in(site.name, meeting.place))
+    return [meeting.place, *others]
+
+
+def is_named_in(name: str, place: str) -> bool:
+    """Whether a place such as “FAO, Rome” names a site such as “Rome”."""
+    return re.search(rf"(?<!\w){re.escape(fold_text(name))}(?!\w)", fold_text(place)) is not None
+
+
 def check_session_title(text: str) -> str:
     """The title or name to store. Refuses one that is empty or too long."""
     title = " ".join(text.split())
@@ -125,6 +146,23 @@ def move_sitting(sitting: Sitting, zone: str, was: datetime, becomes: datetime) 
     if ends_at <= starts_at:  # a change of the clocks can leave no time between its local start and end
         ends_at = starts_at + (sitting.ends_at - sitting.starts_at)
     return replace(sitting, starts_at=starts_at, ends_at=ends_at)
+
+
+def repeat_sitting(sitting: Sitting, days: int) -> Sitting:
+    """The same hours some days later, also if the clocks change in between."""
+    later = from_local(to_local(sitting.starts_at, sitting.zone) + days * _DAY, sitting.zone)
+    return replace(move_sitting(sitting, sitting.zone, sitting.starts_at, later), title="")
+
+
+def check_days(words: str, first: Sitting) -> int:
+    """On how many days in a row a meeting has a session like `first`."""
+    days = read_number(words) if words.strip() else 1
+    if not 1 <= days <= MOST_DAYS:
+        remedy = phrase("Write a number from 1 to {limit}.", limit=MOST_DAYS)
+        raise Refusal("“{words}” is not a number of days.", words=words, remedy=remedy)
+    if days > 1 and first.ends_at - first.starts_at > _DAY:
+        raise Refusal("A session that is longer than a day cannot repeat every day.")
+    return days
 
 
 def find_nights(starts_at: datetime, ends_at: datetime, zone: str) -> tuple[Span, ...]:

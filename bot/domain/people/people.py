@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -20,6 +21,7 @@ class Platform(StrEnum):
 
 OFFICES = ("chair", "secretary")
 """Roles in the whole community, not in a group (RULES §2)."""
+_ADDRESS = re.compile(r"\S@[^\s@]+\.\w")
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +58,11 @@ class Member:
     """whether they get no mail except the links and codes that they ask for"""
     wants_invitations: bool | None = None
     """whether they want calendar invitations. If they have not said, they get them unless they use a chat"""
+
+    @property
+    def has_name(self) -> bool:
+        """Whether they have a name. Without a chat, a mail address takes its place until they give one."""
+        return _ADDRESS.search(self.name) is None
 
     @property
     def is_in_community(self) -> bool:

@@ -88,6 +88,8 @@ class Vote:
     """a code on its ballots next to its number; empty for votes that opened before ballots had one"""
     chose_close: bool | None = None
     """whether the mover chose the close; None for drafts of 0.1.0, which did not store it"""
+    item_id: int | None = None
+    """the item of the agenda during which it opened; None if it has an item of its own"""
 
     @property
     def ended_at(self) -> datetime:

@@ -10,7 +10,7 @@ from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
-from bot.facts.people import name_organisation
+from bot.facts.people import name_in_document, name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
 from bot.groups.cards.replies import offer_reply
 from bot.phrases import Speech, marked
@@ -86,7 +86,7 @@ def render_whole_report(tx: Transaction, report: Update, speech: Speech, url: st
 def render_attached(tx: Transaction, updates: Sequence[Update], speech: Speech) -> Iterator[Element]:
     tx.read_people(updates)
     for update in updates:
-        yield speech.paragraph(Strong(write_day(tx, update, speech)), " · ", name_author(tx, update))
+        yield speech.paragraph(Strong(write_day(tx, update, speech)), " · ", name_author(tx, update, speech))
         yield speech.prose(update.markdown)
 
 
@@ -94,9 +94,10 @@ def write_day(tx: Transaction, update: Update, speech: Speech) -> str:
     return speech.day(to_local(update.posted_at, tx.community.zone).date())
 
 
-def name_author(tx: Transaction, update: Update) -> str:
+def name_author(tx: Transaction, update: Update, speech: Speech) -> str:
     """“Pia Novak, Fraser Aid”, or the name alone."""
-    names = (tx.people.member(update.member_id).name, name_organisation(tx, update.organisation_id))
+    name = name_in_document(tx.people.member(update.member_id), speech)
+    names = (name, name_organisation(tx, update.organisation_id))
     return ", ".join(filter(None, names))
 
 

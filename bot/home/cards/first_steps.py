@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from bot.domain.community import choose_name
 from bot.domain.people.people import Platform
-from bot.groups.cards.joining import list_open_groups
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.prompts.cards.desk import render_task
+from bot.prompts.cards.first_tasks import find_people_task, lacks_groups
 from bot.views import Button, Card, Style, Text
-
-
-def lacks_groups(tx: Transaction) -> bool:
-    return not list_open_groups(tx, ())
 
 
 def render_first_steps(
@@ -23,6 +20,8 @@ def render_first_steps(
     if not lacks_groups(tx):
         desk = speech.button("Secretariat", "desk", style=Style.PRIMARY)
         return speech.card(title, desk, speech.button("See groups", "groups"), plan)
+    if task := find_people_task(tx, speech):
+        return speech.card(title, *render_task(task.highlight(), tx.now, speech), more)
     create = speech.button("Create a group", "new group", style=Style.PRIMARY, form=True)
     return speech.card(title, _explain_new_group(platform, speech), create, plan, more)
 

@@ -158,6 +158,7 @@ def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Elem
         *absences.render_absence(tx, member, speech),
     ]
     buttons = [
+        speech.button("Name", "name"),
         speech.button("Language", "language"),
         speech.button("Time zone", "timezone"),
         speech.button("Link an account", "link"),

@@ -10,17 +10,18 @@ from math import ceil
 
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
+from bot.facts.tasks import Task
 from bot.facts.to_do import list_waiting_votes
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.prompts.cards.desk_tasks import NeedLine
+from bot.prompts.cards.desk import render_task, shorten_task
 from bot.views import Actions, Button, Card, Element, Moment, Strong, Style, Text, plain
 from bot.votes.cards import questions
 from bot.votes.cards.ballots import build_ballot_buttons
 
 LINES, WIDTH = 8, 34
 """The size of a message that fits a phone, in lines and characters."""
-Task = tuple[Text, Actions]
+Entry = tuple[Text, Actions]
 
 
 def build_to_do(
@@ -28,7 +29,7 @@ def build_to_do(
     member: Member,
     speech: Speech,
     duties: Iterable[tuple[datetime, Card]],
-    desk: Sequence[NeedLine],
+    desk: Sequence[Task],
     first: int,
 ) -> Card:
     """What waits for somebody, the most urgent first; for a secretary, the secretariat's work first.
@@ -46,7 +47,7 @@ def build_to_do(
             "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
         )
         mine = Button(to_do, "home", ("1",)) if tasks else None
-        return speech.card(title, *_render_secretariat(desk, speech), mine)
+        return speech.card(title, *_render_secretariat(desk, tx.now, speech), mine)
     buttons = (
         speech.button("Groups", "groups"),
         speech.button("Help", "help"),
@@ -68,13 +69,13 @@ def build_to_do(
     return speech.card(to_do, *body, *buttons)
 
 
-def _render_vote(vote: Vote, speech: Speech) -> Task:
+def _render_vote(vote: Vote, speech: Speech) -> Entry:
     question = Strong(questions.name_question(vote.rule, speech))
     until = speech.say("Until {at}", at=vote.closes_at)
     return speech.paragraph(question, " ", *until), build_ballot_buttons(vote, speech)
 
 
-def render_duty(duty: Card, speech: Speech) -> Task:
+def render_duty(duty: Card, speech: Speech) -> Entry:
     """A question with its answers. If it has a main button, the others go into the menu."""
     buttons = duty.buttons
     if any(button.style is Style.PRIMARY for button in buttons):
@@ -87,16 +88,10 @@ def render_duty(duty: Card, speech: Speech) -> Task:
     return speech.paragraph(Strong(duty.title), *((" ", *at) if at else ())), Actions(tuple(buttons))
 
 
-def _render_secretariat(desk: Sequence[NeedLine], speech: Speech) -> Iterator[Element | Button]:
+def _render_secretariat(desk: Sequence[Task], now: datetime, speech: Speech) -> Iterator[Element | Button]:
     """The most urgent task with its buttons, and how many more there are."""
     first, *others = desk
-    about = (": ", *first.about) if first.about else ()
-    yield speech.paragraph(Strong(first.title), *about)
-    if first.button:
-        yield Actions((first.button,))
-    else:
-        ends = next((at for at, part in enumerate(first.more, 1) if isinstance(part, Actions)), None)
-        yield from first.more[:ends]
+    yield from render_task(shorten_task(first), now, speech)
     if others:
         yield speech.count_text("and {count} more", "and {count} more", len(others))
     yield speech.button("Open Secretariat", "desk", style=Style.PRIMARY)

@@ -94,6 +94,11 @@ def _read_setting(name: str) -> ReadStored:
     return read
 
 
+def _read_name(ctx: Context) -> Saved:
+    ctx.authorise_command()
+    return Saved({"name": ctx.member.name if ctx.member.has_name else ""})
+
+
 @router.command(
     "name",
     Action.BASICS,
@@ -102,7 +107,7 @@ def _read_setting(name: str) -> ReadStored:
     params=(Param("name", Takes.LINE, "Name"),),
     title="Your name",
     submit="Change my name",
-    stored=_read_setting("name"),
+    stored=_read_name,
 )
 def set_name(ctx: Context) -> Reply:
     """Sets the reader's name. Their chat program no longer changes it."""

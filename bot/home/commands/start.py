@@ -19,12 +19,13 @@ from bot.facts.people import find_claim
 from bot.facts.to_do import list_waiting_votes
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
-from bot.home.cards.first_steps import lacks_groups, render_first_steps
+from bot.home.cards.first_steps import render_first_steps
 from bot.home.commands.settings import LANGUAGE, set_language
 from bot.people.commands.mail import offer_stopping
 from bot.people.start_codes import use_start_code
 from bot.phrases import Speech
-from bot.prompts.commands.desk import build_desk
+from bot.prompts.cards.first_tasks import lacks_groups
+from bot.prompts.cards.tasks import list_tasks
 from bot.prompts.kinds import ON_DESK, list_duties
 from bot.requests import Reply
 from bot.views import Button, Card, Form, Style
@@ -74,14 +75,12 @@ def _show_start(ctx: Context) -> Reply:
         cards = [card for _, card in duties]
         return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.speeches, ctx.speech, ctx.url, cards))
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    lines = (
-        render_part(lambda: build_desk(ctx.tx, ctx.speech, mails=ctx.mails).lines, ()) if is_secretary else ()
-    )
-    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=ON_DESK) if lines else duties
-    card = to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, lines, ctx.number("task"))
+    tasks = render_part(lambda: list_tasks(ctx.tx, ctx.speech, mails=ctx.mails), []) if is_secretary else []
+    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=ON_DESK) if tasks else duties
+    card = to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, tasks, ctx.number("task"))
     if not _needs_first_steps(ctx):
         return Reply(card)
-    more = Button(card.title, "home", style=Style.MUTED) if lines or own else None
+    more = Button(card.title, "home", style=Style.MUTED) if tasks or own else None
     return Reply(render_first_steps(ctx.tx, ctx.identity.key.platform, ctx.speech, more))
 
 

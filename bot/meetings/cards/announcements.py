@@ -174,8 +174,5 @@ def render_published(
     minutes = tx.minutes.get(prompt.subject_id)
     if minutes is None or minutes.published_at is None:
         return None
-    return speech.card(
-        speech.words("The minutes of {meeting} are published", meeting=tx.groups.plenary),
-        speech.paragraph(minutes_cards.write_title(tx, minutes, speech)),
-        speech.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY),
-    )
+    read = speech.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
+    return minutes_cards.render_published(tx, minutes, speech, read)

@@ -15,15 +15,19 @@ from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
 from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import briefing as facts
 from bot.facts.agenda import find_timetable, read_background
 from bot.facts.briefing import list_nominating, list_votes_to_read
+from bot.facts.people import name_in_document
 from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
+from bot.facts.routine import will_plenary_take
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards import agenda
+from bot.meetings.cards.whereabouts import name_place
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, plain
@@ -161,6 +165,12 @@ def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         return speech.say("Voting closes {at}", at=vote.closes_at)
     if vote.state is VoteState.SCHEDULED:
         return speech.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
+    if will_plenary_take(tx, Routine.OPEN, vote.id):
+        return (
+            speech.say("Voting opens {at}", at=vote.opens_at)
+            if vote.opens_at
+            else speech.say("Voting opens at its item")
+        )
     return speech.say("The chair or the secretariat opens this vote")
 
 
@@ -192,9 +202,10 @@ def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) 
 def build_report(
     tx: Transaction, report: Update, meeting: Meeting, speech: Speech, url: str, anchor: str = ""
 ) -> Topic:
-    group, author = tx.groups.get(report.group_id), tx.people.member(report.member_id).name
+    group, member = tx.groups.get(report.group_id), tx.people.member(report.member_id)
+    author = name_in_document(member, speech)
     done = describe_facts(tx, collect_facts(tx, group, meeting), speech, url) if report.is_report else ()
-    if report.kind is UpdateKind.ENTERED:
+    if report.kind is UpdateKind.ENTERED and member.has_name:
         author = speech.words("Entered by {person} of the secretariat", person=author)
     label = name_state(report.state, speech) if report.state else ""
     return Topic(
@@ -221,10 +232,10 @@ def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topi
 def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
     """The briefing as a document. It may be sent on, so it has no link to take part."""
     briefing = collect_briefing(tx, meeting, speech, url)
-    sites = ", ".join(site.name for site in tx.sites.of_meeting(meeting.id))
+    place = name_place(tx, meeting, speech)
     dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
     body: list[Element] = [
-        speech.paragraph(*dates, *((" · ", sites) if sites else ()), style=Style.MUTED),
+        speech.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
         *render_background(briefing.words, speech),
         speech.text("In short", Style.HEADING),
         *summarise(tx, meeting, speech),

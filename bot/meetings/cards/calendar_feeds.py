@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from bot.domain.calendar_events import Event
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import Session
+from bot.domain.meetings.sessions import Session, list_places
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import has_declined, number_sessions, read_meeting
@@ -69,7 +69,7 @@ def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, 
             f"{title}: {name}" if name else title,
             session.starts_at,
             session.ends_at,
-            ", ".join(site.name for site in sites if session.takes_place_at(site)) or online,
+            ", ".join(list_places(meeting, sites, session)) or online,
             speech.words("Join online: {link}", link=online) if online else "",
             f"{url}/meetings/{meeting.id}",
             session.dropped_at is not None,

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, shift_instant
-from bot.domain.meetings.sessions import Session
+from bot.domain.meetings.sessions import Session, is_named_in, list_places
 from bot.domain.people.people import Member
 from bot.facts.calendar_buttons import offer_calendar
 from bot.facts.changes import Facts, find_outdated
@@ -60,7 +60,7 @@ def render_change(
 
 def render_current(meeting: Meeting, speech: Speech) -> Card:
     """What a message shows once its news is out of date: the times, and whether the meeting is cancelled."""
-    times = render_times(meeting, speech, link=False)
+    times = render_times(meeting, speech)
     return speech.card(speech.title(meeting), *times, _build_button(meeting, speech))
 
 
@@ -119,14 +119,17 @@ def _describe_end(meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[
 
 
 def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[News]:
-    zones = {site.name: site.zone for site in tx.sites.of_meeting(meeting.id)}
+    current = tx.sites.of_meeting(meeting.id)
+    zones, places = {site.name: site.zone for site in current}, list_places(meeting, current)
     earlier = dict(Fact.SITE.select(changed))
-    gone = [name for name in earlier if name not in zones]
+    left = dict.fromkeys((changed.get(Fact.PLACE, ""), *earlier))
+    gone = [name for name in left if name and name not in zones and not is_named_in(name, meeting.place)]
     title = speech.words("The place of the meeting has changed")
-    if "" in earlier.values():
-        sites = Strong(", ".join(zones))
+    has_new_place = Fact.PLACE in changed and bool(meeting.place)
+    if has_new_place or "" in earlier.values():
+        sites = Strong(", ".join(places))
         yield (
-            title if gone else speech.words("The meeting has a new site"),
+            title if gone or has_new_place else speech.words("The meeting has a new site"),
             speech.text("{meeting} now takes place in {sites}.", meeting=meeting, sites=sites),
         )
     if gone:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from difflib import SequenceMatcher
+from itertools import pairwise
 
 from bot.domain.spelling import hash_text
 from bot.meetings.cards.minutes_persons import hide_persons
@@ -14,6 +15,10 @@ from bot.views import Card, Element, Prose, Style, Text, plain
 def write_part(card: Card) -> str:
     """The text of a part for a form, without its tables and without the names of people."""
     return "\n".join(_list_paragraphs(card))
+
+
+def list_lines(card: Card) -> list[str]:
+    return write_part(card).splitlines()
 
 
 def tidy_lines(text: str) -> str:
@@ -48,21 +53,19 @@ def apply_correction(drafted: Card, correction: str) -> Card:
     return replace(drafted, body=(*body, *leading))
 
 
-def follow_facts(correction: str, was: Card, now: Card) -> str:
-    """Makes the same changes in a correction as the facts have made in the drafted text."""
-    before, after = _list_paragraphs(was), _list_paragraphs(now)
-    own = _split_paragraphs(correction, before)
-    kept = SequenceMatcher(None, before, own, autojunk=False).get_matching_blocks()
-    places = {start + step: place + step for start, place, size in kept for step in range(size)}
-    changes = SequenceMatcher(None, before, after, autojunk=False).get_opcodes()
-    for change, start, end, first, last in reversed(changes):
-        if change != "equal":
-            place = next((places[at] for at in range(start, len(before)) if at in places), len(own))
-            for at in reversed(range(start, end)):
-                if at in places:
-                    del own[places[at]]
-            own[place:place] = after[first:last]
-    return "\n".join(own)
+def find_passage(card: Card, item: str) -> tuple[str, range] | None:
+    """The heading of the item with this number, and which lines of the part are below it."""
+    headings: list[tuple[str, int]] = []
+    length = 0
+    for element in card.body:
+        words = _write_element(element)
+        if isinstance(element, Text) and element.style is Style.SUBHEADING:
+            headings.append((words, length))
+        length += len(words.splitlines())
+    for (heading, start), (_, end) in pairwise([*headings, ("", length)]):
+        if heading.startswith(f"{item}. "):
+            return heading, range(start + len(heading.splitlines()), end)
+    return None
 
 
 def drop_from_correction(correction: str, drafted: Card, dropped: Iterable[Element]) -> str:

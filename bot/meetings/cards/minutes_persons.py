@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
+from functools import partial
 from typing import assert_never
 
 from bot.domain.meetings.minutes import Edition
@@ -13,7 +14,6 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import (
     Actions,
-    Card,
     Chart,
     Divider,
     Element,
@@ -25,6 +25,7 @@ from bot.views import (
     Strong,
     Table,
     Text,
+    join_list,
 )
 
 Change = Callable[[Span], Spans]
@@ -69,34 +70,47 @@ def _is_for_members(element: Element) -> bool:
 
 def name_persons(tx: Transaction, elements: Iterable[Element]) -> tuple[Element, ...]:
     """The elements with the current names of people. Somebody who is no longer registered stays unnamed."""
+    return tuple(_change_spans(element, partial(_name_person, tx)) for element in elements)
 
-    def show(span: Span) -> Spans:
-        if not isinstance(span, Person) or span.member_id is None:
-            return (span,)
-        try:
-            name = tx.people.member(span.member_id).name
-        except LookupError:  # merged with another member since
-            name = ""
-        if not name:
-            return (span.name or "—",)
-        return (Person(name),) if tx.community.is_of_people else (Person(name), f" ({span.name})")
 
-    return tuple(_change_spans(element, show) for element in elements)
+def list_names(tx: Transaction, people: Spans) -> Spans:
+    """The names with commas between them. People without a name are left out."""
+    named = (new for person in people for new in _name_person(tx, person))
+    return join_list((span,) for span in named if isinstance(span, Person))
+
+
+def _name_person(tx: Transaction, span: Span) -> Spans:
+    if not isinstance(span, Person) or span.member_id is None:
+        return (span,)
+    try:
+        member = tx.people.member(span.member_id)
+        name = member.name if member.has_name else ""
+    except LookupError:  # merged with another member since
+        name = ""
+    if not name:
+        return (span.name or "—",)
+    if tx.community.is_of_people or not span.name:
+        return (Person(name),)
+    return Person(name), f" ({span.name})"
 
 
 def mark_persons(elements: Iterable[Element], labels: Mapping[str, Person]) -> tuple[Element, ...]:
     """The elements with people wherever one of the labels appears, such as "Ana Reyes (Cordillera)"."""
+    return tuple(_change_spans(_as_table(element), partial(_mark_span, labels)) for element in elements)
 
-    def show(span: Span) -> Spans:
-        match span:
-            case str():
-                return tuple(_split_at_labels(span, labels))
-            case Strong(text=text):
-                return tuple(Strong(p) if isinstance(p, str) else p for p in _split_at_labels(text, labels))
-            case _:
-                return (span,)
 
-    return tuple(_change_spans(_as_table(element), show) for element in elements)
+def mark_spans(spans: Spans, labels: Mapping[str, Person]) -> Spans:
+    return tuple(new for span in spans for new in _mark_span(labels, span))
+
+
+def _mark_span(labels: Mapping[str, Person], span: Span) -> Spans:
+    match span:
+        case str():
+            return tuple(_split_at_labels(span, labels))
+        case Strong(text=text):
+            return tuple(Strong(p) if isinstance(p, str) else p for p in _split_at_labels(text, labels))
+        case _:
+            return (span,)
 
 
 def _split_at_labels(text: str, labels: Mapping[str, Person]) -> Iterator[str | Person]:
@@ -136,5 +150,5 @@ def _change_spans(element: Element, change: Change) -> Element:
             assert_never(element)
 
 
-def show_persons(tx: Transaction, card: Card, which: Edition) -> tuple[Element, ...]:
-    return name_persons(tx, card.body) if which is Edition.MEMBERS else hide_persons(card.body)
+def show_persons(tx: Transaction, elements: Iterable[Element], which: Edition) -> tuple[Element, ...]:
+    return name_persons(tx, elements) if which is Edition.MEMBERS else hide_persons(elements)

@@ -1,4 +1,4 @@
-"""Keeps updates out of the public edition of the minutes.
+"""Keeps updates and the names of guests out of the public edition of the minutes.
 
 Earlier versions of Plenary printed updates in the minutes, and copied them into reports. A stored version
 never changes, so its public edition is made each time it is read.
@@ -16,13 +16,13 @@ from bot.meetings.cards.minutes_corrections import drop_from_correction
 from bot.meetings.cards.minutes_versions import Content
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Person, Prose, Style, Text
+from bot.views import Card, Element, Fields, Person, Prose, Style, Text
 
 
 def select_edition(
     tx: Transaction, meeting_id: int, content: Content, which: Edition, speech: Speech
 ) -> Content:
-    """What the readers of an edition get. It equals `content` if that has no update."""
+    """What the readers of an edition get. It equals `content` if that has no update and no guest."""
     if which is Edition.MEMBERS:
         return content
     if not content.outcomes:  # in early versions, this part has all updates and nothing else
@@ -38,7 +38,18 @@ def select_edition(
             if shown != whole and (correction := corrections.get((part, whole.language))):
                 dropped = (element for element in whole.body if element not in shown.body)
                 corrections[part, whole.language] = drop_from_correction(correction, whole, dropped)
+    parts[Part.MEETING] = tuple(map(_drop_guests, content.parts[Part.MEETING]))
     return replace(content, parts=parts, corrections=corrections)
+
+
+def _drop_guests(card: Card) -> Card:
+    """A chair who is no member is stored by name."""
+    return replace(card, body=tuple(element for element in card.body if not _names_guest(element)))
+
+
+def _names_guest(element: Element) -> bool:
+    pairs = element.pairs if isinstance(element, Fields) else ()
+    return any(isinstance(span, Person) and span.member_id is None for _, spans in pairs for span in spans)
 
 
 def _list_public_texts(tx: Transaction, meeting_id: int, speech: Speech) -> Iterator[str]:
@@ -77,7 +88,8 @@ def _is_heading(element: Element) -> bool:
 
 
 def _is_signature(element: Element) -> bool:
-    return isinstance(element, Text) and any(isinstance(span, Person) for span in element.spans)
+    spans = element.spans if isinstance(element, Text) and not _is_heading(element) else ()
+    return any(isinstance(span, Person) for span in spans)
 
 
 def _is_bare_name(element: Element, after: Element | None) -> bool:

@@ -8,6 +8,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.votes import Vote
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import list_minutes_calls, read_minutes_state
@@ -36,32 +37,39 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
     if minutes is None:
         draft = speech.button("Write the draft", "note", number, MinutesStep.DRAFT.value)
         return NextStep(speech.words("Write the minutes"), speech.say("I draft them from the facts."), draft)
-    if waiting := facts.list_awaited_votes(tx, meeting):
-        last = max(waiting, key=lambda vote: vote.closes_at)
+    obstacle = facts.find_obstacle(tx, minutes)
+    if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
+        publish = speech.button("Publish", "note", number, MinutesStep.PUBLISH.value)
+        advice = speech.say("They are agreed. Once published, they can no longer change.")
+        return NextStep(speech.words("Publish the minutes"), advice, publish)
+    if obstacle.vote:
+        return _find_step_of_vote(tx, obstacle.vote, speech)
+    if obstacle.wait is facts.Wait.NEW_VERSION:
+        title = (
+            speech.words("A result has changed")
+            if facts.has_changed_result(tx, minutes)
+            else speech.words("A decision or a note has changed")
+        )
+        again = speech.button("Draft it again", "note", number, MinutesStep.DRAFT.value)
+        return NextStep(title, speech.say("The minutes need a new version."), again)
+    if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
+        return _find_step_of_draft(tx, meeting, speech)
+    call = list_minutes_calls(tx, minutes)[-1]
+    ends = consensus.say_call_end(tx, call, speech) if call.id in minutes.calls else ()
+    return NextStep(speech.words("The minutes are sent round"), ends or (questions.name_vote(call, speech),))
+
+
+def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
+    if vote.result is None:
         closes = speech.say(
-            "The minutes wait for vote {number}. It closes {at}.", number=last.id, at=last.closes_at
+            "The minutes wait for vote {number}. It closes {at}.", number=vote.id, at=vote.closes_at
         )
         return NextStep(speech.words("A vote is still open"), closes)
-    state = read_minutes_state(tx, minutes)
-    if state is MinutesState.DRAFT:
-        return _find_step_of_draft(tx, meeting, speech)
-    if facts.has_changed_result(tx, minutes):
-        again = speech.button("Draft it again", "note", number, MinutesStep.DRAFT.value)
-        return NextStep(
-            speech.words("A result has changed"), speech.say("The minutes need a new version."), again
-        )
-    if state is MinutesState.CIRCULATED:
-        call = list_minutes_calls(tx, minutes)[-1]
-        ends = consensus.say_call_end(tx, call, speech) if call.id in minutes.calls else ()
-        return NextStep(
-            speech.words("The minutes are sent round"), ends or (questions.name_vote(call, speech),)
-        )
-    publish = speech.button("Publish", "note", number, MinutesStep.PUBLISH.value)
-    return NextStep(
-        speech.words("Publish the minutes"),
-        speech.say("They are agreed. Once published, they can no longer change."),
-        publish,
-    )
+    waits = speech.say("The minutes wait until vote {number} is final.", number=vote.id)
+    if is_ready_to_certify(tx, vote):
+        certify = speech.button("Make it final", "certify", str(vote.id))
+        return NextStep(speech.words("Make vote {number} final", number=vote.id), waits, certify)
+    return NextStep(speech.words("A result is not final yet"), waits)
 
 
 def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
@@ -84,7 +92,8 @@ def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> lis
     state = read_minutes_state(tx, minutes)
     buttons = [speech.button("Correct it", "correct", meeting)] if can_take(MinutesStep.DRAFT, state) else []
     step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), speech)
-    if step and step.button and step.button.command == "certify":  # the secretariat need not wait for that
+    is_draft = state is MinutesState.DRAFT
+    if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
         buttons.append(speech.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
     if step and step.button:
         buttons.append(replace(step.button, style=Style.PRIMARY))

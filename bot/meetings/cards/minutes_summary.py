@@ -1,87 +1,137 @@
-"""The beginning of the minutes: the meeting in figures, and what it decided."""
+"""What a version of the minutes stores next to its parts, and what no correction changes.
+
+That is how many took part, and for each vote, election and decision its item, its result and its proof.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 
-from bot.domain.meetings.attendance import Presence
+from bot.domain.elections.elections import Election
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.history import is_final
-from bot.domain.votes.votes import Result, Vote
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards.elections import name_election
 from bot.facts.decisions import list_decisions
-from bot.facts.hall import find_minuted_presences
-from bot.facts.minutes import list_minuted_elections, list_minuted_votes
-from bot.facts.reports import list_reports
+from bot.facts.minutes import list_minuted_elections
+from bot.meetings.cards.minutes_attendance import say_participation
+from bot.meetings.cards.minutes_parts import NO_ITEM, list_minuted_items, number_items
 from bot.meetings.cards.minutes_persons import keep_person
-from bot.phrases import Cell, Speech, marked
+from bot.meetings.cards.minutes_votes import list_election_votes, list_plain_votes, say_check, say_result
+from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Spans, Strong, plain
-from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import say_outcome
+from bot.views import Card, Fields, Link, Spans, Strong, Text, join_list, plain
+from bot.votes.cards.questions import name_vote
 
-_OPEN, _NOT_FINAL = marked("Still open"), marked("Not final yet")
-_ELECTED, _UNDECIDED = marked("Elected"), marked("Not decided")
-_RESULTS = {
-    Result.PASSED: marked("Passed"),
-    Result.NOT_PASSED: marked("Rejected"),
-    Result.DECIDED: marked("Decided"),
-    Result.AGREED: marked("Agreed"),
-}
-SETTLED = (_ELECTED, *(word for result, word in _RESULTS.items() if result is not Result.NOT_PASSED))
-PENDING = (_OPEN, _NOT_FINAL)
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    item: str
+    """the number of its item, or `NO_ITEM`"""
+    result: Spans = ()
+    """empty if it decides nothing, as a straw poll"""
+    link: Spans = ()
+    """leads to the arithmetic"""
+    check: Spans = ()
+    """the arithmetic itself, for readers who cannot follow the link"""
+
+
+@dataclass(frozen=True, slots=True)
+class Summary:
+    """The outcomes by the words with which they begin in their part: “Vote 3”, or “1.2” for a decision."""
+
+    participation: Spans
+    votes: Mapping[str, Outcome]
+    elections: Mapping[str, Outcome]
+    decisions: Mapping[str, Outcome]
 
 
 def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
-    """A sentence, then a table unless nothing was decided. Each result begins with its word in bold."""
-    rows: list[tuple[Cell, Cell]] = [*_list_votes(tx, meeting, speech), *_list_elections(tx, meeting, speech)]
-    agreed = Strong(speech.words("Agreed in the room"))
-    rows += [(decision.text, agreed) for decision in list_decisions(tx, meeting)]
-    table = speech.table((speech.words("Question"), speech.words("Result")), rows) if rows else None
-    return speech.card(speech.words("Decided"), speech.paragraph(_write_summary(tx, meeting, speech)), table)
+    """The summary as a card, which is how versions store it. `read_summary` reads it."""
+    items = {
+        vote.id: str(minuted.number)
+        for minuted in list_minuted_items(tx, meeting)
+        for vote in minuted.proceedings.votes
+    }
+    votes = {
+        name_vote(vote, speech): _sum_up_vote(tx, vote, items.get(vote.id, NO_ITEM), speech)
+        for vote in list_plain_votes(tx, meeting)
+    }
+    elections = {
+        name_election(tx, election, speech): _sum_up_election(tx, meeting, election, items, speech)
+        for election in list_minuted_elections(tx, meeting)
+    }
+    numbers = number_items(tx, meeting)
+    agreed = speech.say("Agreed in the room")
+    decisions = {
+        entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
+        for entry in list_decisions(tx, meeting)
+    }
+    lists = (Fields(tuple(_write_pairs(one)), speech.language) for one in (votes, elections, decisions))
+    participation = speech.paragraph(*say_participation(tx, meeting, speech))
+    return speech.card(speech.words("Decided"), participation, *lists)
 
 
-def _write_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
-    present = sum(
-        how in (Presence.IN, Presence.ONLINE) for how in find_minuted_presences(tx, meeting).values()
-    )
-    votes, actions = len(list_minuted_votes(tx, meeting)), len(tx.actions.of_meeting(meeting.id))
-    reports = sum(not report.is_nothing for report in list_reports(tx, meeting) if report.is_report)
-    counts = (
-        (present, speech.count("{count} organisation took part", "{count} organisations took part", present)),
-        (reports, speech.count("{count} report", "{count} reports", reports)),
-        (votes, speech.count("{count} vote", "{count} votes", votes)),
-        (actions, speech.count("{count} action", "{count} actions", actions)),
-    )
-    figures = " · ".join(plain(words) for count, words in counts if count)
-    return figures or speech.words("Nothing is recorded.")
+def _write_pairs(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spans]]:
+    for name, outcome in outcomes.items():
+        yield "name", (name,)
+        yield "item", (outcome.item,)
+        yield "result", outcome.result
+        yield "link", outcome.link
+        yield "check", outcome.check
 
 
-def _list_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:
-    for vote in list_minuted_votes(tx, meeting):
-        if tx.elections.of_vote(vote.id) is None:
-            yield (plain(say_question(vote.rule, speech)),), _describe_result(tx, vote, speech)
+def read_summary(card: Card | None) -> Summary | None:
+    """None for a version that was drafted without item numbers."""
+    match card.body if card else ():
+        case (Text(spans=participation), Fields() as votes, Fields() as elections, Fields() as decisions):
+            return Summary(participation, _read_pairs(votes), _read_pairs(elections), _read_pairs(decisions))
+        case _:
+            return None
 
 
-def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    if vote.result is None:
-        return (Strong(speech.words("Still open")),)
-    word = _RESULTS.get(vote.result, _UNDECIDED) if is_final(vote) else _NOT_FINAL
-    name = speech.words(word)
-    details = plain(say_outcome(tx, vote, speech)).removeprefix(f"{name}.").strip()
-    return (Strong(name), " · ", details) if details else (Strong(name),)
+def _read_pairs(fields: Fields) -> dict[str, Outcome]:
+    entries: list[dict[str, Spans]] = []
+    for key, value in fields.pairs:
+        if key == "name":
+            entries.append({})
+        entries[-1][key] = value
+    return {plain(e["name"]): Outcome(plain(e["item"]), e["result"], e["link"], e["check"]) for e in entries}
 
 
-def _list_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[Spans, Spans]]:
-    for election in list_minuted_elections(tx, meeting):
-        votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
-        seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
-        people = [keep_person(tx, c.member_id, c.organisation_id, speech) for c in seated]
-        if any(vote.result is None for vote in votes):
-            word = _OPEN
-        elif not all(map(is_final, votes)):
-            word = _NOT_FINAL
-        else:
-            word = _ELECTED if people else _UNDECIDED
-        names = [span for person in people for span in (" · ", person)]
-        yield (name_election(tx, election, speech),), (Strong(speech.words(word)), *names)
+def _sum_up_vote(tx: Transaction, vote: Vote, item: str, speech: Speech) -> Outcome:
+    decides = not vote.rule.straw and vote.state is not VoteState.VOID
+    result = say_result(tx, vote, speech) if decides else ()
+    if vote.state not in COUNTED_STATES:
+        return Outcome(item, result)
+    return Outcome(item, result, _link_count(vote, speech), say_check(tx, vote, speech))
+
+
+def _link_count(vote: Vote, speech: Speech) -> Spans:
+    return (Link(speech.words("Check this result"), f"/votes/{vote.id}"),)
+
+
+def _sum_up_election(
+    tx: Transaction, meeting: Meeting, election: Election, items: Mapping[int, str], speech: Speech
+) -> Outcome:
+    votes = list_election_votes(tx, meeting, election)
+    item = items.get(votes[0].id, NO_ITEM) if votes else NO_ITEM
+    result = _say_elected(tx, election, speech)
+    counted = [vote for vote in votes if vote.state in COUNTED_STATES]
+    if not counted:
+        return Outcome(item, result)
+    return Outcome(item, result, _link_count(counted[-1], speech), say_check(tx, counted[-1], speech))
+
+
+def _say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
+    votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
+    seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
+    people = join_list((keep_person(tx, c.member_id, c.organisation_id, speech),) for c in seated)
+    if any(vote.result is None for vote in votes):
+        word = speech.words("Still open")
+    elif not all(map(is_final, votes)):
+        word = speech.words("Not final yet")
+    else:
+        word = speech.words("Elected") if people else speech.words("Not decided")
+    return speech.say("{label}: {text}", label=Strong(word), text=people) if people else (Strong(word),)

@@ -9,9 +9,10 @@ from dataclasses import dataclass, replace
 from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
+from bot.domain.meetings.rewording import Change, follow_facts, list_displaced, strikes_words
 from bot.domain.spelling import canonical_json
-from bot.facts.minutes import list_results, read_minutes_state
-from bot.meetings.cards.minutes_corrections import apply_correction, follow_facts
+from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
+from bot.meetings.cards.minutes_corrections import apply_correction, list_lines, write_part
 from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
 from bot.phrases import Speech
@@ -34,6 +35,9 @@ class Content:
     """a summary and what was decided, in each language. Early versions have none, and keep their layout"""
     results: Sequence[str] | None = None
     overturns: int | None = None
+    entries: Sequence[str] | None = None
+    untranslated: frozenset[tuple[Language, str]] = frozenset()
+    """the digests of lines that a correction in another language has put here"""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -43,6 +47,10 @@ class Content:
         if self.outcomes:
             outcomes = {card.language: requests.to_json(card) for card in self.outcomes}
             stored |= {"outcomes": outcomes, "results": self.results}
+        if self.entries is not None:
+            stored["entries"] = self.entries
+        if self.untranslated:
+            stored["untranslated"] = sorted(map(list, self.untranslated))
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -55,9 +63,20 @@ class Content:
         parts = ((which, self.part(which, language)) for which in (ORDER if self.outcomes else Part))
         return [(which, card) for which, card in parts if card.body]
 
+    @property
+    def has_struck_words(self) -> bool:
+        """Whether the drafted text has words that a correction has taken out."""
+        return any(
+            strikes_words(Change(write_part(self.find_drafted(*key)), text))
+            for key, text in self.corrections.items()
+        )
+
+    def find_drafted(self, which: Part, language: Language) -> Card:
+        return _choose_card(self.parts[which], language)
+
     def part(self, which: Part, language: Language) -> Card:
         """A part in a language, or in the first one available. A correction replaces its text."""
-        card = _choose_card(self.parts[which], language)
+        card = self.find_drafted(which, language)
         correction = self.corrections.get((which, card.language))
         if correction is None:
             return card
@@ -80,6 +99,8 @@ def read_content(content: str) -> Content:
         tuple(map(requests.from_json, stored.get("outcomes", {}).values())),
         stored.get("results"),
         stored.get("overturns"),
+        stored.get("entries"),
+        frozenset((language, digest) for language, digest in stored.get("untranslated", ())),
     )
 
 
@@ -90,15 +111,30 @@ def draft_content(
     spoken = tuple(speeches)
     parts = {which: [render_minutes_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
     outcomes = [render_outcomes(tx, meeting, speech) for speech in spoken]
-    content = Content(parts, {}, outcomes, list_results(tx, meeting))
+    content = Content(
+        parts, {}, outcomes, list_results(tx, meeting), entries=list_entry_versions(tx, meeting)
+    )
     if minutes is None:
         return content
     before = read_content(minutes.latest.content)
-    corrections = dict(before.corrections)
-    for (which, language), text in before.corrections.items():
-        was, now = _choose_card(before.parts[which], language), _choose_card(parts[which], language)
-        if now.language == language and now != was:
-            corrections[which, language] = follow_facts(text, was, now)
+    languages = {speech.language for speech in spoken}
+    corrections = {key: text for key, text in before.corrections.items() if key[1] not in languages}
+    for language in languages & {language for _, language in before.corrections}:
+        corrections |= _follow_facts(before, content, language)
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
-    overturns = minutes.calls[-1] if is_agreed else before.overturns
-    return replace(content, corrections=corrections, overturns=overturns)
+    overturns = minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else before.overturns
+    return replace(content, corrections=corrections, overturns=overturns, untranslated=before.untranslated)
+
+
+def _follow_facts(before: Content, drafted: Content, language: Language) -> Corrections:
+    """The corrections in one language for a new draft. They follow a line that moves to another part."""
+    was = {which: list_lines(before.find_drafted(which, language)) for which in Part}
+    now = {which: list_lines(drafted.find_drafted(which, language)) for which in Part}
+    own = {which: text.splitlines() for (which, code), text in before.corrections.items() if code == language}
+    displaced = [change for which in own for change in list_displaced(own[which], was[which], now[which])]
+    corrections = {}
+    for which in Part:
+        lines = follow_facts(own.get(which, was[which]), was[which], now[which], displaced)
+        if lines != now[which]:
+            corrections[which, language] = "\n".join(lines)
+    return corrections

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import list_places
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text
@@ -16,7 +17,7 @@ MOST_SITES = 3
 def describe_when_and_where(tx: Transaction, meeting: Meeting, speech: Speech) -> Text:
     """For example “Autumn meeting, 20 to 22 October, in Rome and online”."""
     name = Strong(speech.title(meeting, is_dated=True))
-    place = _name_place(tx, meeting, speech)
+    place = name_place(tx, meeting, speech, in_sentence=True)
     return speech.paragraph(name, ", ", *_say_days(meeting, speech), f", {place}." if place else ".")
 
 
@@ -31,8 +32,15 @@ def _say_days(meeting: Meeting, speech: Speech) -> Spans:
     return speech.say("{first} to {last} {month}", first=first.day, last=last.day, month=speech.month(first))
 
 
-def _name_place(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
-    sites = [site.name for site in tx.sites.of_meeting(meeting.id)]
-    if sites:
-        return speech.words("in {sites} and online", sites=speech.join_some(sites[:MOST_SITES], len(sites)))
-    return speech.name("attendance", "online") if meeting.link else ""
+def name_place(tx: Transaction, meeting: Meeting, speech: Speech, *, in_sentence: bool = False) -> str:
+    """For example “Rome and online”, or `in_sentence` “in Rome and online”. Empty if nothing is known."""
+    sites = tx.sites.of_meeting(meeting.id)
+    places = list_places(meeting, sites)
+    if not places:
+        return speech.name("attendance", "online") if meeting.link else ""
+    names = speech.join_some(places[:MOST_SITES], len(places))
+    if not (meeting.link or sites):  # sites always meet each other online
+        return speech.words("in {sites}", sites=names) if in_sentence else names
+    if in_sentence:
+        return speech.words("in {sites} and online", sites=names)
+    return speech.words("{sites} and online", sites=names)

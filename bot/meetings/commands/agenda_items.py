@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.commands.command import Effect, Param, Saved, Takes
+from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form, open_form
 from bot.commands.meanings import Meaning, OneOf
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
@@ -18,20 +17,22 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import can_handle, list_agenda_items
+from bot.facts.agenda import can_handle, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.routine import wake_routine
+from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Form, Text
+from bot.views import Text
 
 router = Router()
 
 STEPS = ("accept", "order", "drop", "now")
 _NUMBER = r"#?\d{1,9}"
-_AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
+AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
 
 router.meanings += (
     Meaning("item", "show-item", {"item": _NUMBER}),
@@ -71,7 +72,7 @@ router.meanings += (
             after="for",
             options=offer_names("item kind", rules.ItemKind),
         ),
-        replace(_AT, rare=True),
+        replace(AT, rare=True),
     ),
     title="Propose an item",
     submit="Propose the item",
@@ -166,7 +167,7 @@ def _list_items(ctx: Context) -> list[tuple[str, str]]:
     return [(str(item.id), cards.name_item(ctx.tx, item, ctx.speech)) for item in items]
 
 
-_ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items)
+ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items)
 
 
 @router.command(
@@ -176,53 +177,13 @@ _ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items)
     hidden=True,
     summary="See an item",
     example="show-item 1",
-    params=(_ITEM, _AT),
+    params=(ITEM, AT),
 )
 def show_one_item(ctx: Context) -> Reply:
     return show_item(ctx, *_find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx)))
 
 
-def _read_saved_minutes(ctx: Context) -> Saved:
-    item, _ = _find_to_handle(ctx, ctx.text("item"))
-    return Saved({"minutes": str(item.minutes or "")})
-
-
-def _build_minutes_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    if not ctx.text("item"):
-        return build_form(ctx, ctx.command, values)
-    item, _ = _find_to_handle(ctx, ctx.text("item"))
-    intro = (ctx.speech.paragraph(cards.name_item(ctx.tx, item, ctx.speech)),)
-    return build_form(ctx, ctx.command, {**values, "item": str(item.id)}, intro)
-
-
-@router.command(
-    "time-item",
-    Action.SEE,
-    Action.RUN_GROUP,
-    hidden=True,
-    summary="Minutes needed",
-    example="time-item 1 lasts 20",
-    params=(
-        _ITEM,
-        Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
-        replace(_AT, key=True),
-    ),
-    submit="Save the length",
-    stored=_read_saved_minutes,
-    form=_build_minutes_form,
-)
-def set_minutes(ctx: Context) -> Reply:
-    is_form = bool(ctx.request.args.fields)
-    if not (is_form or ctx.text("minutes")):
-        return Reply(open_form(ctx, {name: words for name, words in ctx.words.items() if words}))
-    item, meeting = _find_to_handle(ctx, ctx.text("item"))
-    item = ctx.tx.agenda.change(item.id, minutes=rules.check_minutes(ctx.text("minutes")))
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
-    _propose_change(ctx, [item])
-    return _confirm_change(ctx, item) if is_form else show_item(ctx, item, meeting)
-
-
-def _propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
+def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
     ctx.exact["item"] = ",".join(str(item.id) for item in items)
     act = ctx.speech.words(_ACTS[step])
     lines = (cards.summarise_item(ctx.tx, item, ctx.speech) for item in items)
@@ -230,7 +191,7 @@ def _propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -
 
 
 _ACTS = {
-    "": marked("Save the length"),
+    "": marked("Save the item"),
     "accept": marked("Accept the item"),
     "order": marked("Move the item"),
     "drop": marked("Take the item off"),
@@ -250,7 +211,7 @@ _ACTS = {
         Param("item", Takes.WORD, "Item", key=True),
         Param("step", Takes.WORD, "Step", key=True, options=offer_names("item step", STEPS)),
         Param("place", Takes.NUMBER, "Number", optional=True, key=True),
-        replace(_AT, key=True),
+        replace(AT, key=True),
     ),
     submit="Change the agenda",
 )
@@ -259,11 +220,11 @@ def take_step(ctx: Context) -> Reply:
     step = ctx.choose("item step", STEPS, ctx.text("step"), marked("I do not understand “{word}” here."))
     if step == "now":
         item, meeting = _find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
-        _propose_change(ctx, [item], step)
+        propose_change(ctx, [item], step)
         return _begin_item(ctx, item, meeting)
     numbers = ctx.text("item").split(",") if step == "accept" else [ctx.text("item")]
-    found = [_find_to_handle(ctx, number) for number in numbers]
-    _propose_change(ctx, [item for item, _ in found], step)
+    found = [find_to_handle(ctx, number) for number in numbers]
+    propose_change(ctx, [item for item, _ in found], step)
     for item, meeting in found:
         if step == "order":
             _move_item(ctx, item, meeting)
@@ -281,7 +242,7 @@ def take_step(ctx: Context) -> Reply:
             ctx.button("See agenda", "agenda", str(meeting.id)),
         )
     if ctx.request.args.fields:
-        return _confirm_change(ctx, item)
+        return confirm_change(ctx, item)
     return show_agenda(ctx, meeting, whole=step == "order")
 
 
@@ -294,11 +255,13 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
             meeting=meeting,
             remedy="Its items begin with its first session.",
         ).offer("Agenda", "agenda", str(meeting.id))
-    before = rules.find_progress(list_agenda_items(ctx.tx, meeting)).now
+    items = list_agenda_items(ctx.tx, meeting)
+    before = rules.find_progress(items).now
     if before is None or before.id != item.id:
-        if before and rules.is_slip(before, ctx.now):
+        if before and (rules.is_slip(before, ctx.now) or rules.is_going_back(items, before, item)):
             ctx.tx.agenda.change(before.id, begun_at=None)
         ctx.tx.agenda.change(item.id, begun_at=ctx.now)
+        wake_routine(ctx.tx)
         ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
         ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
     return ctx.done(
@@ -310,13 +273,13 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
     )
 
 
-def _confirm_change(ctx: Context, item: rules.Item) -> Reply:
+def confirm_change(ctx: Context, item: rules.Item) -> Reply:
     """The answer to a form on the meeting's page, which shows the agenda itself."""
     see = ctx.button("See agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
     return ctx.show(ctx.speech.words("The agenda is changed"), see)
 
 
-def _find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
+def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
     """An item that the reader may change, with its meeting."""
     item, meeting = _find_with_meeting(ctx, number, None)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
@@ -333,12 +296,15 @@ def _find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tu
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
-    """Accepts or drops an item. A dropped one comes back at the end."""
+    """Accepts or drops an item. A dropped one comes back at the end, before other business."""
     if item.state is state:
         return
     if item.state is rules.ItemState.DROPPED:
-        ctx.tx.agenda.set_order([*(other.id for other in list_agenda_items(ctx.tx, meeting)), item.id])
+        order = [*list_agenda_items(ctx.tx, meeting), item]
+        order.sort(key=lambda other: other.source_kind is rules.SourceKind.OTHER_BUSINESS)
+        ctx.tx.agenda.set_order([other.id for other in order])
     ctx.tx.agenda.change(item.id, state=state.value)
+    wake_routine(ctx.tx)
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
 
@@ -358,7 +324,9 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
         )
     order = rules.place_item(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):
-        ctx.tx.agenda.set_order(order)
+        sessions = {other.id: other.session_id for other in items}
+        sessions[item.id] = items[ctx.number("place") - 1].session_id
+        place_items(ctx.tx, meeting, {item_id: sessions[item_id] for item_id in order})
         ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=ctx.number("place"))
 
 
@@ -377,4 +345,4 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
         item = ctx.tx.agenda.get(number)
     if item is None:
         raise Refusal("I cannot find item {number}.", number=words).offer("Agenda", "agenda")
-    return item
+    return settle_item(ctx.tx, item)

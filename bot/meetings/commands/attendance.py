@@ -13,26 +13,33 @@ from bot.commands.forms import build_form, name_act
 from bot.commands.registry import Router
 from bot.commands.values import resolve_values
 from bot.domain.keys import Key
-from bot.domain.meetings.attendance import Presence, list_coming, list_unmarked
-from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.attendance import Presence, list_coming
+from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, phrase, to_type
-from bot.domain.spelling import fold_text
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import fold_text, read_number
 from bot.facts.meetings import find_session_number
-from bot.meetings.cards.attendance import render_roll
+from bot.meetings.cards.attendance import list_roll_options, render_roll
+from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
+from bot.meetings.commands.sign_ups import register_organisation
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
-from bot.requests import Reply
-from bot.views import Choice, Element, Form, Several, Strong, Style
+from bot.requests import Args, Reply
+from bot.views import Button, Choice, Form, Several, Strong, Style, Text, plain
 
 router = Router()
 
 
 LONGEST_WORD = 3
 """Most words for how an organisation is present, in any language: “in the room”."""
-
+MOST_IN_FORM = 100
+"""Organisations in one form. More would not fit into a card of Teams, or a light page."""
+SPINE = 12
+"""Characters of a name on the button for a part of the list."""
+_PART = "part"
+"""The hidden field that says which part of the list a form shows."""
 
 _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
 
@@ -50,7 +57,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         if typed.text("called"):
             names, how = _read_marks(typed)
             named = _find_organisations(typed, names)
-    return _ask_for_marks(ctx, meeting, _find_session(typed, meeting), [o.id for o in named], how)
+    return _ask_for_marks(ctx, meeting, _find_session(typed, meeting), named, how)
 
 
 @router.command(
@@ -66,7 +73,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def attendance(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
     session = _find_session(ctx, meeting)
-    if ctx.means("choice", "form", ctx.text("called")):
+    is_button = ctx.request.args.pressed and not ctx.text("called")
+    if is_button or ctx.means("choice", "form", ctx.text("called")):
         return Reply(_ask_for_marks(ctx, meeting, session, (), ""))
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session, [])
@@ -81,8 +89,25 @@ def attendance(ctx: Context) -> Reply:
             session=session.id,
             how=how.value,
         )
+    newcomers = _sign_up_newcomers(ctx, meeting, organisations, how)
     ctx.exact["session"] = str(find_session_number(ctx.tx, session))
-    return _show_roll(ctx, meeting, session, _describe_marks(ctx, meeting, organisations, how))
+    return _show_roll(ctx, meeting, session, _describe_marks(ctx, organisations, newcomers, how))
+
+
+def _sign_up_newcomers(
+    ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], how: Presence
+) -> list[Organisation]:
+    """Signs up those who are there without a sign-up, so that they can vote, and returns them."""
+    if how is Presence.ABSENT:
+        return []
+    way = Attendance.IN if how is Presence.IN else Attendance.ONLINE
+    coming = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id)))
+    newcomers = [organisation for organisation in organisations if organisation.id not in coming]
+    for organisation in newcomers:
+        register_organisation(ctx, meeting, organisation, way)
+        if organisation.person_id is not None:  # their earlier “no” would keep the meeting's news from them
+            ctx.tx.sign_ups.answer(meeting.id, organisation.id, way, organisation.person_id)
+    return newcomers
 
 
 def _find_session(ctx: Context, meeting: Meeting) -> Session:
@@ -100,50 +125,75 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
     return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])
 
 
-def _show_roll(ctx: Context, meeting: Meeting, session: Session, lines: list[Element]) -> Reply:
+def _show_roll(ctx: Context, meeting: Meeting, session: Session, news: list[Text]) -> Reply:
+    """The roll under its `news`. A page shows only the title, so the news comes first."""
     number = find_session_number(ctx.tx, session)
-    args = (str(meeting.id), ctx.speech.name("choice", "form"), "session", str(number))
+    more = _build_form_button(ctx, ctx.speech.words("Mark who is here"), meeting, session, _read_part(ctx))
+    heading = ctx.speech.text(
+        "Who is there: {session}", Style.HEADING, session=name_session(session, number, ctx.speech)
+    )
+    title, *body = (*news, heading)
     return ctx.show(
-        ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
-        *lines,
+        plain(title.spans).removesuffix("."),
+        *body,
         *render_roll(ctx.tx, meeting, session, ctx.speech),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
-        ctx.button("Mark who is here", "attendance", *args, style=Style.PRIMARY),
+        replace(more, style=Style.PRIMARY),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
 
 
+def _build_form_button(ctx: Context, label: str, meeting: Meeting, session: Session, part: int) -> Button:
+    values = {
+        "meeting": str(meeting.id),
+        "called": "form",
+        "session": str(find_session_number(ctx.tx, session)),
+        _PART: str(part),
+    }
+    return Button(label, "attendance", Args.from_names(values).to_button())
+
+
+def _read_part(ctx: Context) -> int:
+    return read_number(ctx.request.args.by_name.get(_PART, ""))
+
+
 def _ask_for_marks(
-    ctx: Context, meeting: Meeting, session: Session, ticked: Sequence[int], chosen: str
+    ctx: Context, meeting: Meeting, session: Session, ticked: Sequence[Organisation], chosen: str
 ) -> Form:
-    """A form for marking organisations. Those without a mark come first."""
-    number = find_session_number(ctx.tx, session)
-    answers = ctx.tx.sign_ups.registrations(meeting.id)
-    first = list_unmarked(answers, ctx.tx.attendance.of_meeting(meeting.id), session.id)
-    others = [o for o in list_coming(answers) if o not in first]
-    options = tuple(
-        (f"#{o}", ctx.tx.organisations.get(o).name) for o in dict.fromkeys((*ticked, *first, *others))
-    )
-    if not options:
-        raise Refusal(
-            "No organisation has signed up yet.",
-            remedy=phrase(
-                "Mark who is there by name: {command}.",
-                command=to_type("attendance", meeting.id, phrase("NAME in")),
-            ),
-        )
+    """A form for marking organisations. A long list has parts by the alphabet, with a button for each."""
+    everybody = sorted(ctx.tx.organisations.all(), key=lambda o: (fold_text(o.name), o.id))
+    if not everybody:
+        raise Refusal("Nobody is on the list yet.").offer("People", "people")
+    parts = [everybody[at : at + MOST_IN_FORM] for at in range(0, len(everybody), MOST_IN_FORM)]
+    shown = min(_read_part(ctx), len(parts) - 1)
+    listed = list(dict.fromkeys((*ticked, *parts[shown])))
+    options = list_roll_options(ctx.tx, meeting, session, listed, ctx.speech)
+    label = _name_part(parts[shown]) if len(parts) > 1 else ctx.speech.words("Organisations")
+    hint = ctx.speech.words("If you mark somebody as there, I also sign them up.")
     how = tuple((p.value, ctx.speech.name("presence", p.value)) for p in Presence)
+    number = find_session_number(ctx.tx, session)
     return Form(
         ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
         ctx.command.name,
         (
-            Several("called", ctx.speech.words("Organisations"), options, tuple(f"#{o}" for o in ticked)),
+            Several("called", label, options, tuple(f"#{o.id}" for o in ticked), hint),
             Choice("how", ctx.speech.words("How"), how, chosen),
         ),
         name_act(ctx.command, ctx.speech),
         ctx.language,
-        args=(("meeting", str(meeting.id)), ("session", str(number))),
+        args=(("meeting", str(meeting.id)), ("session", str(number)), (_PART, str(shown))),
+        others=tuple(
+            _build_form_button(ctx, _name_part(part), meeting, session, index)
+            for index, part in enumerate(parts)
+            if index != shown
+        ),
     )
+
+
+def _name_part(part: Sequence[Organisation]) -> str:
+    """The first and the last name of a part, as on the spine of a dictionary."""
+    first, last = (part[at].name[:SPINE].strip() for at in (0, -1))
+    return f"{first} – {last}"
 
 
 def _read_marks(ctx: Context) -> tuple[str, Presence]:
@@ -162,21 +212,18 @@ def _read_marks(ctx: Context) -> tuple[str, Presence]:
 def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
     """The organisations in a list. A name may contain a comma."""
     parts, organisations = [part.strip() for part in names.split(",")], []
+    numbered = {f"#{o.id}": o for o in ctx.tx.organisations.all()}
     while parts:
-        for length in range(len(parts), 0, -1):
-            if organisation := _find_organisation(ctx, ", ".join(parts[:length])):
+        longest = 1 if parts[0] in numbered else len(parts)
+        for length in range(longest, 0, -1):
+            words = ", ".join(parts[:length])
+            if organisation := numbered.get(words) or ctx.tx.organisations.find_by_name(words):
                 organisations.append(organisation)
                 parts = parts[length:]
                 break
         else:
             raise _refuse_unknown(ctx, parts[0])
     return list(dict.fromkeys(organisations))
-
-
-def _find_organisation(ctx: Context, words: str) -> Organisation | None:
-    if words.startswith("#") and words[1:].isdecimal() and len(words) < 10:
-        return next((o for o in ctx.tx.organisations.all() if o.id == int(words[1:])), None)
-    return ctx.tx.organisations.find_by_name(words)
 
 
 def _refuse_unknown(ctx: Context, words: str) -> Refusal:
@@ -192,23 +239,18 @@ def _refuse_unknown(ctx: Context, words: str) -> Refusal:
 
 
 def _describe_marks(
-    ctx: Context, meeting: Meeting, organisations: list[Organisation], how: Presence
-) -> list[Element]:
-    lines: list[Element] = [
-        ctx.speech.text(
-            "Marked as {how}: {names}.",
-            how=Strong(ctx.speech.name("presence", how.value)),
-            names=", ".join(o.name for o in organisations),
-        )
-    ]
-    registered = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
-    strangers = [o.name for o in organisations if o.id not in registered]
-    if strangers and how is not Presence.ABSENT:
+    ctx: Context, marked: Sequence[Organisation], newcomers: Sequence[Organisation], how: Presence
+) -> list[Text]:
+    def join(organisations: Sequence[Organisation]) -> str:
+        return ctx.speech.join_some([o.name for o in organisations[:MOST_NAMED]], len(organisations))
+
+    way = Strong(ctx.speech.name("presence", how.value))
+    lines = [ctx.speech.text("Marked as {how}: {names}.", how=way, names=join(marked))]
+    if newcomers:
         lines.append(
             ctx.speech.text(
-                "Not signed up, so they cannot vote until one of their people signs them up: {names}.",
-                Style.NOTICE,
-                names=", ".join(strangers),
+                "I have also signed up {names}. This does not change who can vote in the open votes.",
+                names=join(newcomers),
             )
         )
     return lines

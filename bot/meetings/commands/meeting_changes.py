@@ -1,4 +1,4 @@
-"""The secretary plans, moves and cancels a meeting, and sets its link and phases (RULES §3)."""
+"""The secretary plans, moves and cancels a meeting, and sets its phases (RULES §3)."""
 
 from __future__ import annotations
 
@@ -16,9 +16,8 @@ from bot.commands.values import read_move
 from bot.domain.elections.elections import UNDER_WAY
 from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
 from bot.domain.keys import Key, join_key
-from bot.domain.links import check_link
 from bot.domain.meetings.meetings import Meeting, Phase, can_be_at
-from bot.domain.meetings.sessions import USUAL, Sitting, check_session_title
+from bot.domain.meetings.sessions import USUAL, Sitting, check_days, check_session_title, repeat_sitting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import fold_text
@@ -29,7 +28,8 @@ from bot.meetings.calendar import plan_meeting
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards.rescheduling import describe_moved, render_open_votes
 from bot.meetings.cards.sessions import describe_sitting, say_clock
-from bot.meetings.meeting_choice import ANY_MEETING, MEETING, find_coming_meeting, find_meeting
+from bot.meetings.commands.meeting_details import DETAILS, read_details, save_details
+from bot.meetings.meeting_choice import ANY_MEETING, MEETING, find_coming_meeting, find_held_meeting
 from bot.meetings.rescheduling import announce_changes, confirm_move, move_meeting
 from bot.meetings.sittings import PERIOD, ZONE, read_times
 from bot.phrases import marked
@@ -42,7 +42,6 @@ router = Router()
 MOST_AHEAD = 50
 
 _MEETING = replace(MEETING, key=True)
-_LINK = Param("link", Takes.WORD, "Link to take part online", after="link")
 _WHEN = Param("when", Takes.MOMENT, "When", optional=True, after="by", day=True, moves=True)
 
 
@@ -81,33 +80,33 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(
         Param("title", Takes.LINE, "Title"),
         PERIOD,
+        Param("days", Takes.WORD, "Number of days", optional=True, after="for", hint="Each has these hours"),
         ZONE,
         Param("lasts", Takes.LINE, "How long", optional=True, after="lasts", typed_only=True),
-        replace(_LINK, optional=True),
+        *DETAILS,
     ),
     submit="Plan the meeting",
     form=_build_plan_form,
 )
 def add_meeting(ctx: Context) -> Reply:
     title = check_session_title(ctx.text("title"))
-    with name_parameter("link"):
-        link_to = check_link(ctx.text("link"))
+    details = read_details(ctx)
     sitting = _read_first_sitting(ctx)
+    with name_parameter("days"):
+        sittings = [repeat_sitting(sitting, day) for day in range(check_days(ctx.text("days"), sitting))]
     starts_at = sitting.starts_at
     if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
         raise Refusal("You can plan at most {count} meetings ahead.", count=MOST_AHEAD)
     key = join_key("single", fold_text(title), starts_at)  # planned twice, it is the same meeting
-    added = ctx.tx.meetings.add(title, starts_at, sitting.ends_at, sitting.zone, key, (sitting,))
-    if link_to and link_to != added.link:
-        with announce_changes(ctx, added):
-            ctx.tx.meetings.set_link(added.id, link_to)
+    added = ctx.tx.meetings.add(title, starts_at, sittings[-1].ends_at, sitting.zone, key, sittings)
+    added = save_details(ctx, added, {name: text for name, text in details.items() if text})
     keep_agenda_open(ctx.tx, added)
     plan_meeting(ctx.tx, added)
     ctx.log("meeting-planned", Key.MEETING.of(added.id), title=ctx.quote(title), at=starts_at.isoformat())
     ctx.propose(
         ctx.speech.words("Plan “{name}”?", name=title),
-        describe_sitting(sitting, ctx.speech),
-        ctx.speech.paragraph(link_to) if link_to else None,
+        *(describe_sitting(planned, ctx.speech) for planned in sittings),
+        *cards.render_details(ctx.tx, added, ctx.speech),
         yes=ctx.speech.words("Plan the meeting"),
     )
     return ctx.done(
@@ -174,15 +173,9 @@ def change_date(ctx: Context) -> Reply:
     )
 
 
-def _find_held_meeting(ctx: Context) -> Meeting:
-    """A meeting that is not cancelled. It may be over, because its votes and minutes follow it."""
-    meeting = find_meeting(ctx)
-    return find_coming_meeting(ctx) if meeting.dropped_at else meeting
-
-
 def _read_saved_phase(ctx: Context) -> Saved:
     ctx.authorise(Action.ADMINISTER)
-    meeting = _find_held_meeting(ctx)
+    meeting = find_held_meeting(ctx)
     phase, _ = _read_phase(ctx)
     return Saved({"when": write_moment(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
 
@@ -214,7 +207,7 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_phase_form,
 )
 def change_phase(ctx: Context) -> Reply:
-    meeting = _find_held_meeting(ctx)
+    meeting = find_held_meeting(ctx)
     phase, when = _read_phase(ctx)
     if not when:
         return Reply(open_form(ctx, ctx.words))
@@ -259,38 +252,6 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
             return phase, ctx.text("when") or " ".join(words[length_of_name:])
     unknown = marked("“{word}” names no phase of a meeting.")
     return ctx.choose("phase", Phase, " ".join(words), unknown), ctx.text("when")
-
-
-def _read_saved_link(ctx: Context) -> Saved:
-    ctx.authorise(Action.ADMINISTER)
-    return Saved({"link": find_coming_meeting(ctx).link})
-
-
-@router.command(
-    "link-meeting",
-    Action.ADMINISTER,
-    hidden=True,
-    summary="Change the link",
-    example="link-meeting 1 link https://meet.example.org/global",
-    params=(_MEETING, _LINK),
-    submit="Save the link",
-    stored=_read_saved_link,
-    form=_build_meeting_form,
-)
-def change_link(ctx: Context) -> Reply:
-    meeting = find_coming_meeting(ctx)
-    with name_parameter("link"):
-        address = check_link(ctx.text("link"))
-    with announce_changes(ctx, meeting):
-        ctx.tx.meetings.set_link(meeting.id, address)
-    ctx.log("meeting-linked", Key.MEETING.of(meeting.id), link=ctx.quote(address))
-    question = ctx.speech.words("Change the link of {meeting}?", meeting=meeting)
-    ctx.propose(question, ctx.speech.paragraph(address), yes=ctx.speech.words("Save the link"))
-    return ctx.done(
-        "Noted",
-        ctx.speech.text("I have saved the link for {meeting}.", meeting=Strong(ctx.speech.title(meeting))),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
-    )
 
 
 @router.command(

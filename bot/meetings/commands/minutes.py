@@ -9,10 +9,9 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.instants import to_local
 from bot.domain.keys import Key
-from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep
 from bot.domain.policy import Action
 from bot.domain.profiles import Body, Kind, Profile
@@ -22,17 +21,27 @@ from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import VoteState
 from bot.elections.stages import say_in_each
 from bot.facts.meetings import read_meeting
-from bot.facts.minutes import has_changed_result, list_awaited_votes, list_minutes_calls, read_minutes_state
-from bot.facts.prompts import replan_prompts
-from bot.meetings.audience import show_to_community
+from bot.facts.minutes import (
+    find_obstacle,
+    has_changed_result,
+    list_awaited_votes,
+    list_minuted_votes,
+    list_minutes_calls,
+    list_votes_to_make_final,
+    needs_new_version,
+    read_minutes_state,
+)
+from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards.minutes_steps import build_step_buttons
 from bot.meetings.cards.minutes_versions import draft_content, read_content
 from bot.meetings.meeting_choice import find_meeting
-from bot.meetings.minutes import draft_minutes
+from bot.meetings.minutes import draft_minutes, publish_minutes
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Actions, Text
+from bot.votes.cards.questions import say_numbered_question
+from bot.votes.finality import make_final
 from bot.votes.opening import open_vote
 
 router = Router()
@@ -158,7 +167,7 @@ def _draft(ctx: Context) -> Reply:
 
 
 def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) -> None:
-    """Refuses to change agreed minutes, unless they `may_follow` a result that has changed.
+    """Refuses to change agreed minutes, unless they `may_follow` a result, decision or note that has changed.
 
     Locks the last call about them until the change is stored.
     """
@@ -171,9 +180,10 @@ def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) 
             number=cards.write_number(ctx.tx, minutes),
             remedy="The next meeting can record a correction.",
         )
-    if state is MinutesState.AGREED and not may_follow:
-        _refuse_changed_result(ctx, minutes)
-    if state is MinutesState.AGREED and not has_changed_result(ctx.tx, minutes):
+    is_outdated = state is MinutesState.AGREED and needs_new_version(ctx.tx, minutes)
+    if is_outdated and not may_follow:
+        raise _build_waiting_refusal(ctx, minutes)
+    if state is MinutesState.AGREED and not is_outdated:
         raise Refusal(
             "It is agreed as it is: version {number}.",
             number=minutes.latest.number,
@@ -188,23 +198,34 @@ def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) 
             ).offer("See the vote", "vote", str(vote.id))
 
 
-def _refuse_changed_result(ctx: Context, minutes: Minutes) -> None:
-    if has_changed_result(ctx.tx, minutes):
-        raise Refusal(
-            "A result has changed since version {number}.",
-            number=minutes.latest.number,
-            remedy="The minutes need a new version.",
-        ).offer("Draft it again", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
-
-
-def _refuse_open_vote(ctx: Context, meeting: Meeting) -> None:
-    for vote in list_awaited_votes(ctx.tx, meeting):
-        raise Refusal(
+def _build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
+    """Says what the minutes wait for, and offers the step that helps."""
+    obstacle = expect(find_obstacle(ctx.tx, minutes))
+    vote = obstacle.vote
+    if vote is None:
+        changed = (
+            marked("A result has changed since version {number}.")
+            if has_changed_result(ctx.tx, minutes)
+            else marked("A decision or a note has changed since version {number}.")
+        )
+        refusal = Refusal(changed, number=minutes.latest.number, remedy="The minutes need a new version.")
+        return refusal.offer("Draft it again", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
+    if vote.result is None:
+        refusal = Refusal(
             "Vote {number} of this meeting is still open. It closes {at}.",
             number=vote.id,
             at=vote.closes_at,
             remedy="The minutes wait for its result.",
-        ).offer("See the vote", "vote", str(vote.id))
+        )
+    else:
+        refusal = Refusal(
+            "The result of vote {number} is not final yet.",
+            number=vote.id,
+            remedy="The minutes wait for that.",
+        )
+    if is_ready_to_certify(ctx.tx, vote):
+        return refusal.offer("Make it final", "certify", str(vote.id))
+    return refusal.offer("See the vote", "vote", str(vote.id))
 
 
 def _circulate(ctx: Context) -> Reply:
@@ -218,7 +239,8 @@ def _circulate(ctx: Context) -> Reply:
             remedy="If you correct it, everybody who can vote gets a message.",
         )
     profile, meeting = _find_profile(ctx), read_meeting(ctx.tx, draft.meeting_id)
-    _refuse_open_vote(ctx, meeting)
+    if list_awaited_votes(ctx.tx, meeting):
+        raise _build_waiting_refusal(ctx, draft)
     draft = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
     question = say_in_each(
         ctx.tx.community.languages, ctx.speeches, lambda speech: cards.write_question(ctx.tx, draft, speech)
@@ -277,16 +299,24 @@ def _publish(ctx: Context) -> Reply:
     if state is not MinutesState.AGREED:
         raise Refusal("It is not agreed yet, so it cannot be published.", remedy="Send it round first.")
     meeting = read_meeting(ctx.tx, agreed.meeting_id)
-    _refuse_open_vote(ctx, meeting)
-    _refuse_changed_result(ctx, agreed)
-    published = ctx.tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
-    key, numbered = Key.MINUTES.of(meeting.id), cards.write_number(ctx.tx, published)
-    ctx.log("note-published", key, number=numbered, hash=published.latest.hash)
-    show_to_community(ctx.tx, key)
-    replan_prompts(ctx.tx)  # for the link to the minutes
+    for vote in list_minuted_votes(ctx.tx, meeting):
+        ctx.tx.votes.lock(vote.id)
+    pending = list_votes_to_make_final(ctx.tx, agreed)
+    for vote in pending:
+        make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
+    if find_obstacle(ctx.tx, agreed):
+        raise _build_waiting_refusal(ctx, agreed)
+    published = publish_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    numbered = cards.write_number(ctx.tx, published)
     ctx.confirm(
         ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
         ctx.speech.text("Published minutes get their number and can no longer change."),
+        *(
+            ctx.speech.text(
+                "This result becomes final too: {vote}", vote=say_numbered_question(vote, ctx.speech)
+            )
+            for vote in pending
+        ),
         yes=ctx.speech.words("Publish the minutes"),
     )
     return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Param, Saved, Takes
@@ -20,7 +21,14 @@ from bot.domain.titled_links import has_title, spell_out
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import read_minutes_state
 from bot.meetings.cards import minutes_persons
-from bot.meetings.cards.minutes_corrections import digest_text, tidy_lines, write_part
+from bot.meetings.cards.minutes_corrections import (
+    digest_text,
+    find_passage,
+    list_lines,
+    tidy_lines,
+    write_part,
+)
+from bot.meetings.cards.minutes_languages import Corrected, correct_part
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
 from bot.meetings.jobs import open_job_form
@@ -53,6 +61,15 @@ _KEYS = (
     replace(MEETING, key=True),
     Param("part", Takes.WORD, "Part", optional=True, key=True, options=offer_names("note part", Part)),
     Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages),
+)
+_YES = "yes"
+_ONLY = Param(
+    "translation",
+    Takes.WORD,
+    "Other languages",
+    optional=True,
+    hint="Without this, I make the same change there.",
+    options=lambda ctx: [(_YES, ctx.speech.words("Leave them: this is a translation"))],
 )
 
 
@@ -132,19 +149,28 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     minutes, content = _find_open_minutes(ctx)
     language = _read_language(ctx)
+    cards = {f"text-{part}": content.part(part, language) for part in Part if f"text-{part}" in values}
+    boxes = tuple(
+        Paragraph(name, card.title, values[name], optional=True, limit=_find_limit(write_part(card)))
+        for name, card in cards.items()
+    )
+    return _build_boxes_form(ctx, minutes, {**values, "language": language}, boxes)
+
+
+def _build_boxes_form(
+    ctx: Context, minutes: Minutes, values: Mapping[str, str], boxes: Sequence[Paragraph]
+) -> Form:
     intro: list[Element] = [
         ctx.muted("Tables stay. Name organisations, not people. “-” restores the draft."),
         link_minutes(minutes.meeting_id, ctx.speech, ctx.url),
     ]
     if read_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
         intro.append(ctx.speech.text("If you correct it, everybody who can vote gets a message."))
-    cards = {f"text-{part}": content.part(part, language) for part in Part if f"text-{part}" in values}
-    boxes = tuple(
-        Paragraph(name, card.title, values[name], optional=True, limit=_find_limit(write_part(card)))
-        for name, card in cards.items()
-    )
-    form = build_form(ctx, replace(ctx.command, params=_KEYS), {**values, "language": language}, tuple(intro))
-    return replace(form, inputs=boxes)
+    params = [param for param in ctx.command.params if param.key]
+    if len(ctx.tx.community.languages) > 1:
+        params.append(_ONLY)
+    form = build_form(ctx, replace(ctx.command, params=tuple(params)), values, tuple(intro))
+    return replace(form, inputs=(*boxes, *form.inputs))
 
 
 @router.command(
@@ -154,7 +180,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     never_asks=True,  # its form says who gets a message
     summary="Correct the minutes",
     example="correct-parts 1",
-    params=(*_KEYS, *(Param(f"text-{part}", Takes.TEXT, "Text", optional=True) for part in Part)),
+    params=(*_KEYS, *(Param(f"text-{part}", Takes.TEXT, "Text", optional=True) for part in Part), _ONLY),
     submit="Save the correction",
     stored=_read_saved,
     form=_build_form,
@@ -171,6 +197,71 @@ def correct_parts(ctx: Context) -> Reply:
         for part, text in sent.items()
         if _is_changed(fields, part, content.part(part, language))
     }
+    return _save_corrections(ctx, minutes, content, language, changes)
+
+
+def _find_passage(ctx: Context, card: Card) -> tuple[str, range]:
+    passage = find_passage(card, ctx.text("number"))
+    if passage is None:
+        refusal = Refusal("The minutes have no item {number}.", number=ctx.text("number"))
+        raise refusal.offer("Read it", "note", ctx.text("meeting"))
+    return passage
+
+
+def _read_saved_passage(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    _, content = _find_open_minutes(ctx)
+    card = content.part(Part.AGENDA, _read_language(ctx))
+    _, places = _find_passage(ctx, card)
+    return Saved({"text": "\n".join(list_lines(card)[places.start : places.stop])})
+
+
+def _build_passage_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not (ctx.text("meeting") and ctx.text("number")):
+        return build_form(ctx, ctx.command, values)
+    minutes, content = _find_open_minutes(ctx)
+    language = _read_language(ctx)
+    heading, _ = _find_passage(ctx, content.part(Part.AGENDA, language))
+    text = values.get("text", "")
+    box = Paragraph("text", heading, text, optional=True, limit=_find_limit(text))
+    return _build_boxes_form(ctx, minutes, {**values, "language": language}, (box,))
+
+
+@router.command(
+    "correct-passage",
+    Action.ADMINISTER,
+    hidden=True,
+    never_asks=True,  # its form says who gets a message
+    summary="Correct an item of the minutes",
+    example="correct-passage 1 2",
+    params=(
+        _KEYS[0],
+        Param("number", Takes.NUMBER, "Item", key=True),
+        _KEYS[2],
+        Param("text", Takes.TEXT, "Text", optional=True),
+        _ONLY,
+    ),
+    title="Correct the minutes",
+    submit="Save the correction",
+    stored=_read_saved_passage,
+    form=_build_passage_form,
+)
+def correct_passage(ctx: Context) -> Reply:
+    """An emptied box strikes the item's text."""
+    if "text" not in ctx.request.args.fields:
+        return Reply(open_form(ctx, ctx.words))
+    minutes, content = _find_open_minutes(ctx)
+    language = _read_language(ctx)
+    card = content.part(Part.AGENDA, language)
+    _, places = _find_passage(ctx, card)
+    own = tidy_lines(ctx.request.args.fields["text"]).splitlines()
+    if own == [AS_DRAFTED]:
+        drafted = content.find_drafted(Part.AGENDA, language)
+        _, drafted_places = _find_passage(ctx, drafted)
+        own = list_lines(drafted)[drafted_places.start : drafted_places.stop]
+    lines = list_lines(card)
+    text = "\n".join([*lines[: places.start], *own, *lines[places.stop :]])
+    changes = {Part.AGENDA: text} if text != write_part(card) else {}
     return _save_corrections(ctx, minutes, content, language, changes)
 
 
@@ -199,34 +290,53 @@ def _save_corrections(
     if not changes:
         raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
     too_long = phrase("The text is too long: {length} characters of {limit}.")
-    corrections = dict(content.corrections)
-    for part, text in changes.items():
-        drafted = write_part(replace(content, corrections={}).part(part, language))
-        corrections[part, language] = check_length(text, _find_limit(drafted), too_long)
     before = content
-    content = replace(content, corrections={k: text for k, text in corrections.items() if text != AS_DRAFTED})
+    done = Corrected(content)
+    for part, text in changes.items():
+        checked = check_length(text, _find_limit(write_part(content.find_drafted(part, language))), too_long)
+        own = None if checked == AS_DRAFTED else tidy_lines(checked)
+        done = correct_part(done, part, language, own, is_translation=ctx.text(_ONLY.name) == _YES)
+    content = done.content
     corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
     new_text: list[Element] = []
-    if ctx.text("text"):  # a typed correction is shown as it reads now
+    if ctx.text("text") and ctx.text("part"):  # a typed correction is shown as it reads now
         card = content.part(next(iter(changes)), language)
         new_text = [
             ctx.speech.paragraph(card.title, style=Style.HEADING),
             *minutes_persons.name_persons(ctx.tx, card.body),
         ]
     others = {code: name for code, name in list_languages(ctx) if code != language}
-    rest, number = ", ".join(others.values()), str(minutes.meeting_id)
+    number = str(minutes.meeting_id)
     return ctx.done(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=corrected.latest.number),
         *new_text,
         _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
-        ctx.muted("It says the same as before in: {languages}.", languages=rest) if rest else None,
+        *_say_other_languages(ctx, before, done, others),
         ctx.button("Read it", "note", number),
         *(
             ctx.button("Correct: {name}", "correct", number, min(changes).value, code, name=name)
             for code, name in others.items()
+            if code in done.untranslated | done.left_out
         ),
     )
+
+
+def _say_other_languages(
+    ctx: Context, before: Content, done: Corrected, others: Mapping[str, str]
+) -> Iterator[Text]:
+    names: dict[str, list[str]] = defaultdict(list)
+    for code, name in others.items():
+        if all(before.part(part, code) == done.content.part(part, code) for part in Part):
+            names[marked("It says the same as before in: {languages}.")].append(name)
+        elif code in done.untranslated:
+            names[marked("I put your words, untranslated, into: {languages}.")].append(name)
+        elif code in done.left_out:
+            names[marked("I could make only some of your changes in: {languages}.")].append(name)
+        else:
+            names[marked("I made the same change in: {languages}.")].append(name)
+    for sentence, languages in names.items():
+        yield ctx.speech.text(sentence, languages=", ".join(languages))
 
 
 def _name_lost_links(ctx: Context, parts: Iterable[tuple[Card, Card]]) -> Text | None:

@@ -34,14 +34,14 @@ router = Router()
 def _list_sessions(ctx: Context) -> list[tuple[str, str]]:
     """The sessions of the given meeting, or else of all coming ones."""
     return [
-        (str(session.id), _name_with_day(ctx, session, number))
+        (str(session.id), name_with_day(ctx, session, number))
         for meeting in ctx.tx.meetings.upcoming()
         if ctx.number("meeting") in (0, meeting.id)
         for number, session in number_sessions(ctx.tx, meeting)
     ]
 
 
-def _name_with_day(ctx: Context, session: Session, number: int) -> str:
+def name_with_day(ctx: Context, session: Session, number: int) -> str:
     day = to_local(session.starts_at, session.sitting.zone).date()
     return f"{cards.name_session(session, number, ctx.speech)} · {ctx.speech.weekday(day)}"
 
@@ -76,6 +76,9 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     meeting = find_coming_meeting(ctx)
     shown = {"zone": meeting.zone, **values, "meeting": str(meeting.id)}
+    if not shown.get("date"):
+        usual = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
+        shown["date"] = write_period(usual.starts_at, usual.ends_at, meeting.zone)
     note = ctx.speech.paragraph(f"{ctx.speech.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.speech))
     change = ctx.button("Change a session", "change-session", str(meeting.id), form=True)
     return replace(_build_fields(ctx, meeting, shown, note), others=(change,))

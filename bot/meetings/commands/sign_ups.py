@@ -179,7 +179,7 @@ def _store_answer(ctx: Context, meeting: Meeting, organisation: Organisation, ho
     else:
         is_changed = registration is None and _has_everybody_declined(ctx, organisation, set(answers))
     if is_changed:
-        _register(ctx, meeting, organisation, together)
+        register_organisation(ctx, meeting, organisation, together)
     else:
         renew_requests(ctx.tx, REGISTRATION, meeting.id, {ctx.member.id})
     follow_answer(ctx.tx, meeting, ctx.member)
@@ -191,7 +191,9 @@ def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: 
     return (people.intersection(_list_voters(ctx, organisation)) or people) <= declined
 
 
-def _register(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
+def register_organisation(
+    ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance
+) -> None:
     ctx.tx.sign_ups.register(meeting.id, organisation.id, how, ctx.member.id)
     ctx.log("registered", Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value)
     asked = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
@@ -245,7 +247,7 @@ def sign_off(ctx: Context) -> Reply:
     attendees = list_attendees(ctx.tx, meeting, organisation.id)
     for member_id in attendees:
         ctx.tx.sign_ups.answer(meeting.id, organisation.id, Attendance.NO, member_id)
-    _register(ctx, meeting, organisation, Attendance.NO)
+    register_organisation(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
         tell(ctx.tx, join_key("signed-off", ctx.request_key), SIGNED_OFF, meeting.id, readers)

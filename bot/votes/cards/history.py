@@ -119,6 +119,8 @@ def _render_step(
     tx: Transaction, vote: Vote, step: history.Step, names: dict[str, str], speech: Speech
 ) -> Text:
     who: Spans = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
+    if step.member_id is None and step.kind in (history.StepKind.OPENED, history.StepKind.CERTIFIED):
+        who = speech.say("by Plenary")
     if vote.rule.personal and who == (names.get(step.unit),):
         who = ()  # the step itself names them
     what = speech.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))

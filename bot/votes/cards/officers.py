@@ -202,3 +202,18 @@ def render_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
         return None
     result = speech.paragraph(*say_outcome(tx, vote, speech)) if vote.state in COUNTED_STATES else None
     return speech.card(name_question(vote.rule, speech), result, build_details_button(vote, speech))
+
+
+def render_not_opened(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None or vote.state is not VoteState.DRAFT:
+        return None
+    return speech.card(
+        speech.words("I could not open vote {number}", number=vote.id),
+        speech.paragraph(name_question(vote.rule, speech)),
+        speech.text("Open it yourself. If it still cannot open, I tell you why."),
+        speech.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY),
+        speech.button("See the draft", "drafts", str(vote.id)),
+    )

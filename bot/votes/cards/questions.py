@@ -95,10 +95,14 @@ def name_vote_with_group(tx: Transaction, vote: Vote, speech: Speech) -> str:
     return speech.words("{vote}: {group}", vote=name_vote(vote, speech), group=group)
 
 
-def render_context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tuple[Element, ...]:
+def render_context(
+    tx: Transaction, vote: Vote, speech: Speech, url: str, *, is_request: bool = False
+) -> tuple[Element, ...]:
+    render_subject = endorsements.render_asker if is_request else endorsements.render_subject
+    subject = render_subject(tx, vote, speech, url)
     return (
         *render_link(choose_name(vote.rule.question, speech.language), speech),
-        *endorsements.render_subject(tx, vote, speech, url)[:1],
+        *subject[:1],
         *render_excerpt(tx, vote, speech, url),
         *endorsements.link_circulated_minutes(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),

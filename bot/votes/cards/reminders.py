@@ -15,6 +15,7 @@ from bot.domain.prompts.prompts import (
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
+from bot.facts.hall import is_show_of_hands
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, join_sentences
@@ -63,7 +64,7 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
 
 
 def _is_last(tx: Transaction, vote: Vote, prompt: Prompt, member: Member) -> bool:
-    if vote.opened_at is None:
+    if vote.opened_at is None or is_show_of_hands(tx, vote):
         return False
     deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
     planned = [

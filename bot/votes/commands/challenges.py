@@ -12,16 +12,17 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import history
 from bot.domain.votes.votes import Unit, Vote, VoteState
-from bot.facts.prompts import renew_requests
-from bot.facts.votes import lock_vote, read_vote
+from bot.facts.routine import wake_routine
+from bot.facts.votes import lock_vote
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes import officers, prompts
 from bot.votes.cards.questions import quote_question
 from bot.votes.choosers import choose_vote
-from bot.votes.closing import announce, finalise, void_vote
+from bot.votes.closing import announce, void_vote
 from bot.votes.commands.closing import REASON
 from bot.votes.commands.votes import show_outcome
+from bot.votes.finality import make_final
 from bot.votes.lookup import find_vote
 
 router = Router()
@@ -51,6 +52,7 @@ def challenge(ctx: Context) -> Reply:
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, officers.list_judges(ctx.tx, vote), unit.id)
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, readers, unit.id)
+    wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",
@@ -175,14 +177,7 @@ def certify(ctx: Context) -> Reply:
         ctx.speech.text("A final result can no longer be challenged or changed."),
         yes=ctx.speech.words("Make it final"),
     )
-    ctx.tx.votes.set_state(vote.id, VoteState.CERTIFIED)
-    ctx.tx.vote_history.add_step(vote.id, history.StepKind.CERTIFIED, ctx.member.id)
-    ctx.tx.timers.cancel(Key.VOTE.of(vote.id, "certify"))
-    ctx.log("vote-certified", Key.VOTE.of(vote.id))
-    renew_requests(ctx.tx, prompts.CERTIFY, vote.id)
-    certified = read_vote(ctx.tx, vote.id)
-    announce(ctx.tx, certified, ctx.after)
-    finalise(ctx.tx, certified, ctx.seals, ctx.after)
+    make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
     return show_outcome(ctx, vote)
 
 

@@ -14,6 +14,8 @@ from bot.commands.values import read_move
 from bot.domain.expecting import expect
 from bot.domain.instants import is_by, shift, write_moment
 from bot.domain.keys import Key, join_key
+from bot.domain.meetings.agenda import ItemState
+from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
@@ -25,6 +27,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.prompts import tell
+from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form
@@ -34,9 +37,9 @@ from bot.votes.cards.ballots import render_options
 from bot.votes.choosers import choose_vote
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
-from bot.votes.drafting import create_draft, list_drafts, plan_draft, preview_draft
+from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draft, plan_draft, preview_draft
 from bot.votes.endorsements import PARAMS
-from bot.votes.lookup import authorise_vote, can_be_handed_in, find_visible_vote, find_vote
+from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
 from bot.votes.options import build_options, limit_to_one_answer, read_option_names, read_seats
 from bot.votes.prompts import SUGGESTED
@@ -178,8 +181,17 @@ def redraft(ctx: Context) -> Reply:
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
+    _ask_to_accept_again(ctx, vote)
     ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=plan.rule.code())
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
+
+
+def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
+    """Plenary opens only a text that the secretariat has accepted."""
+    if ctx.is_allowed(Action.OPEN_PLENARY_VOTE) or not will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
+        return
+    item = expect(find_vote_item(list(ctx.tx.agenda.of_meeting(expect(vote.meeting_id))), vote))
+    ctx.tx.agenda.change(item.id, state=ItemState.PROPOSED.value)
 
 
 def _refuse_rerun(ctx: Context, vote: Vote) -> None:
@@ -211,15 +223,17 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
 def hand_in(ctx: Context) -> Reply:
     """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
     vote = _lock_draft(ctx)
-    if not (can_be_handed_in(ctx.tx, vote) or was_on_agenda(ctx.tx, vote)):
+    if not (may_hand_in(ctx, vote) or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
             "Draft {number} cannot go on an agenda: it is for no meeting, or the agenda is closed.",
             number=vote.id,
         ).offer("See the draft", "drafts", str(vote.id))
-    put_on_agenda(ctx.tx, vote)
+    put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     meeting_id = expect(vote.meeting_id)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
+    if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
+        return ctx.show(name_draft(ctx.tx, vote, ctx.speech), questions.quote_question(vote, ctx.speech))
     return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
 
 

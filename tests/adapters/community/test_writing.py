@@ -211,6 +211,7 @@ def communities(draw: st.DrawFn) -> Community:
         names=draw(names(languages)),
         languages=tuple(languages),
         zone=draw(zones),
+        runs_itself=draw(st.booleans()),
         operator=draw(names(languages)),
         kinds=tuple(
             OrganisationKind(kind, draw(names(languages, kind)), votes=draw(st.booleans())) for kind in KINDS

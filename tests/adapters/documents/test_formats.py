@@ -145,7 +145,7 @@ def test_docx_holds_every_text_as_it_is(hostile: str) -> None:
 
     printable = re.sub("[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufffe]", "", hostile)
     printable = re.sub("\r\n|[\v\f\x85\u2028]", "\n", printable)
-    title, text, *_ = paragraphs(whole)
+    _label, title, text, *_ = paragraphs(whole)
     assert (title, text) == (printable, f"x{printable}")
     assert docx.Document(BytesIO(whole)).tables[0].cell(1, 0).text == printable
 

@@ -62,7 +62,7 @@ def test_word_has_the_heading_the_table_and_boxes_without_bullets() -> None:
     opened = docx.Document(BytesIO(word.write(make_document(REPORT))))
 
     (table,) = opened.tables
-    _, heading, _, *items = opened.paragraphs
+    _label, _title, heading, _gap, *items = opened.paragraphs
     assert (heading.text, heading.runs[0].bold) == ("Stock", True)
     assert [[cell.text for cell in row.cells] for row in table.rows] == [
         ["Depot", "Tents"], ["Goma", "120"], ["Dakar", ""],

@@ -99,28 +99,31 @@ def test_the_files_have_headings_and_links_in_the_language_of_the_reader(site: W
 def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site: Website) -> None:
     secretary = site.member("Ingrid Solberg")
     page = secretary.get(PAGE)
-    assert list_filled(page) == ["Remind them now"]
-    assert "What Plenary will send" in page.text
-    assert "What Plenary will send" not in site.member("Omar Haddad").get(PAGE).text
+    assert list_filled(page) == ["Remind them"]
+    assert "What Plenary will do" in page.text
+    assert "What Plenary will do" not in site.member("Omar Haddad").get(PAGE).text
 
     hand_in_reports(site)
-    assert list_filled(secretary.get(PAGE)) == ["Accept all"]
-    secretary.press(secretary.get(PAGE), "Accept all")
-    assert list_filled(secretary.get(PAGE)) == ["Remind them now"]
+    site.member("Lucia Ferrante").says("item “Customs delays”")
+    assert list_filled(secretary.get(PAGE)) == ["Add it"]
+    secretary.press(secretary.get(PAGE), "Add it")
+    assert list_filled(secretary.get(PAGE)) == ["Give a role"]
     assert "have not said if they come" in secretary.get(PAGE).text
-    assert "The agenda is changed" in secretary.press(secretary.get(PAGE), "Down").text
+    moved = secretary.press(secretary.get(PAGE), "↓").form("rows").fields
+    assert [title for name, title in moved.items() if name[1:].isdecimal() and name[0] == "t"][1].startswith(
+        "Opening"
+    )
     assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
 
     site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
     site.wait(site.duties.tick())
     site.clock.step(site.clock.now() + timedelta(days=3))
     site.wait(site.duties.tick())
-    assert "1 vote is still open" in secretary.get(PAGE).text
     assert "Send it round" not in secretary.get(PAGE).text
 
     site.clock.step(site.clock.now() + timedelta(days=3))
     site.wait(site.duties.tick())
-    secretary.press(secretary.get(PAGE), "Draft the minutes")
+    secretary.press(secretary.get(PAGE), "Write the draft")
     assert list_filled(secretary.get(PAGE)) == ["Send it round"]
 
 
@@ -137,10 +140,10 @@ def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> N
 
     site.run(close)
     site.clock.step(vote.opens_at + vote.rule.challenge + timedelta(hours=1))
-    assert "Make it final" in secretary.get(PAGE).text
+    assert f"Make vote {vote.id} final" in secretary.get(PAGE).text
 
     site.run(
         lambda tx: tx.vote_history.add_step(vote.id, StepKind.CHALLENGED, vote.mover_id, "o1", "Too short.")
     )
 
-    assert "Make it final" not in secretary.get(PAGE).text
+    assert f"Make vote {vote.id} final" not in secretary.get(PAGE).text

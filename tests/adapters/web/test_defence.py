@@ -243,10 +243,10 @@ def test_a_page_waits_for_a_busy_store(site: Website, monkeypatch: pytest.Monkey
     built = home.build_home
     busy = [Overloaded, Overloaded]
 
-    def built_later(*args: Any) -> Any:
+    def built_later(*args: Any, **named: Any) -> Any:
         if busy:
             raise busy.pop()
-        return built(*args)
+        return built(*args, **named)
 
     monkeypatch.setattr("adapters.web.pages.home.build_home", built_later)
 

@@ -9,7 +9,25 @@ from playwright.sync_api import Browser
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import NUMBER, PAGE, Website
 from tests.adapters.web.story import CAST
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
+
+
+def test_one_of_400_organisations_walks_in_and_is_marked_from_a_light_page(hall: Website) -> None:
+    names = [f"Zone {number:03} Humanitarian Logistics Association" for number in range(400)]
+    last = hall.run(lambda tx: [tx.organisations.add(name, "ngo", votes=True) for name in names])[-1]
+    secretary = hall.member("Ingrid Solberg")
+
+    first_part = secretary.press(secretary.get(PAGE), "Mark who is there")
+    last_part = secretary.press(first_part, find_in(first_part.text, r"(Zone \d+ Hum – Zone 399 Hum)"))
+    form = last_part.form("form")
+    fields = {name: value for name, value in form.fields.items() if not name.startswith("tick-")}
+    answer = secretary.post(form.action, fields | {"tick-1-called": f"#{last.id}", "field-how": "in"})
+
+    assert len(first_part.html.encode()) < 50_000
+    assert names[-1] in last_part.text
+    assert f"Marked as in the room: {names[-1]}" in answer.text
+    assert hall.run(lambda tx: tx.sign_ups.registration(NUMBER, last.id)) is not None
 
 
 def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: Website) -> None:
@@ -22,7 +40,7 @@ def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: We
     helena.press(helena.get(PAGE), "Next item")
     page = omar.get(PAGE)
 
-    assert "Report of Strategic Advisory Group Next: Report of Service Provision" in page.text
+    assert "Opening and adoption of the agenda Next: Report of Strategic Advisory Group" in page.text
     assert "1 of 6 voting organisations is here 3 more are needed to decide." in page.text
     assert "you are checked in, in the room" in page.text
     (vote,) = (a for a in page.elements.of("a") if "primary" in a.get("class", ""))
@@ -92,7 +110,7 @@ def test_an_open_page_follows_the_room_by_itself(hall: Website, chromium: Browse
         helena = hall.member("Helena Brandt")
         helena.press(helena.get(PAGE), "Next item")
         hall.wait(hall.duties.tick())
-        page.locator("h1", has_text="Report of Strategic Advisory Group").wait_for()
+        page.locator("h1", has_text="Opening and adoption of the agenda").wait_for()
 
         page.get_by_role("link", name="Vote now").first.focus()  # an element with the focus does not change
         helena.says("item 2 now")
@@ -116,7 +134,7 @@ def test_a_page_that_is_cut_off_says_so_and_comes_back(hall: Website, chromium: 
         helena.press(helena.get(PAGE), "Next item")
         member.set_offline(False)
         until(lambda: page.clock.run_for(20_000) or page.locator("#stale").is_hidden())
-        page.locator("h1", has_text="Report of Strategic Advisory Group").wait_for()
+        page.locator("h1", has_text="Opening and adoption of the agenda").wait_for()
 
 
 def test_the_screen_fits_its_wall_and_renews_itself_without_scripts(hall: Website, chromium: Browser) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 from pathlib import Path
 
@@ -58,10 +59,10 @@ def test_an_answer_leads_back_to_what_waits_once(site: Website) -> None:
 
 def test_the_chats_start_and_the_page_agree_on_whether_anything_waits(site: Website) -> None:
     ingrid = site.member("Ingrid Solberg")
-    assert heading(ingrid) == "5 things to do"
     said = ingrid.says("home").text
-    assert "Nothing to do" not in said
-    assert "5 things for the secretariat" in said
+    counts = re.findall(r"(\d+) things? (?:for the secretariat|to do)", said)
+    assert "things for the secretariat" in said
+    assert heading(ingrid) == f"{sum(map(int, counts))} things to do"
 
 
 def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:

@@ -23,6 +23,7 @@ def calendar(page: Page) -> list[vobject.base.Component]:
 def link_and_site(site: Website) -> None:
     def set_up(tx) -> None:  # type: ignore[no-untyped-def]
         tx.meetings.set_link(1, "https://meet.test/secret")
+        tx.meetings.set_chair(1, CAST[1].name)
         tx.sites.set(1, "Rome", "Europe/Rome")
 
     site.run(set_up)
@@ -42,6 +43,16 @@ def test_the_public_page_shows_every_room_in_words_and_no_person(site: Website) 
         assert persona.name not in page.text
         assert persona.organisation not in page.text
     assert all(svg.get("aria-hidden") == "true" for svg in page.elements.of("svg"))
+
+
+def test_the_heading_says_where_the_meeting_is_and_who_chairs_it(site: Website) -> None:
+    link_and_site(site)
+    secretary = site.member("Ingrid Solberg")
+
+    page = secretary.get("/meetings/1")
+
+    assert f"· Rome and online · chaired by {CAST[1].name}" in page.text
+    assert secretary.press(page, "Change").form("form").fields["field-chair"] == CAST[1].name
 
 
 def test_a_member_sees_the_link_and_names_and_registers(site: Website) -> None:

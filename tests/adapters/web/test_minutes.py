@@ -177,13 +177,13 @@ def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None
     ingrid.says(f"decide {number} “We meet in Nairobi.”")
 
     page = ingrid.get(address(site))
-    assert "Decided We meet in Nairobi. Agreed in the room" in page.text
+    assert "We meet in Nairobi. Agreed in the room" in page.text
     assert "Elections" not in page.text
     assert page.html.count('class="primary"') == 1
     box = page.form("field-text")
     page = ingrid.post(box.action, box.fields | {"field-text": "Prices have doubled."})
 
-    assert "<h1>Minutes</h1>" in page.html
+    assert ">Minutes: Dakar</h1>" in page.html
     assert page.form("field-text").fields["field-text"].strip() == "Prices have doubled."
     assert "Prices have doubled." in ingrid.get(f"{address(site)}/members.en.md").body.decode()
     assert "<textarea" not in site.member(AUTHOR).get(address(site)).html

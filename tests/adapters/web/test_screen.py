@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import segno
 
+from bot.domain.meetings.agenda import Source, SourceKind
 from bot.domain.profiles import Secrecy
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
@@ -63,6 +64,37 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     assert "Two seats are vacant." in secretary.get(SCREEN).text
     hall.clock.step(hall.clock.now() + timedelta(minutes=8, seconds=30))
     assert "1 minute over" in secretary.get(SCREEN).text
+
+
+def test_the_night_does_not_count_against_the_last_item_of_a_day(hall: Website) -> None:
+    for line in ("item 1 lasts 20", "item 1 now"):
+        hall.member("Ingrid Solberg").says(line)
+    now, day, quarter = hall.clock.now(), timedelta(days=1), timedelta(minutes=15)
+
+    def plan_two_days(tx: Transaction) -> None:
+        first, *others = tx.sessions.of_meeting(NUMBER)
+        tx.sessions.change(first, replace(first.sitting, ends_at=now + quarter))
+        for other in others:
+            tx.sessions.drop(other)
+        tx.sessions.add(NUMBER, replace(first.sitting, starts_at=now + day, ends_at=now + day + quarter))
+
+    hall.run(plan_two_days)
+    hall.clock.step(now + day)
+
+    assert "5 minutes left" in hall.member("Ingrid Solberg").get(SCREEN).text
+
+
+def test_a_show_of_hands_comes_before_the_vote_of_the_current_item(hall: Website) -> None:
+    secretary = hall.member("Ingrid Solberg")
+    (motion,) = hall.run(lambda tx: [vote.id for vote in tx.votes.of_meeting(NUMBER)])
+    source = Source(SourceKind.VOTE, motion)
+    (item,) = hall.run(lambda tx: [item for item in tx.agenda.of_meeting(NUMBER) if item.source == source])
+    secretary.says(f"item {item.id} now")
+    assert f"/votes/{motion}" in secretary.get(SCREEN).text
+
+    hands, _ = ask_room(hall)
+
+    assert f"/votes/{hands}" in secretary.get(SCREEN).text
 
 
 def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: Website) -> None:

@@ -34,7 +34,6 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     fill(secretary, press("Add the link"), link="https://meet.test/1")
     draft = fill(secretary, press("Prepare a vote"), group="global-meeting", question="Meet in Nairobi?")
     secretary.press(draft, "Put it on the agenda")
-    press("Accept all")
     question = press("Close the agenda")
     assert "I then send the briefing" in question.text  # to the delegates, although nobody has signed up
     secretary.press(question, "Close the agenda")
@@ -42,15 +41,16 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
 
     secretary = wait(site, hours=120, minutes=5)
     press("Next item")
-    fill(secretary, press("Record a decision"), meeting=str(meeting.id), text="We meet again in May.")
-    secretary.press(press("See the draft"), "Open the vote")
+    fill(secretary, press("Record a decision"), text="We meet again in May.")
+    press("Meet in Nairobi?")
+    press("Open the vote")
     (vote,) = site.run(lambda tx: tx.votes.of_meeting(meeting.id))
     site.member(DELEGATE).says(f"vote {vote.id} yes")
 
     wait(site, days=6)
     secretary = wait(site, days=6)
-    assert "Decided" in secretary.press(press("Make it final"), "Make it final").text
-    press("Draft the minutes")
+    assert "Decided" in secretary.press(press(f"Make vote {vote.id} final"), "Make it final").text
+    press("Write the draft")
     secretary.press(press("Send it round"), "Send them round")
     secretary = wait(site, days=11)
     secretary.press(press("Publish"), "Publish the minutes")
@@ -90,3 +90,23 @@ def test_buttons_create_rename_and_close_a_group(site: Website) -> None:
     secretary.press(question, "Close the group")
 
     assert "Aircraft Closed" in secretary.get("/groups/drones").text
+
+
+def test_home_secretariat_and_meeting_show_a_task_once_and_in_the_same_words(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    site.member(DELEGATE).says("item “Customs delays”")
+
+    pages = [secretary.get(path) for path in ("/chat", "/desk", "/meetings/2")]
+
+    assert [page.text.count("proposes “Customs delays” Add it Decline") for page in pages] == [1, 1, 1]
+    assert all("Reports due" in page.text for page in pages[1:])
+
+
+def test_one_press_declines_a_proposal(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    site.member(DELEGATE).says("item “Customs delays”")
+    before = secretary.get("/desk").text.count(" proposes “")
+
+    secretary.press(secretary.get("/desk"), "Decline")
+
+    assert secretary.get("/desk").text.count(" proposes “") == before - 1

@@ -18,7 +18,6 @@ from bot.domain.meetings.attendance import (
     list_people_present,
     list_present,
     list_to_call,
-    list_unmarked,
 )
 from bot.domain.meetings.meetings import Attendance, Registration
 
@@ -100,8 +99,6 @@ def test_the_roll_is_called_of_those_who_come_and_of_whoever_was_marked_all_the_
 
     assert list_coming(said) == (1, 2)
     assert list_to_call(said, marks, 1) == {1, 2, 4}
-    assert list_unmarked(said, marks, 1) == (2,)
-    assert list_unmarked(said, marks, 2) == (1, 2)
 
 
 def test_the_record_says_absent_only_of_whoever_was_called_and_did_not_vote_there() -> None:

@@ -1,0 +1,180 @@
+"""The form in which the secretariat changes an agenda: its sessions, their items, and empty rows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from adapters.text.times import format_weekday
+from adapters.web.visits import Content, Visit
+from bot.domain.community import GroupKind
+from bot.domain.expecting import expect
+from bot.domain.instants import to_local
+from bot.domain.meetings.agenda import Item, SourceKind, count_free_minutes
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.routine import Routine
+from bot.domain.meetings.sessions import Session
+from bot.domain.refusal import Refusal
+from bot.domain.votes.votes import UNOPENED_STATES, VoteState
+from bot.facts.agenda import can_describe, find_timetable, read_background
+from bot.facts.meetings import is_next_meeting
+from bot.facts.routine import will_plenary_take
+from bot.facts.votes import read_vote
+from bot.groups.cards.reports import name_state
+from bot.meetings.agenda_edits import NEW_MINUTES, list_new_rows, read_edits, write_rows, write_title
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.requests import VALUES
+from bot.views import Spans, join_sentences
+
+EMPTY_ROWS = 24
+"""Shared among the sessions, so that the page stays small."""
+MOST_EMPTY_ROWS = 8
+"""In one session."""
+_TONES = {"on-track": "good", "needs-help": "soon", "stalled": "wrong"}
+
+
+@dataclass(frozen=True, slots=True)
+class Unsaved:
+    """A form that was not saved. `reason` is shown if no input is at fault."""
+
+    fields: Mapping[str, str] = field(default_factory=dict)
+    reason: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class State:
+    """The line below an item's title."""
+
+    badge: str
+    tone: str = ""
+    note: str = ""
+    link: str = ""
+    address: str = ""
+
+
+def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsaved | None) -> Content:
+    speech, typed = visit.speech, unsaved.fields if unsaved else {}
+    starts = dict(find_timetable(tx, meeting))
+    items, sessions = list(starts), tx.sessions.of_meeting(meeting.id)
+    titles = {item: write_title(tx, item, speech) for item in items}
+    edits = read_edits(tx, items, typed, speech)
+    faults = {name: _explain(refusal, speech) for name, refusal in edits.faults.items()}
+    values = {name: typed[name] for name in edits.touched}
+    moved = next((item.id for item in items if typed.get(f"p{item.id}")), None)
+    focus = f"more-{moved}" if moved else visit.query.get("focus", "")
+
+    def build_row(item: Item) -> Content:
+        is_open = focus == f"more-{item.id}"
+        return {
+            "key": item.id,
+            "at": _format_hour(at, visit) if (at := starts[item]) else "",
+            "title": values.get(f"t{item.id}", titles[item]),
+            "minutes": values.get(f"m{item.id}", item.minutes or ""),
+            "state": _find_state(tx, meeting, item, speech),
+            "is_waiting": item.is_waiting,
+            "papers": len(read_background(tx, item).papers),
+            "is_open": is_open,
+            "place": typed.get(f"p{item.id}", ""),
+            "can_describe": is_open and can_describe(tx, visit.find_asker(tx), item),
+        }
+
+    new_rows = _list_new_rows(sessions, typed)
+    keys = {str(item.id) for item in items} | {key for _, key in list_new_rows(typed)}
+    return {
+        "rows": write_rows(titles),
+        "sessions": [
+            {
+                "id": session.id,
+                "name": _name_session(session, visit),
+                "rows": [build_row(item) for item in items if item.session_id == session.id],
+                "new": new_rows[session.id],
+                "free": count_free_minutes(items, session),
+            }
+            for session in sessions
+        ],
+        "faults": faults,
+        "lost": list(dict.fromkeys(fault for name, fault in faults.items() if name[1:] not in keys)),
+        "unsaved": unsaved,
+        "focus": "" if unsaved else focus,
+        "new_minutes": NEW_MINUTES,
+        "by_name": VALUES,
+        "plenary": tx.groups.plenary.slug,
+    }
+
+
+def _list_new_rows(sessions: Sequence[Session], typed: Mapping[str, str]) -> dict[int, list[Content]]:
+    """The typed and then the empty rows of each session. Those of a cancelled session join the last one."""
+    rows: dict[int, list[Content]] = {session.id: [] for session in sessions}
+    taken = set()
+    for session_id, key in list_new_rows(typed):
+        row = {"key": key, "title": typed[f"t{key}"], "minutes": typed.get(f"m{key}", "")}
+        rows.get(session_id, rows[sessions[-1].id]).append(row)
+        taken.add(key)
+    count = max(min(EMPTY_ROWS // len(sessions), MOST_EMPTY_ROWS), 1)
+    for session in sessions:
+        keys = (f"{session.id}-{number}" for number in range(count + len(taken)))
+        free = [key for key in keys if key not in taken][:count]
+        rows[session.id] += [{"key": key, "title": "", "minutes": ""} for key in free]
+    return rows
+
+
+def _explain(refusal: Refusal, speech: Speech) -> Spans:
+    remedy = speech.phrase(refusal.remedy) if refusal.remedy else ()
+    return join_sentences(speech.phrase(refusal.phrase), remedy)
+
+
+def _format_hour(at: datetime, visit: Visit) -> str:
+    return f"{to_local(at, visit.zone):%H:%M}"
+
+
+def _name_session(session: Session, visit: Visit) -> str:
+    when = visit.speech.words(
+        "{day}, {start} to {end}",
+        day=format_weekday(session.starts_at, visit.zone, visit.speech.language),
+        start=_format_hour(session.starts_at, visit),
+        end=_format_hour(session.ends_at, visit),
+    )
+    return " · ".join(filter(None, (session.sitting.title, when)))
+
+
+def _find_state(tx: Transaction, meeting: Meeting, item: Item, speech: Speech) -> State | None:
+    if item.is_waiting:
+        proposer = tx.people.member(item.member_id).name if item.member_id else ""
+        return State(speech.words("Proposed"), "soon", proposer)
+    if item.source_kind is SourceKind.GROUP:
+        return _describe_report(tx, meeting, expect(item.source).id, speech)
+    if item.source_kind is SourceKind.VOTE:
+        return _describe_vote(tx, expect(item.source).id, speech)
+    return None
+
+
+def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, speech: Speech) -> State | None:
+    group, report = tx.groups.get(group_id), tx.updates.find_report(group_id, meeting.id)
+    if report:
+        label = name_state(report.state, speech) if report.state else speech.words("Handed in")
+        address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
+        return State(label, _TONES.get(report.state or "", ""), link=speech.words("Read it"), address=address)
+    if group.kind is not GroupKind.WORKING:
+        return None
+    has_draft = tx.report_drafts.get(group_id, meeting.id) is not None
+    label = speech.words("Draft") if has_draft else speech.words("No report yet")
+    if not is_next_meeting(tx, meeting.starts_at):
+        return State(label)
+    return State(label, link=speech.words("Enter it"), address=f"/groups/{group.slug}/report")
+
+
+def _describe_vote(tx: Transaction, vote_id: int, speech: Speech) -> State:
+    vote, label = read_vote(tx, vote_id), speech.words("Vote")
+    if vote.state not in UNOPENED_STATES:
+        return State(label, "info", link=speech.words("See the vote"), address=f"/votes/{vote.id}")
+    if vote.state is VoteState.SCHEDULED:
+        return State(label, "info", speech.words("opens with the meeting"))
+    if not will_plenary_take(tx, Routine.OPEN, vote.id):
+        note = speech.words("the chair or the secretariat opens it")
+    elif vote.opens_at:
+        note = speech.words("opens with the meeting")
+    else:
+        note = speech.words("opens at this item")
+    return State(label, "info", note, speech.words("See the draft"), f"/drafts/{vote.id}")

@@ -1,0 +1,194 @@
+"""The chair's desk: what the chair and the secretaries see on a meeting's page while it takes place."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall, may_lead
+from adapters.web.parts.vote_panel import build_panel
+from adapters.web.visits import Content, Visit
+from bot.domain.expecting import expect
+from bot.domain.instants import to_local
+from bot.domain.meetings.agenda import Item, Progress, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.spelling import hash_text
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts.agenda import find_timetable
+from bot.facts.hall import find_hands_profile, is_complete
+from bot.facts.proceedings import Proceedings, read_proceedings
+from bot.facts.votes import list_open_votes
+from bot.meetings.cards.actions import render_action
+from bot.meetings.cards.agenda import name_item
+from bot.meetings.cards.decisions import render_text
+from bot.meetings.cards.sign_ups import render_participation
+from bot.ports import Transaction
+from bot.views import Actions, Button, Element
+from bot.votes.cards.questions import say_question
+from bot.votes.cards.results import say_outcome
+
+MARK = ".desk"
+"""Ends the fingerprint of a desk."""
+MOST_OTHER_VOTES = 3
+"""Open votes of other items that the desk shows."""
+
+Row = tuple[str, str, Element, Button | None]
+"""Something that is recorded under an item: its label, the label's tone, its text, and how to change it."""
+
+
+def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | None:
+    """The desk; None if the meeting is not running, the reader does not lead it, or wants its agenda."""
+    meeting = tx.meetings.get(number)
+    if meeting is None or not is_under_way(meeting, tx.now):
+        return None
+    if visit.query.get("view") == "agenda" or not may_lead(tx, visit):
+        return None
+    hall, timetable = expect(build_hall(tx, meeting, visit)), find_timetable(tx, meeting)
+    items = [item for item, _ in timetable]
+    progress = find_progress(items)
+    item = progress.now
+    place = items.index(item) if item else 0
+    proceedings = read_proceedings(tx, meeting)[item.id if item else None]
+    held = proceedings.votes if item else ()
+    taking_part = render_participation(tx, expect(visit.member), meeting, visit.speech)
+    return {
+        "number": meeting.id,
+        "title": visit.speech.title(meeting),
+        "link": meeting.link,
+        "hall": hall,
+        "fingerprint": fingerprint_chair_desk(tx, meeting),
+        "item": item,
+        "heading": f"{place + 1}. {hall['now']}" if item else "",
+        "left": describe_time_left(tx, item, visit) if item else "",
+        "topic": build_topic(tx, meeting, item, visit) if item else None,
+        "carried": [
+            render_action(tx, action, visit.speech) for action in tx.actions.list_carried_over(meeting)
+        ]
+        if item and item.source and item.source.kind is SourceKind.ACTIONS
+        else (),
+        "notes": build_notes(tx, item, visit) if item else None,
+        "rows": _list_rows(tx, proceedings, visit),
+        "draft": _find_draft(tx, item),
+        "panels": [
+            build_panel(tx, vote, visit) | {"can_close": is_complete(tx, vote)}
+            for vote in _list_open(tx, meeting, held)
+        ],
+        "results": [
+            (vote.id, say_question(vote.rule, visit.speech), say_outcome(tx, vote, visit.speech))
+            for vote in reversed(held)
+            if vote.state in COUNTED_STATES
+        ],
+        "can_ask": find_hands_profile(tx) is not None,
+        "previous": (items[place - 1].id, name_item(tx, items[place - 1], visit.speech)) if place else None,
+        "next": progress.next,
+        "today": _list_today(tx, meeting, timetable, progress, visit),
+        "own_lines": [part for part in taking_part if not isinstance(part, Actions)],
+        "own_buttons": [
+            button for part in taking_part if isinstance(part, Actions) for button in part.buttons
+        ],
+        "has_minutes": visit.runs or tx.minutes.get(meeting.id) is not None,
+        "answer": _list_answer_texts(visit),
+    }
+
+
+def _list_answer_texts(visit: Visit) -> list[Element]:
+    """Why a button was refused. The answer's own buttons are left out, because they would not save notes."""
+    news = visit.answer.news if visit.answer and visit.answer.reply.refused else None
+    return [part for part in news.body if not isinstance(part, Actions)] if news else []
+
+
+def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:
+    """The stored notes on an item, and when they were saved."""
+    notes = tx.decisions.find_notes(item.id)
+    text = notes.text if notes else ""
+    saved_at = to_local(notes.saved_at, visit.zone) if notes and notes.saved_at else None
+    return {
+        "text": text,
+        "digest": _digest_notes(item, notes),
+        "saved": visit.speech.words("saved at {time}", time=f"{saved_at:%H:%M}") if saved_at else "",
+    }
+
+
+def _digest_notes(item: Item, notes: Entry | None) -> str:
+    return hash_text(f"{item.id} {notes.text if notes else ''}")[:8]
+
+
+def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[Row]:
+    speech = visit.speech
+
+    def change(command: str, reference: str) -> Button:
+        return speech.button("Change", command, reference)
+
+    rows: list[Row] = [
+        (speech.words("Discussion"), "", render_text(point, speech), change("discussion", point.reference))
+        for point in proceedings.discussion
+        if point.saved_at is None
+    ]
+    if not visit.runs:
+        rows = [(label, tone, text, None) for label, tone, text, _ in rows]
+    rows += (
+        (speech.words("Decided"), "good", render_text(decision, speech), change("decide", decision.reference))
+        for decision in proceedings.decisions
+    )
+    for action in proceedings.actions:
+        button = None if action.done_at else change("change-action", str(action.id))
+        rows.append(
+            (speech.words("Action"), "info", render_action(tx, action, speech, numbered=False), button)
+        )
+    return rows
+
+
+def _find_draft(tx: Transaction, item: Item | None) -> int | None:
+    """The number of the item's own vote, if somebody still has to open it."""
+    is_vote = item and item.source and item.source.kind is SourceKind.VOTE
+    vote = tx.votes.get(item.source.id) if item and item.source and is_vote else None
+    return vote.id if vote and vote.state is VoteState.DRAFT else None
+
+
+def _list_open(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:
+    """The open votes of the meeting: first those that are `held` under the current item, newest first."""
+    own = [vote for vote in reversed(held) if vote.state is VoteState.OPEN]
+    own_ids = {vote.id for vote in own}
+    others = [
+        vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id and vote.id not in own_ids
+    ]
+    return [*own, *others[:MOST_OTHER_VOTES]]
+
+
+def _list_today(
+    tx: Transaction,
+    meeting: Meeting,
+    timetable: Sequence[tuple[Item, datetime | None]],
+    progress: Progress,
+    visit: Visit,
+) -> list[Content]:
+    """The items that are planned for today or have no time yet, with the current and the next one."""
+    today = to_local(tx.now, meeting.zone).date()
+
+    def is_today(at: datetime | None) -> bool:
+        return at is not None and to_local(at, meeting.zone).date() == today
+
+    return [
+        {
+            "id": item.id,
+            "time": f"{to_local(at, visit.zone):%H:%M}" if at and is_today(at) else "",
+            "title": name_item(tx, item, visit.speech),
+            "is_now": item == progress.now,
+            "is_done": item.id in progress.done,
+        }
+        for item, at in timetable
+        if is_today(at) or is_today(item.begun_at) or item in (progress.now, progress.next)
+        or (at is None and item.id not in progress.done)
+    ]  # fmt: skip
+
+
+def fingerprint_chair_desk(tx: Transaction, meeting: Meeting) -> str:
+    """Changes when the desk would show something new. Other readers need not follow every saved note."""
+    parts = (
+        fingerprint_hall(tx, meeting),
+        tx.decisions.of_meeting(meeting.id),
+        tx.actions.of_meeting(meeting.id),
+        f"{tx.now:%H:%M}",
+    )
+    return f"{meeting.id}.{hash_text(repr(parts))[:12]}{MARK}"

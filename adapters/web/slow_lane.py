@@ -1,0 +1,63 @@
+"""The lane in which long pages take turns, so that the other threads stay free for ballots and commands."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Hashable
+from typing import Any, Concatenate, ParamSpec, TypeVar
+
+from adapters.web.retrying import RetryingStore
+from bot.ports import Overloaded, Transaction
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+LONGEST_WAIT = 45.0
+"""Seconds that a step waits for its turn."""
+
+
+class SlowLane:
+    """Runs one step at a time, in the order of arrival."""
+
+    def __init__(self, store: RetryingStore) -> None:
+        self._store = store
+        self._turn = asyncio.Lock()
+        self._waiting: dict[Hashable, asyncio.Task[Any]] = {}
+
+    async def read(
+        self, build: Callable[Concatenate[Transaction, P], T], *args: P.args, **named: P.kwargs
+    ) -> T:
+        """Returns `build(tx, …)`. Everybody who waits with equal arguments gets the same value.
+
+        Nobody joins a read that has begun, so the value is never older than the request. Do not change it.
+        """
+        key = (build, args, *named.items())
+        if key not in self._waiting:
+            self._waiting[key] = asyncio.create_task(self._read(key, lambda tx: build(tx, *args, **named)))
+        value: T = await asyncio.shield(self._waiting[key])
+        return value
+
+    async def _read(self, key: Hashable, work: Callable[[Transaction], T]) -> T:
+        try:
+            await self._wait_for_turn()
+        finally:
+            del self._waiting[key]
+        try:
+            return await self._store.read(work)
+        finally:
+            self._turn.release()
+
+    async def run(self, work: Callable[[], T]) -> T:
+        """Runs work that needs no store in a thread."""
+        await self._wait_for_turn()
+        try:
+            return await asyncio.to_thread(work)
+        finally:
+            self._turn.release()
+
+    async def _wait_for_turn(self) -> None:
+        try:
+            async with asyncio.timeout(LONGEST_WAIT):
+                await self._turn.acquire()
+        except TimeoutError:
+            raise Overloaded("too many long pages") from None

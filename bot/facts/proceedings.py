@@ -1,0 +1,63 @@
+"""What a meeting has noted, decided, voted on and given to do under each of its items."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from bot.domain.meetings.actions import ActionPoint
+from bot.domain.meetings.agenda import OVERRUN, Item, Source, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import EARLY
+from bot.domain.votes.votes import Vote
+from bot.facts.agenda import list_agenda_items
+from bot.facts.decisions import list_decisions, list_discussion
+from bot.facts.meetings import list_votes_held
+from bot.ports import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Proceedings:
+    """What belongs to one item, oldest first. `votes` have opened, and include the item's own vote."""
+
+    discussion: Sequence[Entry]
+    decisions: Sequence[Entry]
+    votes: Sequence[Vote]
+    actions: Sequence[ActionPoint]
+
+
+def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
+    """The item that the room is at; None before the first item, and while no session is held."""
+    meeting = tx.meetings.get(meeting_id) if meeting_id is not None else None
+    if meeting is None or not is_under_way(meeting, tx.now):
+        return None
+    sessions = tx.sessions.of_meeting(meeting.id)
+    if not any(session.starts_at - EARLY <= tx.now < session.ends_at + OVERRUN for session in sessions):
+        return None
+    return find_progress(list_agenda_items(tx, meeting)).now
+
+
+def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, Proceedings]:
+    """The proceedings by the id of each item on the agenda. The key None has those without such an item."""
+    items = list_agenda_items(tx, meeting)
+    item_ids = {item.id for item in items}
+    by_source = {item.source: item.id for item in items}
+    discussion, decisions = list_discussion(tx, meeting), list_decisions(tx, meeting)
+    votes, actions = list_votes_held(tx, meeting), tx.actions.of_meeting(meeting.id)
+
+    def locate(item_id: int | None) -> int | None:
+        return item_id if item_id in item_ids else None
+
+    def locate_vote(vote: Vote) -> int | None:
+        return by_source.get(Source(SourceKind.VOTE, vote.id)) or locate(vote.item_id)
+
+    return {
+        key: Proceedings(
+            [point for point in discussion if locate(point.item_id) == key],
+            [decision for decision in decisions if locate(decision.item_id) == key],
+            [vote for vote in votes if locate_vote(vote) == key],
+            [action for action in actions if locate(action.item_id) == key],
+        )
+        for key in (*(item.id for item in items), None)
+    }

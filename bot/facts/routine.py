@@ -1,0 +1,128 @@
+"""Questions about the routine steps: whether Plenary takes one or a person must, and when."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.routine import Notice, Routine, RoutineStep
+from bot.domain.meetings.sessions import EARLY
+from bot.domain.votes.history import StepKind, find_challenge_deadline, is_final
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import list_agenda_items
+from bot.facts.minutes import can_publish
+from bot.ports import Transaction
+from bot.ports.timers import TimerKind
+
+MOST_RESULTS = 1000
+"""How many of the latest closed votes are searched for results that are not final."""
+
+
+def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> bool:
+    """Whether Plenary takes this step when its time has come. If not, a person must, or it is done."""
+    if not tx.community.runs_itself:
+        return False
+    if routine is Routine.OPEN:
+        vote = tx.votes.get(subject_id)
+        return vote is not None and _will_open(tx, vote)
+    if tx.routine.find_hold(routine, subject_id) is not None:
+        return False
+    if routine is Routine.FINAL:
+        vote = tx.votes.get(subject_id)
+        return vote is not None and _is_unchallenged(tx, vote)
+    meeting = tx.meetings.get(subject_id)
+    if meeting is None or meeting.dropped_at is not None:
+        return False
+    minutes = tx.minutes.get(subject_id)
+    if routine is Routine.DRAFT:
+        return minutes is None and _is_recent(tx, meeting)
+    return minutes is None or minutes.number is None
+
+
+def _is_unchallenged(tx: Transaction, vote: Vote) -> bool:
+    """A result that was ever challenged stays with the secretariat, whatever the decision was."""
+    if not vote.rule.certified or is_final(vote):
+        return False
+    return all(step.kind is not StepKind.CHALLENGED for step in tx.vote_history.steps(vote.id))
+
+
+def _is_recent(tx: Transaction, meeting: Meeting) -> bool:
+    """Meetings that are long over get no minutes if a community begins to run itself."""
+    return tx.now <= meeting.ends_at + tx.community.phases.record
+
+
+def _will_open(tx: Transaction, vote: Vote) -> bool:
+    if vote.state is not VoteState.DRAFT or vote.meeting_id is None or tx.elections.of_vote(vote.id):
+        return False
+    meeting = tx.meetings.get(vote.meeting_id)
+    if meeting is None or meeting.dropped_at is not None or _was_refused(tx, vote, meeting):
+        return False
+    items = list_agenda_items(tx, meeting)
+    item = find_vote_item(items, vote)
+    if item is None or item.state is not ItemState.ACCEPTED:
+        return False
+    if vote.opens_at is not None:
+        return tx.now < vote.closes_at
+    if tx.now < meeting.starts_at:
+        return True
+    return is_under_way(meeting, tx.now) and item.id not in find_progress(items).done
+
+
+def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
+    """Whether Plenary could not open a vote. If the meeting has been postponed since, it tries again."""
+    held_at = tx.routine.find_hold(Routine.OPEN, vote.id)
+    return held_at is not None and held_at >= meeting.starts_at - EARLY
+
+
+def find_vote_item(items: list[Item], vote: Vote) -> Item | None:
+    return next((item for item in items if item.source == Source(SourceKind.VOTE, vote.id)), None)
+
+
+def list_routine_steps(tx: Transaction) -> list[RoutineStep]:
+    """The steps that Plenary will take and whose time is known, the earliest first."""
+    if not tx.community.runs_itself:
+        return []
+    steps = (step for step in _list_candidates(tx) if will_plenary_take(tx, step.routine, step.subject_id))
+    return sorted(steps, key=lambda step: (step.at, step.subject_id))
+
+
+def _list_candidates(tx: Transaction) -> Iterator[RoutineStep]:
+    for meeting in (*tx.meetings.list_ended(tx.now - tx.community.phases.record), *tx.meetings.upcoming()):
+        yield from _list_openings(tx, meeting)
+        yield RoutineStep(Routine.DRAFT, meeting.id, meeting.ends_at)
+    for vote in tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True):
+        if not is_final(vote) and (until := find_challenge_deadline(vote, tx.vote_history.steps(vote.id))):
+            yield RoutineStep(Routine.FINAL, vote.id, until)
+    for minutes in tx.minutes.list_latest():
+        if minutes.number is None and can_publish(tx, minutes):
+            yield RoutineStep(Routine.PUBLISH, minutes.meeting_id, tx.now)
+
+
+def _list_openings(tx: Transaction, meeting: Meeting) -> Iterator[RoutineStep]:
+    for vote in tx.votes.of_meeting(meeting.id):
+        if vote.state is not VoteState.DRAFT:
+            continue
+        if vote.opens_at is not None:
+            yield RoutineStep(Routine.OPEN, vote.id, vote.opens_at)
+        elif (item := find_vote_item(list_agenda_items(tx, meeting), vote)) and item.begun_at:
+            yield RoutineStep(Routine.OPEN, vote.id, item.begun_at)
+
+
+def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> Notice | None:
+    """A notice from before a restored backup does not count, because its answer may be lost."""
+    for notice in tx.routine.list_notices():
+        if (notice.routine, notice.subject_id) == (routine, subject_id):
+            backed_up_at = tx.epochs.current().backed_up_at
+            return None if backed_up_at and notice.announced_at < backed_up_at else notice
+    return None
+
+
+def is_announced(tx: Transaction, routine: Routine, subject_id: int) -> bool:
+    return find_notice(tx, routine, subject_id) is not None and will_plenary_take(tx, routine, subject_id)
+
+
+def wake_routine(tx: Transaction) -> None:
+    """Plans the routine steps again. Call it after a change that may add or remove one."""
+    if tx.community.runs_itself:
+        tx.timers.hasten(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, tx.now)

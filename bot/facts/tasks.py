@@ -1,0 +1,45 @@
+"""A task of the secretariat, as Home, Secretariat and Meeting all show it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from bot.domain.prompts.desk import Need
+from bot.phrases import Speech
+from bot.views import Button, Element, Spans, Style
+
+MOST_NAMES = 4
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    need: Need
+    title: str
+    about: Spans = ()
+    until: datetime | None = None
+    buttons: tuple[Button, ...] = ()
+    """the first one does the task"""
+    more: tuple[Element, ...] = ()
+    """a list, if each entry has its own button"""
+    meeting_id: int | None = None
+    """the meeting whose page also shows it"""
+
+    def say_deadline(self, now: datetime, speech: Speech) -> Spans:
+        if self.until is None:
+            return ()
+        if self.need is Need.REPORTS:
+            return speech.say("Reports due {at}", at=self.until)
+        if self.until <= now:
+            return speech.say("It was due {at}", at=self.until)
+        return speech.say("Until {at}", at=self.until)
+
+    def highlight(self) -> Task:
+        """The same task with its first button filled."""
+        filled = (replace(button, style=Style.PRIMARY) for button in self.buttons[:1])
+        return replace(self, buttons=(*filled, *self.buttons[1:]))
+
+
+def join_names(names: Sequence[str], speech: Speech, most: int = MOST_NAMES) -> Spans:
+    return (speech.join_some(names[:most], len(names)),)

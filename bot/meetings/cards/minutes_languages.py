@@ -1,0 +1,66 @@
+"""Carries a correction of the minutes into their other languages."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.rewording import Wording, carry_correction
+from bot.meetings.cards.minutes_corrections import digest_text, list_lines
+from bot.meetings.cards.minutes_versions import Content
+from bot.views import Language
+
+
+@dataclass(frozen=True, slots=True)
+class Corrected:
+    """The minutes after a correction, and what it has done in the other languages."""
+
+    content: Content
+    untranslated: frozenset[Language] = frozenset()
+    """these now have words in the language of the correction"""
+    left_out: frozenset[Language] = frozenset()
+    """these lack some of the correction, or all of it"""
+
+
+def correct_part(
+    done: Corrected, part: Part, language: Language, text: str | None, *, is_translation: bool
+) -> Corrected:
+    """Gives a part this text, or with None the drafted one. A translation changes no other language."""
+    content = done.content
+    source = _read_wording(content, part, language)
+    lines = source.drafted if text is None else text.splitlines()
+    corrected = _set_lines(content, part, language, lines)
+    foreign = {line for line in source.present if (language, digest_text(line)) in content.untranslated}
+    marks = set(content.untranslated)
+    untranslated, left_out = set(done.untranslated), set(done.left_out)
+    for other in (card.language for card in content.parts[part] if card.language != language):
+        if is_translation:
+            left_out.add(other)
+            continue
+        target = _read_wording(content, part, other)
+        carried = carry_correction(source, lines, target, () if text is None else foreign)
+        corrected = _set_lines(corrected, part, other, carried.lines)
+        marks |= {(other, digest_text(line)) for line in carried.untranslated}
+        if carried.untranslated:
+            untranslated.add(other)
+        if not carried.is_whole:
+            left_out.add(other)
+    present = {
+        (code, digest_text(line))
+        for (_, code), own in corrected.corrections.items()
+        for line in own.splitlines()
+    }
+    corrected = replace(corrected, untranslated=frozenset(marks & present))
+    return Corrected(corrected, frozenset(untranslated), frozenset(left_out))
+
+
+def _read_wording(content: Content, part: Part, language: Language) -> Wording:
+    return Wording(list_lines(content.find_drafted(part, language)), list_lines(content.part(part, language)))
+
+
+def _set_lines(content: Content, part: Part, language: Language, lines: Sequence[str]) -> Content:
+    corrections = {**content.corrections, (part, language): "\n".join(lines)}
+    if list(lines) == list_lines(content.find_drafted(part, language)):
+        del corrections[part, language]
+    return replace(content, corrections=corrections)

@@ -1,0 +1,160 @@
+"""Votes and elections in the minutes: the question, then the result in one sentence."""
+
+from __future__ import annotations
+
+from bot.domain.counting.figures import Contest
+from bot.domain.elections.elections import Election
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Kind
+from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import COUNTED_STATES, Result, Vote, VoteState
+from bot.elections.cards import elections
+from bot.facts import elections as election_facts
+from bot.facts.elections import name_seat
+from bot.facts.minutes import list_minuted_elections, list_minuted_votes
+from bot.facts.votes import find_shown_figures
+from bot.meetings.cards.minutes_persons import keep_person, keep_voters, mark_persons
+from bot.phrases import Cell, Speech
+from bot.ports import Transaction
+from bot.views import Code, Element, Person, Spans, Strong, Style, Table, Text, join_sentences, plain
+from bot.votes.cards import consensus, count_stages, endorsements, history, results
+from bot.votes.cards.questions import name_vote, say_question
+
+
+def list_plain_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """The votes in the minutes that belong to no election."""
+    return [vote for vote in list_minuted_votes(tx, meeting) if tx.elections.of_vote(vote.id) is None]
+
+
+def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -> list[Vote]:
+    own = {held.vote_id for held in tx.elections.votes(election.id)}
+    return [vote for vote in list_minuted_votes(tx, meeting) if vote.id in own]
+
+
+def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    body: list[Element] = []
+    for vote in list_plain_votes(tx, meeting):
+        body.append(speech.paragraph(Strong(name_vote(vote, speech)), style=Style.SUBHEADING))
+        body.append(speech.paragraph(plain(say_question(vote.rule, speech))))
+        body += _render_result(tx, vote, speech)
+    return body
+
+
+def _render_result(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
+    sentences = join_sentences(say_result(tx, vote, speech), _say_turnout(tx, vote, speech))
+    body: list[Element] = [speech.paragraph(*sentences)]
+    if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
+        body += consensus.render_objections(tx, vote, speech)
+    elif vote.state in COUNTED_STATES and find_shown_figures(tx, vote):
+        body += history.render_vetoes(tx, vote, speech)
+    if vote.rule.subject:
+        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech)
+        body.append(speech.paragraph(*subject, style=Style.MUTED))
+    render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
+    return keep_voters((*body, *render_history(tx, vote, speech)), speech)
+
+
+def say_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """“Endorsed, with 21 for, 4 against and 2 abstained.” A result that can still change says so."""
+    if vote.state is VoteState.VOID:
+        return (Strong(speech.words("Cancelled.")),)
+    if vote.result is None:
+        return speech.say("It is open until {at}.", at=vote.closes_at)
+    return join_sentences(_say_outcome(tx, vote, speech), _say_finality(vote, speech))
+
+
+def _say_finality(vote: Vote, speech: Speech) -> Spans:
+    return () if is_final(vote) else speech.say("Not final yet.")
+
+
+def _say_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    word = _name_outcome(vote, speech)
+    figures = find_shown_figures(tx, vote)
+    if not word or figures is None or isinstance(figures, Contest):
+        return results.say_outcome(tx, vote, speech)
+    return speech.say(
+        "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
+        outcome=Strong(word),
+        yes=figures.yes,
+        no=figures.no,
+        abstain=figures.abstain,
+    )
+
+
+def _name_outcome(vote: Vote, speech: Speech) -> str:
+    """The word for a motion that has passed or was rejected; "" for any other result."""
+    endorses = vote.rule.endorses and not vote.rule.withdraws and vote.state is VoteState.CERTIFIED
+    if vote.result is Result.PASSED:
+        return speech.words("Endorsed") if endorses else speech.words("Passed")
+    return speech.words("Rejected") if vote.result is Result.NOT_PASSED else ""
+
+
+def _say_turnout(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    figures = find_shown_figures(tx, vote) if _has_count(vote) else None
+    return join_sentences(*results.say_turnout(figures, speech)) if figures else ()
+
+
+def _has_count(vote: Vote) -> bool:
+    return vote.state in COUNTED_STATES and vote.rule.kind is not Kind.CONSENSUS
+
+
+def say_check(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """The arithmetic and the code of a vote, for readers who cannot open its page."""
+    figures = find_shown_figures(tx, vote) if _has_count(vote) else None
+    arithmetic = results.say_arithmetic(vote.rule, figures, speech) if figures else []
+    return join_sentences(*arithmetic, speech.say("Code of the rules: {code}", code=Code(vote.code)))
+
+
+def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """Each election with its seats and its whole count, because visitors cannot open its votes."""
+    body: list[Element] = []
+    for election in list_minuted_elections(tx, meeting):
+        body.append(speech.paragraph(elections.name_election(tx, election, speech), style=Style.SUBHEADING))
+        body.append(_render_seats(tx, election, speech))
+        votes = list_election_votes(tx, meeting, election)
+        counts = [element for vote in votes for element in _render_count(tx, vote, speech)]
+        body += mark_persons(counts, list_candidate_labels(tx, election, speech))
+    return body
+
+
+def _render_count(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    question = plain(say_question(vote.rule, speech))
+    lead = speech.text("{label}: {text}", label=Strong(name_vote(vote, speech)), text=question)
+    figures = find_shown_figures(tx, vote) if _has_count(vote) else None
+    stages = count_stages.render_count(vote.rule, figures, speech) if isinstance(figures, Contest) else []
+    return [lead, *_render_result(tx, vote, speech), *map(_flatten_heading, stages)]
+
+
+def _flatten_heading(element: Element) -> Element:
+    """Turns headings into normal text, because they would look like parts of the minutes."""
+    if not isinstance(element, Text) or element.style is not Style.HEADING:
+        return element
+    return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
+
+
+def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
+    holders = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
+    rows: list[tuple[Cell, ...]] = []
+    for slug in election.seats:
+        holder = holders.get(slug)
+        person = (
+            keep_person(tx, holder.member_id, holder.organisation_id, speech)
+            if holder
+            else speech.words("not filled")
+        )
+        rows.append((name_seat(tx, slug, speech), person))
+    return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
+
+
+def list_candidate_labels(tx: Transaction, election: Election, speech: Speech) -> dict[str, Person]:
+    """The names of the candidates, now and as options in the votes."""
+    labels: dict[str, Person] = {}
+    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
+    for candidate in tx.elections.candidates(election.id):
+        who = keep_person(tx, candidate.member_id, candidate.organisation_id, speech)
+        labels[election_facts.name_candidate(tx, candidate)] = who
+        for vote in filter(None, votes_held):
+            options = (option for option in vote.rule.options if option.key == candidate.key)
+            labels |= {text: who for option in options for _, text in option.names}
+    return labels

@@ -1,0 +1,96 @@
+"""The notice that Plenary will make results final or publish minutes, and what it says afterwards."""
+
+from __future__ import annotations
+
+from bot.domain.meetings.routine import Routine
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import Result, Vote
+from bot.facts.meetings import read_meeting
+from bot.facts.routine import is_announced
+from bot.facts.votes import read_vote
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Actions, Button, Card, Text
+from bot.votes.cards.questions import render_vote_line, say_numbered_question
+
+MOST_RESULTS = 8
+"""In one message, so that its button can name them all."""
+
+
+def _list_votes(tx: Transaction, prompt: Prompt) -> list[Vote]:
+    return [read_vote(tx, int(number)) for number in (prompt.unit or str(prompt.subject_id)).split(",")]
+
+
+def _build_result_buttons(votes: list[Vote], speech: Speech) -> Actions | Button:
+    if len(votes) == 1:
+        return speech.button("See result", "result", str(votes[0].id))
+    buttons = (
+        Button(speech.words("Vote {number}", number=vote.id), "result", (str(vote.id),)) for vote in votes
+    )
+    return Actions(tuple(buttons), speech.words("See the results"))
+
+
+def _render_result(vote: Vote, speech: Speech) -> Text:
+    if vote.rule.endorses and not vote.rule.withdraws and vote.result is Result.PASSED:
+        return render_vote_line(vote, speech.say("It is then endorsed."), speech)
+    return speech.paragraph(*say_numbered_question(vote, speech))
+
+
+def render_final_notice(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    votes = [vote for vote in _list_votes(tx, prompt) if is_announced(tx, Routine.FINAL, vote.id)]
+    if not votes:
+        return None
+    count, numbers = len(votes), ",".join(str(vote.id) for vote in votes)
+    return speech.card(
+        speech.count_words(
+            "Tomorrow I make {count} result final", "Tomorrow I make {count} results final", count
+        ),
+        speech.text("There has been no challenge."),
+        *(_render_result(vote, speech) for vote in votes),
+        speech.button("Wait for me", "hold-step", Routine.FINAL.value, numbers),
+        _build_result_buttons(votes, speech),
+    )
+
+
+def render_results_over(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    votes = _list_votes(tx, prompt)
+    settled = speech.say("Nothing is left to do.")
+    left = speech.say("The secretariat makes the result final.")
+    lines = (render_vote_line(vote, settled if is_final(vote) else left, speech) for vote in votes)
+    return speech.card(speech.words("Results"), *lines, _build_result_buttons(votes, speech))
+
+
+def render_publish_notice(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    if not is_announced(tx, Routine.PUBLISH, prompt.subject_id):
+        return None
+    number = str(prompt.subject_id)
+    return speech.card(
+        speech.words(
+            "Tomorrow I publish the minutes: {meeting}", meeting=read_meeting(tx, prompt.subject_id)
+        ),
+        speech.text("They are agreed. Once published, they can no longer change."),
+        speech.button("Wait for me", "hold-step", Routine.PUBLISH.value, number),
+        speech.button("Read the minutes", "note", number),
+    )
+
+
+def render_minutes_over(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    minutes = tx.minutes.get(prompt.subject_id)
+    is_published = minutes is not None and minutes.number is not None
+    return speech.card(
+        speech.words("The minutes are published")
+        if is_published
+        else speech.words("The minutes are not published yet"),
+        speech.paragraph(speech.title(read_meeting(tx, prompt.subject_id))),
+        speech.button("Read the minutes", "note", str(prompt.subject_id)),
+    )

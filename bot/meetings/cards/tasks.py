@@ -1,0 +1,215 @@
+"""The secretariat's tasks for one meeting, each from the day when it is time for it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime
+
+from bot.domain.groups.mandates import find_mandate_end
+from bot.domain.meetings.agenda import Item, ItemState, is_under_way
+from bot.domain.meetings.meetings import Attendance, Meeting, Phase
+from bot.domain.meetings.minutes import MinutesStep
+from bot.domain.meetings.routine import Routine
+from bot.domain.prompts.desk import AGENDA_CHECK, MANDATE_NOTICE, NEAR, Need
+from bot.facts.agenda import list_agenda_items, waits_for_meeting
+from bot.facts.meetings import find_phases, find_report_deadline, is_asked_for, is_next_meeting
+from bot.facts.missing import Missing, find_missing
+from bot.facts.people import name_own_organisation
+from bot.facts.routine import will_plenary_take
+from bot.facts.tasks import Task, join_names
+from bot.meetings.cards import agenda
+from bot.meetings.cards.minutes import name_minutes
+from bot.meetings.cards.minutes_steps import find_next_step
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, plain
+from bot.votes.cards.questions import say_numbered_question
+
+MOST_PROPOSALS = 5
+"""Proposals that are tasks of their own. The others share one."""
+_ROUTINES = {MinutesStep.DRAFT.value: Routine.DRAFT, MinutesStep.PUBLISH.value: Routine.PUBLISH}
+
+
+def list_meeting_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
+    is_running = is_under_way(meeting, tx.now)
+    if meeting.ends_at <= tx.now or (meeting.starts_at <= tx.now and not is_running):
+        found = [*_list_minutes_steps(tx, meeting, speech)]
+    elif is_next_meeting(tx, meeting.starts_at):
+        found = [*list_gaps(tx, meeting, speech), *_list_arrangements(tx, meeting, speech)]
+    else:
+        found = [*_list_proposals(tx, meeting, speech)]
+    tasks = [replace(task, meeting_id=meeting.id) for task in found]
+    return [_build_leading_task(meeting, speech), *tasks] if is_running else tasks
+
+
+def list_gaps(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
+    """The tasks about people, reports and decisions that a meeting still lacks."""
+    missing = find_missing(tx, meeting)
+    return [
+        *_list_proposals(tx, meeting, speech),
+        *_list_reports(tx, meeting, missing, speech),
+        *_list_sign_ups(tx, meeting, missing, speech),
+        *_list_vacancies(tx, meeting, missing, speech),
+        *_list_votes_to_open(tx, meeting, missing, speech),
+        *_list_ending_mandates(tx, meeting, missing, speech),
+    ]
+
+
+def _is_time_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
+    """Whether Plenary's own reminders about it have begun, or the meeting is near. Not once it has begun."""
+    is_near = meeting.starts_at - NEAR <= tx.now < meeting.starts_at
+    return is_near or is_asked_for(tx, meeting, about) or is_asked_for(tx, meeting, "missing")
+
+
+def _find_next_deadline(meeting: Meeting, now: datetime, *due: datetime) -> datetime:
+    """The next deadline for something: its own, then the start of the meeting, then its end."""
+    ends = (*due, meeting.starts_at, meeting.ends_at)
+    return next((at for at in ends if at > now), meeting.ends_at)
+
+
+def _list_proposals(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+    proposed = [item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED]
+    until = _find_next_deadline(meeting, tx.now, find_phases(tx, meeting)[Phase.FREEZE])
+    single = [(item, item.member_id) for item in proposed if item.member_id][:MOST_PROPOSALS]
+    for item, member_id in single:
+        yield _build_proposal_task(tx, item, member_id, until, speech)
+    if others := [item for item in proposed if (item, item.member_id) not in single]:
+        title = speech.count_words(
+            "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(others)
+        )
+        titles = [agenda.name_item(tx, item, speech) for item in others]
+        # The button names the items, so that it accepts nothing that was proposed after it was shown.
+        label = speech.words("Accept all") if len(others) > 1 else speech.words("Accept")
+        accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
+        see = speech.button("See agenda", "agenda", str(meeting.id))
+        yield Task(Need.PROPOSALS, title, join_names(titles, speech, 2), until, (accept, see))
+
+
+def _build_proposal_task(
+    tx: Transaction, item: Item, member_id: int, until: datetime, speech: Speech
+) -> Task:
+    member = tx.people.member(member_id)
+    who = name_own_organisation(tx, member, speech) if member.organisation_id else member.name
+    title = speech.words("{who} proposes “{title}”", who=who, title=agenda.name_item(tx, item, speech))
+    add = speech.button("Add it", "item", str(item.id), "accept")
+    decline = speech.button("Decline", "item", str(item.id), "drop")
+    return Task(Need.PROPOSALS, title, until=until, buttons=(add, decline))
+
+
+def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech) -> Iterator[Task]:
+    if not (missing.updates and _is_time_for(tx, meeting, "update")):
+        return
+    title = speech.count_words(
+        "{count} group has no report yet", "{count} groups have no report yet", len(missing.updates)
+    )
+    names = join_names([group.name_in(speech.language) for group in missing.updates], speech)
+    remind = speech.button("Remind them", "nudge", "for", "update")
+    yield Task(Need.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
+
+
+def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech) -> Iterator[Task]:
+    if not (missing.registrations and _is_time_for(tx, meeting, "registration")):
+        return
+    title = speech.count_words(
+        "{count} organisation has not said if it comes",
+        "{count} organisations have not said if they come",
+        len(missing.registrations),
+    )
+    names = join_names([organisation.name for organisation in missing.registrations], speech)
+    remind = speech.button("Remind them", "nudge", "for", "registration")
+    yield Task(Need.MEETING, title, names, meeting.starts_at, (remind,))
+
+
+def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech) -> Iterator[Task]:
+    if missing.delegates and (meeting.starts_at <= tx.now or _is_time_for(tx, meeting, "registration")):
+        units = sorted(organisation.name for organisation in missing.delegates)
+        title = speech.count_words(
+            "Nobody votes for {count} organisation", "Nobody votes for {count} organisations", len(units)
+        )
+        name = speech.button("Name a delegate", "delegate")
+        until = _find_next_deadline(meeting, tx.now)
+        yield Task(Need.MEETING, title, join_names(units, speech), until, (name,))
+    if missing.roles and _is_time_for(tx, meeting, "role-vacant"):
+        roles = [
+            f"{group.name_in(speech.language)} ({', '.join(speech.name('role', r.value) for r in vacant)})"
+            for group, vacant in missing.roles.items()
+        ]
+        title = speech.count_words(
+            "{count} group has an open role", "{count} groups have an open role", len(roles)
+        )
+        give = speech.button("Give a role", "role")
+        yield Task(Need.ROLES, title, join_names(roles, speech), buttons=(give,))
+
+
+def _list_votes_to_open(
+    tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech
+) -> Iterator[Task]:
+    by_hand = (vote for vote in missing.motions if not will_plenary_take(tx, Routine.OPEN, vote.id))
+    due = [vote for vote in by_hand if not waits_for_meeting(tx, vote, meeting)]
+    if not due:
+        return
+    title = speech.count_words("{count} vote to open", "{count} votes to open", len(due))
+    questions = join_names([plain(say_numbered_question(vote, speech)) for vote in due], speech, 2)
+    see = speech.button("See the vote", "drafts", str(due[0].id))
+    yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
+
+
+def _list_ending_mandates(
+    tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech
+) -> Iterator[Task]:
+    mandates = tx.mandates.all_current()
+    names = [
+        group.name_in(speech.language)
+        for group in missing.mandates
+        if find_mandate_end(mandates[group.id].charter, tx.community.zone) - MANDATE_NOTICE <= tx.now
+    ]
+    if names:
+        title = speech.count_words(
+            "{count} mandate ends before the meeting", "{count} mandates end before the meeting", len(names)
+        )
+        see = speech.button("See the mandate", "mandate")
+        yield Task(
+            Need.MEETING, title, join_names(names, speech), _find_next_deadline(meeting, tx.now), (see,)
+        )
+
+
+def _list_arrangements(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+    number, closes_at = str(meeting.id), find_phases(tx, meeting)[Phase.FREEZE]
+    if _lacks_link(tx, meeting):
+        title = speech.words("There is no link to take part online")
+        add = speech.button("Add the link", "meeting", number, "link")
+        yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
+    if closes_at - AGENDA_CHECK < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
+        preview = speech.button("Preview the briefing", "web", f"meetings/{number}/briefing")
+        close = speech.button("Close the agenda", "freeze", number)
+        about = speech.say("When it closes, I send the briefing.")
+        yield Task(Need.ARRANGEMENTS, speech.words("Check the agenda"), about, closes_at, (preview, close))
+
+
+def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
+    """Whether a meeting needs a link soon. With a place, it needs one only if somebody comes online."""
+    if meeting.link or tx.now < meeting.starts_at - NEAR:
+        return False
+    return not meeting.place or Attendance.ONLINE in tx.sign_ups.answers(meeting.id).values()
+
+
+def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
+    """It leads to the meeting's page, so that page does not show it."""
+    page = speech.button("See the meeting", "web", f"meetings/{meeting.id}")
+    see = speech.button("See agenda", "agenda", str(meeting.id))
+    return Task(Need.LEADING, speech.words("Lead the meeting"), buttons=(page, see))
+
+
+def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+    """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
+    step = find_next_step(tx, meeting, speech)
+    if step is None or step.button is None or step.button.command == "certify":
+        return
+    routine = _ROUTINES.get(step.button.args[-1])
+    if routine and will_plenary_take(tx, routine, meeting.id):
+        return
+    name = speech.words("{note}: {meeting}", note=name_minutes(tx, speech), meeting=meeting)
+    read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
+    buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
+    yield Task(Need.MINUTES, step.title, (name, ". ", *step.text), buttons=buttons)

@@ -1,0 +1,99 @@
+"""Changes the title, length and session of one agenda item (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.meetings.agenda import Item, check_item_title, check_minutes
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
+from bot.domain.refusal import name_parameter
+from bot.facts.agenda import list_agenda_items
+from bot.facts.meetings import number_sessions
+from bot.meetings.agenda import keep_in_sessions
+from bot.meetings.agenda_edits import write_title
+from bot.meetings.commands.agenda import show_item
+from bot.meetings.commands.agenda_items import AT, ITEM, confirm_change, find_to_handle, propose_change
+from bot.meetings.commands.session_changes import name_with_day
+from bot.meetings.meeting_choice import SESSION, choose_session
+from bot.requests import Reply
+from bot.views import Form
+
+router = Router()
+
+
+def _read_saved(ctx: Context) -> Saved:
+    item, meeting = find_to_handle(ctx, ctx.text("item"))
+    values = {"name": write_title(ctx.tx, item, ctx.speech), "minutes": str(item.minutes or "")}
+    sessions = {session.id: session.uid for session in ctx.tx.sessions.of_meeting(meeting.id)}
+    if len(sessions) > 1:
+        listed = (other for other in list_agenda_items(ctx.tx, meeting) if other.id == item.id)
+        values["session"] = sessions.get(next(listed, item).session_id or 0, "")
+    return Saved(values)
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("item"):
+        return build_form(ctx, ctx.command, values)
+    item, meeting = find_to_handle(ctx, ctx.text("item"))
+    sessions = [(s.uid, name_with_day(ctx, s, number)) for number, s in number_sessions(ctx.tx, meeting)]
+    params = [param for param in ctx.command.params if param.name != SESSION.name]
+    if len(sessions) > 1:
+        params.append(replace(SESSION, options=lambda _: sessions))
+    return build_form(ctx, replace(ctx.command, params=tuple(params)), {**values, "item": str(item.id)})
+
+
+@router.command(
+    "time-item",
+    Action.SEE,
+    Action.RUN_GROUP,
+    hidden=True,
+    summary="Change an item",
+    example="time-item 1 lasts 20",
+    params=(
+        ITEM,
+        Param("name", Takes.LINE, "Title", optional=True, after="titled"),
+        Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
+        SESSION,
+        replace(AT, key=True),
+    ),
+    submit="Save the item",
+    stored=_read_saved,
+    form=_build_form,
+)
+def change_item(ctx: Context) -> Reply:
+    fields = ctx.request.args.fields
+    if not (fields or any(ctx.text(name) for name in ("name", "minutes", "session"))):
+        return Reply(open_form(ctx, {name: words for name, words in ctx.words.items() if words}))
+    item, meeting = find_to_handle(ctx, ctx.text("item"))
+    title = " ".join(ctx.text("name").split())
+    if (title or "name" in fields) and title != write_title(ctx.tx, item, ctx.speech):
+        with name_parameter("name"):
+            item = rename_item(ctx, item, check_item_title(title) if title or item.source is None else "")
+    if ctx.text("session"):
+        _put_on_session(ctx, item, meeting)
+    if ctx.text("minutes") or "minutes" in fields:
+        item = ctx.tx.agenda.change(item.id, minutes=check_minutes(ctx.text("minutes")))
+    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
+    propose_change(ctx, [item])
+    return confirm_change(ctx, item) if fields else show_item(ctx, item, meeting)
+
+
+def rename_item(ctx: Context, item: Item, title: str) -> Item:
+    """Without a title, an item is named after its source again."""
+    ctx.log("item-renamed", Key.ITEM.of(item.id), meeting=item.meeting_id, title=ctx.quote(title))
+    return ctx.tx.agenda.change(item.id, title=title)
+
+
+def _put_on_session(ctx: Context, item: Item, meeting: Meeting) -> None:
+    with name_parameter("session"):
+        session = choose_session(ctx, meeting, ctx.tx.sessions.of_meeting(meeting.id))
+    ctx.exact["session"] = session.uid
+    sessions = {other.id: other.session_id for other in list_agenda_items(ctx.tx, meeting)}
+    keep_in_sessions(ctx.tx, meeting, sessions | {item.id: session.id})

@@ -1,0 +1,118 @@
+"""The secretary gives a meeting its place, its link and its chair (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from contextlib import nullcontext
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.links import check_link
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import check_session_title
+from bot.domain.people.people import check_name
+from bot.domain.policy import Action
+from bot.domain.refusal import name_parameter
+from bot.facts.meetings import read_meeting
+from bot.meetings.cards.meetings import render_details
+from bot.meetings.meeting_choice import ANY_MEETING, find_coming_meeting, find_held_meeting
+from bot.meetings.rescheduling import announce_changes
+from bot.requests import Reply
+from bot.views import Form, Strong
+
+router = Router()
+
+DETAILS = (
+    Param("place", Takes.LINE, "Place", optional=True, hint="Leave it empty if you meet only online."),
+    Param("link", Takes.WORD, "Link to take part online", optional=True, after="link"),
+    Param("chair", Takes.LINE, "Chaired by", optional=True),
+)
+_CHECKS: Mapping[str, Callable[[str], str]] = {
+    "place": check_session_title,
+    "link": check_link,
+    "chair": check_name,
+}
+
+
+def read_details(ctx: Context) -> dict[str, str]:
+    """The details that the request gives, by parameter. An emptied input is an empty text."""
+    details = {}
+    for name, check in _CHECKS.items():
+        if ctx.text(name).strip():
+            with name_parameter(name):
+                details[name] = check(ctx.text(name))
+        elif name in ctx.request.args.fields:
+            details[name] = ""
+    return details
+
+
+def save_details(ctx: Context, meeting: Meeting, details: Mapping[str, str]) -> Meeting:
+    """Stores the details that differ, and returns the changed meeting."""
+    changed = _find_changed(meeting, details)
+    store, subject = ctx.tx.meetings, Key.MEETING.of(meeting.id)
+    with announce_changes(ctx, meeting) if meeting.is_ahead(ctx.now) else nullcontext():
+        if "place" in changed:
+            store.set_place(meeting.id, changed["place"])
+            ctx.log("meeting-placed", subject, place=ctx.quote(changed["place"]))
+        if "link" in changed:
+            store.set_link(meeting.id, changed["link"])
+            ctx.log("meeting-linked", subject, link=ctx.quote(changed["link"]))
+        if "chair" in changed:
+            store.set_chair(meeting.id, changed["chair"])
+            ctx.log("meeting-chaired", subject, chair=ctx.quote(changed["chair"]))
+    return read_meeting(ctx.tx, meeting.id)
+
+
+def _collect_details(meeting: Meeting) -> dict[str, str]:
+    return {"place": meeting.place, "link": meeting.link, "chair": meeting.chair}
+
+
+def _find_changed(meeting: Meeting, details: Mapping[str, str]) -> dict[str, str]:
+    stored = _collect_details(meeting)
+    return {name: text for name, text in details.items() if text != stored[name]}
+
+
+def _read_saved(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    return Saved(_collect_details(find_held_meeting(ctx)))
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    meeting = ctx.tx.meetings.get(ctx.number("meeting"))
+    intro = (ctx.speech.paragraph(ctx.speech.title(meeting)),) if meeting else ()
+    return build_form(ctx, ctx.command, values, intro)
+
+
+@router.command(
+    "change-meeting",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Change the details",
+    example="change-meeting 1 link https://meet.example.org/global",
+    params=(replace(ANY_MEETING, key=True), *DETAILS),
+    submit="Save the meeting",
+    stored=_read_saved,
+    form=_build_form,
+)
+def change_details(ctx: Context) -> Reply:
+    """Place and chair can still be corrected after the meeting, because the minutes name them."""
+    details = read_details(ctx)
+    if not details:
+        return Reply(open_form(ctx, ctx.words))
+    before = find_held_meeting(ctx)
+    if "link" in _find_changed(before, details):
+        before = find_coming_meeting(ctx)
+    meeting = save_details(ctx, before, details)
+    facts = render_details(ctx.tx, meeting, ctx.speech)
+    question = ctx.speech.words("Change “{name}”?", name=ctx.speech.title(meeting))
+    ctx.propose(question, *facts, yes=ctx.speech.words("Save the meeting"))
+    return ctx.done(
+        "Noted",
+        ctx.speech.text("I have saved {meeting}.", meeting=Strong(ctx.speech.title(meeting))),
+        *facts,
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )

@@ -1,0 +1,211 @@
+"""The commands of the chair's desk (RULES §3).
+
+They name their item, because the meeting may go on while somebody fills in a form.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.meetings.agenda import Item, is_under_way
+from bot.domain.meetings.decisions import Entry, EntryKind
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.notes import LONGEST_NOTES, merge_notes
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.text_limits import check_text
+from bot.facts.hall import find_hands_profile
+from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.meetings.cards.agenda import name_item
+from bot.meetings.cards.sessions import name_session
+from bot.meetings.commands import actions, decisions
+from bot.meetings.commands.agenda_items import find_item
+from bot.meetings.meeting_choice import ANY_MEETING, find_meeting
+from bot.meetings.rescheduling import announce_changes, follow_sessions
+from bot.requests import Reply
+from bot.views import Form, Strong
+from bot.votes.commands.motions import QUESTION, read_rule
+from bot.votes.drafting import create_draft
+from bot.votes.opening import open_vote
+
+router = Router()
+
+ITEM = replace(decisions.ITEM, key=True)
+NOTES = replace(decisions.NOTE, optional=True, limit=LONGEST_NOTES)
+PAUSE = timedelta(minutes=10)
+"""After the meeting, a change of the notes is a correction if nobody has typed for so long."""
+MINUTES_TO_VOTE = (2, 5)
+
+
+def _find_item(ctx: Context) -> Item:
+    item = find_item(ctx, ctx.text("item"), find_current_meeting(ctx.tx) or ctx.tx.meetings.last())
+    ctx.exact["item"] = str(item.id)
+    return item
+
+
+def _build_item_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("item"):
+        return build_form(ctx, ctx.command, values)
+    item = _find_item(ctx)
+    intro = (ctx.speech.paragraph(name_item(ctx.tx, item, ctx.speech)),)
+    return build_form(ctx, ctx.command, {**values, "item": str(item.id)}, intro)
+
+
+@router.command(
+    "save-notes",
+    Action.DECIDE,
+    effect=Effect.REPEATS,
+    hidden=True,
+    summary="Save the notes",
+    example="save-notes 1 Costs differ.",
+    params=(ITEM, NOTES, replace(NOTES, name="base", after="base", key=True)),
+    form=_build_item_form,
+)
+def save_notes(ctx: Context) -> Reply:
+    """Saves a change of an item's notes. `base` is the text from which the writer began."""
+    item = _find_item(ctx)
+    notes = ctx.tx.decisions.lock_notes(item)
+    stored = notes.text if notes else ""
+    text = merge_notes(stored, ctx.text("base"), ctx.text("text"))
+    if text != stored:
+        _store_notes(ctx, item, notes, check_text(text, LONGEST_NOTES) if text else "")
+    return ctx.done("The notes are saved")
+
+
+def _store_notes(ctx: Context, item: Item, notes: Entry | None, text: str) -> None:
+    """A page saves every few seconds, so only the first save and later corrections leave a trace."""
+    minutes = ctx.tx.minutes.get(item.meeting_id)
+    if minutes and minutes.number is not None:
+        raise Refusal("The minutes are published, so their notes can no longer change.")
+    is_over = not is_under_way(read_meeting(ctx.tx, item.meeting_id), ctx.now)
+    if notes is None:
+        notes = ctx.tx.decisions.add(item.meeting_id, EntryKind.DISCUSSION, text, ctx.member.id, item.id)
+        ctx.log("discussion-noted", Key.ITEM.of(item.id), number=notes.reference)
+    elif is_over and ctx.now - (notes.saved_at or notes.at) > PAUSE:
+        ctx.tx.decisions.correct(notes.id, text, ctx.member.id)
+        ctx.log("discussion-corrected", Key.DECISION.of(notes.id), number=notes.reference)
+    ctx.tx.decisions.save_notes(notes.id, text)
+
+
+@router.command(
+    "item-decision",
+    Action.DECIDE,
+    hidden=True,
+    summary="Record a decision",
+    example="item-decision 1 The next meeting is in Nairobi.",
+    params=(ITEM, decisions.TEXT),
+    submit="Record the decision",
+    form=_build_item_form,
+)
+def record_item_decision(ctx: Context) -> Reply:
+    item = _find_item(ctx)
+    return decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
+
+
+@router.command(
+    "item-action",
+    Action.DECIDE,
+    hidden=True,
+    summary="Give an action",
+    example="item-action 1 “Share the list of warehouses” “Ana Reyes” 2027-05-14",
+    params=(ITEM, *actions.PARAMS),
+    submit="Give the action",
+    form=_build_item_form,
+)
+def give_item_action(ctx: Context) -> Reply:
+    item = _find_item(ctx)
+    return actions.give_action(ctx, item.meeting_id, item)
+
+
+def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
+    profile = find_hands_profile(ctx.tx)
+    if profile is None:
+        return []
+    usual = profile.window // timedelta(minutes=1)
+    shorter = (n for n in MINUTES_TO_VOTE if profile.shortest <= timedelta(minutes=n) < profile.window)
+    return [(f"in {n} min", ctx.speech.words("{minutes} min", minutes=n)) for n in (*shorter, usual)]
+
+
+def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    lengths = _list_lengths(ctx)
+    return _build_item_form(ctx, {"closes": lengths[-1][0] if lengths else "", **values})
+
+
+@router.command(
+    "ask-room",
+    Action.OPEN_PLENARY_VOTE,
+    hidden=True,
+    never_asks=True,
+    summary="Ask the room",
+    example="ask-room 1 “Shall we take a break?”",
+    params=(
+        ITEM,
+        replace(QUESTION, hint="People answer yes or no on their phones."),
+        Param("closes", Takes.LINE, "Time to vote", optional=True, after="closes", options=_list_lengths),
+    ),
+    submit="Open the vote",
+    form=_build_question_form,
+)
+def ask_room(ctx: Context) -> Reply:
+    """Opens a show of hands at once."""
+    item, profile, plenary = _find_item(ctx), find_hands_profile(ctx.tx), ctx.tx.groups.plenary
+    if profile is None:
+        raise Refusal("This community does not use that.")
+    _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
+    draft = create_draft(ctx, plenary, profile, read_rule(ctx, plenary, profile))
+    ctx.tx.votes.put_under(draft.id, item.id)
+    vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
+    return ctx.done("The vote is open", ctx.button("See the vote", "vote", str(vote.id)))
+
+
+def _require_under_way(ctx: Context, meeting: Meeting) -> None:
+    if not is_under_way(meeting, ctx.now):
+        raise Refusal("{meeting} is not under way.", meeting=meeting)
+
+
+@router.command(
+    "end-meeting",
+    Action.DECIDE,
+    hidden=True,
+    summary="End the meeting",
+    example="end-meeting 1",
+    params=(replace(ANY_MEETING, key=True),),
+)
+def end_meeting(ctx: Context) -> Reply:
+    """Ends the running session now, and cancels the later ones."""
+    meeting = find_meeting(ctx)
+    if meeting.adjourned_at is None:
+        _require_under_way(ctx, meeting)
+        _adjourn(ctx, meeting)
+    return ctx.done("The meeting has ended")
+
+
+def _adjourn(ctx: Context, meeting: Meeting) -> None:
+    if ctx.now <= meeting.starts_at:
+        raise Refusal("{meeting} has not begun yet.", meeting=meeting)
+    sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    later = [(number, session) for number, session in enumerate(sessions, 1) if session.starts_at >= ctx.now]
+    for session in sessions:
+        if session.starts_at < ctx.now < session.ends_at:
+            ctx.tx.sessions.change(session, replace(session.sitting, ends_at=ctx.now))
+    with announce_changes(ctx, read_meeting(ctx.tx, meeting.id)):
+        for _, session in later:
+            ctx.tx.sessions.drop(session)
+    ctx.tx.meetings.adjourn(meeting.id)
+    follow_sessions(ctx, meeting)
+    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
+    ctx.log("meeting-ended", Key.MEETING.of(meeting.id))
+    names = (Strong(name_session(session, number, ctx.speech)) for number, session in later)
+    ctx.confirm(
+        ctx.speech.words("End {meeting} now?", meeting=meeting),
+        *(ctx.speech.text("{name} would be cancelled.", name=name) for name in names),
+        ctx.speech.text("You cannot undo this."),
+        yes=ctx.speech.words("End the meeting"),
+    )

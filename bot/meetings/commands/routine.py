@@ -1,0 +1,57 @@
+"""*Wait for me*: a secretary keeps a routine step that Plenary has announced."""
+
+from __future__ import annotations
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.meetings.routine import Routine
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import read_number
+from bot.domain.votes.history import is_final
+from bot.facts.routine import wake_routine
+from bot.requests import Reply
+
+router = Router()
+
+
+@router.command(
+    "hold-step",
+    Action.CERTIFY,
+    Action.CERTIFY_AS_CHAIR,
+    hidden=True,
+    summary="Wait for me",
+    example="hold-step final 12",
+    params=(Param("step", Takes.WORD, "Step", key=True), Param("numbers", Takes.WORD, "Number", key=True)),
+    submit="Wait for me",
+)
+def hold_step(ctx: Context) -> Reply:
+    ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
+    if ctx.text("step") not in (Routine.FINAL, Routine.PUBLISH):
+        raise Refusal("I do not understand “{word}” here.", word=ctx.text("step"))
+    routine = Routine(ctx.text("step"))
+    numbers = [n for n in map(read_number, ctx.text("numbers").split(",")) if _is_pending(ctx, routine, n)]
+    if not numbers:
+        raise Refusal("Nothing is left to do.").offer("Meetings", "meetings")
+    for number in numbers:
+        if ctx.tx.routine.find_hold(routine, number) is None:
+            ctx.tx.routine.hold(routine, number)
+            subject = Key.VOTE if routine is Routine.FINAL else Key.MINUTES
+            ctx.log("routine-held", subject.of(number), step=routine.value)
+    wake_routine(ctx.tx)
+    return ctx.show(
+        ctx.speech.words("I wait for you"),
+        ctx.speech.text("This step is now the secretariat’s. It is on your list when it is due."),
+    )
+
+
+def _is_pending(ctx: Context, routine: Routine, number: int) -> bool:
+    """Takes the lock that the step takes, so that Plenary is not taking it at this moment."""
+    if routine is Routine.FINAL:
+        vote = ctx.tx.votes.lock(number)
+        return vote is not None and vote.result is not None and not is_final(vote)
+    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
+    minutes = ctx.tx.minutes.get(number)
+    return minutes is not None and minutes.number is None

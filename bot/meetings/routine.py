@@ -1,0 +1,155 @@
+"""Takes the routine steps of a community that runs itself, and announces them to the secretaries."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta
+
+from bot.commands.due_timers import DueTimer, Steps
+from bot.domain.keys import Key, join_key
+from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
+from bot.facts.meetings import read_meeting
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import renew_requests, tell
+from bot.facts.routine import find_notice, list_routine_steps, wake_routine
+from bot.facts.votes import lock_vote
+from bot.meetings.cards import routine as cards
+from bot.meetings.minutes import ask_secretariat, draft_minutes, publish_minutes
+from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
+from bot.ports.timers import TimerKind
+from bot.votes.closing import remind_to_certify
+from bot.votes.finality import make_final
+from bot.votes.officers import list_certifiers
+from bot.votes.routine import open_as_planned
+
+FINAL_NOTICE = PromptKind("routine-final", cards.render_final_notice, afterwards=cards.render_results_over)
+PUBLISH_NOTICE = PromptKind(
+    "routine-publish", cards.render_publish_notice, afterwards=cards.render_minutes_over
+)
+_KINDS = {Routine.FINAL: FINAL_NOTICE, Routine.PUBLISH: PUBLISH_NOTICE}
+_TIMERS = {
+    Routine.OPEN: TimerKind.ROUTINE_OPEN,
+    Routine.FINAL: TimerKind.ROUTINE_FINAL,
+    Routine.DRAFT: TimerKind.ROUTINE_DRAFT,
+    Routine.PUBLISH: TimerKind.ROUTINE_PUBLISH,
+}
+LOOK_AGAIN = timedelta(days=1)
+
+
+def plan_routine(tx: Transaction) -> None:
+    """Sends the notices that are due, and starts a timer for each due step, so that each can fail alone."""
+    steps = list_routine_steps(tx)
+    _withdraw_notices(tx, steps)
+    for routine in _KINDS:
+        _announce(tx, [step for step in steps if step.routine is routine])
+    wakes = [tx.now + LOOK_AGAIN, *_list_meeting_starts(tx)]
+    for step in steps:
+        at = _find_due_time(tx, step)
+        if at is None:
+            wakes.append(step.at - NOTICE)
+        elif at > tx.now:
+            wakes.append(at)
+        else:
+            kind = _TIMERS[step.routine]
+            tx.timers.hasten(join_key(kind, step.subject_id), kind, step.subject_id, tx.now)
+    if tx.community.runs_itself:
+        tx.timers.set(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, min(wakes))
+
+
+def _list_meeting_starts(tx: Transaction) -> Iterator[datetime]:
+    """An endorsement may be accepted at any time before its meeting."""
+    return (meeting.starts_at for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now)
+
+
+def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
+    """Edits the notices of steps that are done or left to people, and asks for the latter."""
+    coming = {(step.routine, step.subject_id) for step in steps}
+    for notice in tx.routine.list_notices():
+        if (notice.routine, notice.subject_id) in coming:
+            continue
+        tx.routine.drop_notice(notice)
+        renew_requests(tx, _KINDS[notice.routine], notice.message_id)
+        if notice.routine is Routine.FINAL:
+            remind_to_certify(tx, notice.subject_id)
+        else:
+            ask_secretariat(tx, notice.subject_id, join_key("left", notice.announced_at))
+
+
+def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
+    unannounced = [step for step in steps if find_notice(tx, step.routine, step.subject_id) is None]
+    if not any(step.at - NOTICE <= tx.now for step in unannounced):
+        return
+    routine = steps[0].routine
+    subject_ids = [step.subject_id for step in unannounced if step.at - NOTICE <= tx.now + TOGETHER]
+    size = cards.MOST_RESULTS if routine is Routine.FINAL else 1
+    readers = [member.id for member in list_certifiers(tx)]
+    for start in range(0, len(subject_ids), size):
+        together = subject_ids[start : start + size]
+        for subject_id in together:
+            tx.routine.announce(routine, subject_id, together[0])
+        key = join_key(_KINDS[routine].name, together[0], tx.now)
+        tell(tx, key, _KINDS[routine], together[0], readers, ",".join(map(str, together)), tx.now + NOTICE)
+
+
+def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
+    """When Plenary may take a step; None while its notice is still to come."""
+    if not step.routine.needs_notice:
+        return step.at
+    notice = find_notice(tx, step.routine, step.subject_id)
+    return max(step.at, _find_notice_start(tx, notice) + NOTICE) if notice else None
+
+
+def _find_notice_start(tx: Transaction, notice: Notice) -> datetime:
+    """The day begins when the first secretary gets the notice, because sending can be late."""
+    planned = tx.deliveries.list_about(_KINDS[notice.routine].names, notice.message_id)
+    own = [one for one in planned if one.prompt.deadline == notice.announced_at + NOTICE]
+    if sent := [one.sent_at for one in own if one.sent_at]:
+        return min(sent)
+    return tx.now if any(one.fate is PromptState.NEW for one in own) else notice.announced_at
+
+
+def _is_due(due: DueTimer, routine: Routine) -> bool:
+    """Asks again just before the step, because a person may have been quicker."""
+    wake_routine(due.tx)
+    for step in list_routine_steps(due.tx):
+        if (step.routine, step.subject_id) == (routine, due.subject_id):
+            at = _find_due_time(due.tx, step)
+            return at is not None and at <= due.tx.now
+    return False
+
+
+def _open(due: DueTimer) -> None:
+    vote = lock_vote(due.tx, due.subject_id)
+    if _is_due(due, Routine.OPEN):
+        open_as_planned(due.tx, vote, due.seals)
+
+
+def _make_final(due: DueTimer) -> None:
+    vote = lock_vote(due.tx, due.subject_id)
+    if _is_due(due, Routine.FINAL):
+        due.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
+        make_final(due.tx, vote, due.seals, due.after, None)
+
+
+def _draft(due: DueTimer) -> None:
+    if _is_due(due, Routine.DRAFT):
+        draft_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.speeches, None)
+        due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.DRAFT.value})
+        ask_secretariat(due.tx, due.subject_id, "drafted")
+
+
+def _publish(due: DueTimer) -> None:
+    due.tx.groups.lock(due.tx.groups.plenary.id)
+    if _is_due(due, Routine.PUBLISH):
+        publish_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.speeches, None)
+        due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.PUBLISH.value})
+
+
+ROUTINE_TIMERS: Steps = {
+    TimerKind.ROUTINE: lambda due: plan_routine(due.tx),
+    TimerKind.ROUTINE_OPEN: _open,
+    TimerKind.ROUTINE_FINAL: _make_final,
+    TimerKind.ROUTINE_DRAFT: _draft,
+    TimerKind.ROUTINE_PUBLISH: _publish,
+}

@@ -1,0 +1,236 @@
+"""The one list of the secretariat's tasks, each with the button that helps."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+
+from bot.domain.groups.mandates import EXPIRES_SOON
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.routine import Routine
+from bot.domain.people.people import Member, Unreachable
+from bot.domain.prompts.desk import CLOSING_SOON, LONG, NEAR, Need, rank_need
+from bot.domain.tools.tokens import SHOWN
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts import votes as facts
+from bot.facts.client_secrets import list_expiring_secrets
+from bot.facts.groups import list_outdated_groups
+from bot.facts.meetings import read_meeting
+from bot.facts.page_parts import render_part
+from bot.facts.people import describe_member
+from bot.facts.routine import will_plenary_take
+from bot.facts.tasks import Task, join_names
+from bot.facts.to_do import has_owner
+from bot.facts.votes import is_ready_to_certify
+from bot.meetings.cards.tasks import list_meeting_tasks
+from bot.people.cards import claims, unreachable, workspaces
+from bot.people.unreachable import list_unreached
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.messenger import BY_MAIL
+from bot.prompts.cards.first_tasks import list_first_tasks
+from bot.tools.cards import tools
+from bot.views import Spans, plain
+from bot.votes.cards.questions import say_numbered_question
+
+MOST_CLAIMS = 5
+MOST_VOTES = 50
+
+
+def list_tasks(tx: Transaction, speech: Speech, *, mails: bool) -> list[Task]:
+    """The tasks for which it is time, the most urgent first. Home, Secretariat and Meeting all show these."""
+    voting = facts.list_open_votes(tx)
+    parts: list[Callable[[], Iterable[Task]]] = [
+        lambda: list_first_tasks(tx, speech),
+        lambda: _list_short_votes(tx, voting, speech),
+        lambda: _list_waiting(tx, speech),
+        lambda: _list_cuts(tx, speech),
+        lambda: _list_expiring_secrets(tx, speech),
+        lambda: _list_unreached(tx, voting, speech, mails=mails),
+        lambda: _list_results(tx, speech),
+        lambda: _list_late_actions(tx, speech),
+        lambda: _list_ownerless_actions(tx, speech),
+        lambda: _list_tool_needs(tx, speech),
+        lambda: _list_outdated_mandates(tx, speech),
+    ]
+    parts += (partial(list_meeting_tasks, tx, meeting, speech) for meeting in _list_meetings(tx))
+    tasks = [task for part in parts for task in render_part(lambda part=part: [*part()], [])]  # type: ignore[misc]
+    return sorted(tasks, key=lambda task: rank_need(task.need, task.until, tx.now))
+
+
+def _list_meetings(tx: Transaction) -> list[Meeting]:
+    """The meetings that can have tasks: those with unpublished minutes, the latest, and the coming ones."""
+    begun = (
+        read_meeting(tx, minutes.meeting_id) for minutes in tx.minutes.list_latest() if not minutes.number
+    )
+    meetings = (*begun, *tx.meetings.list_ended(tx.now - LONG), tx.meetings.last(), *tx.meetings.upcoming())
+    return list({meeting.id: meeting for meeting in meetings if meeting and not meeting.dropped_at}.values())
+
+
+def _group_by_meeting(votes: Iterable[Vote]) -> dict[int | None, list[Vote]]:
+    grouped: dict[int | None, list[Vote]] = {}
+    for vote in votes:
+        grouped.setdefault(vote.meeting_id, []).append(vote)
+    return grouped
+
+
+def _name_votes(votes: Iterable[Vote], speech: Speech) -> Spans:
+    return join_names([plain(say_numbered_question(vote, speech)) for vote in votes], speech, 2)
+
+
+def _list_short_votes(tx: Transaction, voting: Sequence[Vote], speech: Speech) -> Iterator[Task]:
+    """Open votes that close soon with too few ballots."""
+    soon = [vote for vote in voting if vote.closes_at - tx.now <= CLOSING_SOON]
+    short = [vote for vote in soon if facts.count_missing_ballots(tx, vote)]
+    remind = speech.button("Remind them", "nudge", "for", "vote")
+    for meeting_id, votes in _group_by_meeting(short).items():
+        line = speech.count_words(
+            "{count} vote closes soon with too few votes",
+            "{count} votes close soon with too few votes",
+            len(votes),
+        )
+        names = _name_votes(votes, speech)
+        yield Task(Need.VOTES, line, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
+
+
+def _list_waiting(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    """People and workspaces that only the secretariat can admit."""
+    waiting = tx.claims.list_open()
+    if waiting:
+        line = speech.count_words(
+            "{count} person waits to be let in", "{count} people wait to be let in", len(waiting)
+        )
+        entries = tuple(
+            part for claim in waiting[:MOST_CLAIMS] for part in claims.render_claim(tx, claim, speech)
+        )
+        everybody = speech.button("People to confirm", "claims")
+        buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
+        yield Task(Need.ADMISSION, line, buttons=buttons, more=entries)
+    for tenant in tx.tenants.list_waiting():
+        name = workspaces.name_workspace(tenant, tenant.platform, speech)
+        admit = speech.button("Admit {tenant}", "admit", tenant.key, tenant=name)
+        who = speech.button("Who is this?", "workspace", tenant.key)
+        asks = speech.words("{tenant} asks to take part", tenant=name)
+        yield Task(Need.ADMISSION, asks, buttons=(admit, who))
+
+
+def _list_cuts(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    """Cut connections. The reason of one is shown for all."""
+    cut = dict(tx.senders.list_broken())
+    if mail := cut.pop(BY_MAIL, None):
+        more = workspaces.explain_repair(BY_MAIL, mail, speech)
+        yield Task(Need.UNREACHED, speech.words("My mail does not go out"), more=more)
+    if cut:
+        line = speech.count_words("{count} workspace is cut off", "{count} workspaces are cut off", len(cut))
+        titles = [
+            workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], speech) for workspace in cut
+        ]
+        names = join_names(titles, speech)
+        more = workspaces.explain_repair(*next(iter(cut.items())), speech)
+        yield Task(Need.UNREACHED, line, names, more=more)
+
+
+def _list_expiring_secrets(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    for secret in list_expiring_secrets(tx):
+        yield Task(
+            Need.UNREACHED,
+            workspaces.describe_expiry(tx, secret, speech),
+            more=(workspaces.explain_renewal(speech),),
+        )
+
+
+def _list_unreached(
+    tx: Transaction, voting: Sequence[Vote], speech: Speech, *, mails: bool
+) -> Iterator[Task]:
+    """People who act for others and cannot be reached, or have not come yet."""
+    lost, meeting = list_unreached(tx), tx.meetings.next()
+    ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
+    until = min((at for at in ends if at > tx.now), default=None)
+    if troubled := unreachable.select_troubled(lost):
+        line = speech.count_words(
+            "{count} person with a role cannot be reached",
+            "{count} people with a role cannot be reached",
+            len(troubled),
+        )
+        remedies = tuple(unreachable.list_remedies(tx, lost, speech))
+        yield Task(Need.UNREACHED, line, until=until, more=remedies)
+    are_needed = any(at - NEAR <= tx.now for at in ends)
+    uninvited = [(member, why) for member, why in lost if why is not Unreachable.INVITED]
+    if absent := unreachable.select_awaited(lost if are_needed else uninvited):
+        yield _build_inviting_task(tx, absent, speech, mails=mails)
+
+
+def _build_inviting_task(tx: Transaction, absent: Sequence[Member], speech: Speech, *, mails: bool) -> Task:
+    line = speech.count_words(
+        "{count} person is not here yet", "{count} people are not here yet", len(absent)
+    )
+    names = join_names([describe_member(tx, member) for member in absent], speech)
+    if mails:
+        return Task(Need.ABSENT, line, names, buttons=(speech.button("Invite them all", "invitations"),))
+    alone = speech.say(
+        "I cannot invite everybody at once: no mail server is set up. The operator can add one."
+    )
+    invite = speech.button("Invite a person", "invite")
+    return Task(Need.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
+
+
+def _list_results(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    """Results that can no longer be challenged, and that Plenary does not make final itself."""
+    closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
+    certifiable = (vote for vote in closed if is_ready_to_certify(tx, vote))
+    ready = [vote for vote in certifiable if not will_plenary_take(tx, Routine.FINAL, vote.id)]
+    for meeting_id, votes in _group_by_meeting(ready).items():
+        line = speech.count_words("{count} result to make final", "{count} results to make final", len(votes))
+        certify = speech.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
+        yield Task(Need.RESULTS, line, _name_votes(votes, speech), buttons=(certify,), meeting_id=meeting_id)
+
+
+def _list_tool_needs(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
+        line = speech.words("{host} no longer gets news", host=webhook.host)
+        trouble = tools.explain_trouble(webhook, speech)
+        yield Task(Need.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, speech),))
+    tokens = tx.tokens.list_since(tx.now - SHOWN)
+    see = speech.button("See tools", "tools")
+    if ending := [token for token in tokens if token.needs_successor(tx.now)]:
+        line = speech.count_words("{count} token ends soon", "{count} tokens end soon", len(ending))
+        names = join_names([token.name for token in ending], speech)
+        yield Task(Need.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
+    if orphaned := [token.name for token in tokens if tools.has_left(tx, token)]:
+        line = speech.words("The person who created a token has left the secretariat")
+        yield Task(Need.TOOLS, line, join_names(orphaned, speech), buttons=(see,))
+
+
+def _list_outdated_mandates(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    """The button extends them to the end of a year that leaves time to ask for their renewal."""
+    if groups := list_outdated_groups(tx):
+        line = speech.count_words(
+            "{count} mandate had ended before it was loaded",
+            "{count} mandates had ended before they were loaded",
+            len(groups),
+        )
+        names = join_names([group.name_in(speech.language) for group in groups], speech)
+        year = (tx.now + EXPIRES_SOON).year
+        extend = speech.button(
+            "Extend to the end of {year}", "prolong", "until", f"{year}-12-31", year=str(year)
+        )
+        about = (*names, ". ", *speech.say("The groups can work as usual."))
+        yield Task(Need.ROLES, line, about, buttons=(extend,))
+
+
+def _list_late_actions(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    late = [action for action in tx.actions.list_open() if action.is_overdue(tx.now)]
+    if late:
+        line = speech.count_words("{count} action is late", "{count} actions are late", len(late))
+        texts = join_names([action.text for action in late], speech, 2)
+        yield Task(Need.ACTIONS, line, texts, buttons=(speech.button("Actions", "actions"),))
+
+
+def _list_ownerless_actions(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    if actions := [action for action in tx.actions.list_open() if not has_owner(tx, action)]:
+        line = speech.count_words(
+            "{count} action has no owner", "{count} actions have no owner", len(actions)
+        )
+        texts = join_names([action.text for action in actions], speech, 2)
+        give = speech.button("Give it to somebody", "reassign", str(actions[0].id), form=True)
+        yield Task(Need.ACTIONS, line, texts, buttons=(give,))

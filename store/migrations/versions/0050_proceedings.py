@@ -1,0 +1,17 @@
+"""Adds the item of an action and of a vote, and when the notes on an item were saved."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0050"
+down_revision = "0049"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("actions", sa.Column("item_id", big, nullable=True))
+    op.add_column("votes", sa.Column("item_id", big, nullable=True))
+    op.add_column("minutes", sa.Column("saved_at", big, nullable=True))

@@ -1,0 +1,31 @@
+"""Adds the routine steps that Plenary has announced, and those that it has left to people."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0052"
+down_revision = "0051"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.create_table(
+        "routine_notices",
+        sa.Column("routine", sa.Text, primary_key=True),
+        sa.Column("subject_id", big, primary_key=True, autoincrement=False),
+        sa.Column("message_id", big, nullable=False),
+        sa.Column("announced_at", big, nullable=False),
+        sqlite_strict=True,
+        sqlite_with_rowid=False,
+    )
+    op.create_table(
+        "routine_holds",
+        sa.Column("routine", sa.Text, primary_key=True),
+        sa.Column("subject_id", big, primary_key=True, autoincrement=False),
+        sa.Column("held_at", big, nullable=False),
+        sqlite_strict=True,
+        sqlite_with_rowid=False,
+    )

@@ -1,0 +1,214 @@
+"""The chair's desk without scripts: its buttons, and notes that are never lost."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import func, select
+
+from bot.domain.expecting import expect
+from bot.domain.meetings.notes import LONGEST_NOTES
+from store.schema.record import events
+from tests.adapters.web.rig import NUMBER, PAGE, Browser, Page, Website
+
+CHAIR, SECRETARY = "Helena Brandt", "Ingrid Solberg"
+FIRST, SECOND = "Opening and adoption of the agenda", "Report of Strategic Advisory Group"
+NEXT = f"Next: {SECOND}"
+
+
+@pytest.fixture
+def chair(hall: Website) -> Browser:
+    """The chair, at the first item."""
+    chair = hall.member(CHAIR)
+    chair.press(chair.get(PAGE), "Next item")
+    wait(hall, minutes=2)
+    return chair
+
+
+def wait(hall: Website, **span: int) -> None:
+    hall.clock.step(hall.clock.now() + timedelta(**span))
+
+
+def write(browser: Browser, page: Page, notes: str, label: str = "Save the notes") -> Page:
+    """Types notes, and presses a button."""
+    form = page.form("base")
+    area = next(name for name in form.fields if name.startswith("notes"))
+    button = next(given for words, given in form.buttons if words.strip() == label)
+    pressed = {button["name"]: button["value"]} if "name" in button else {}
+    return browser.post(form.action, {**form.fields, area: notes, **pressed})
+
+
+def read_area(page: Page) -> str:
+    return next(text for name, text in page.form("base").fields.items() if name.startswith("notes")).strip()
+
+
+def list_notes(hall: Website) -> list[str]:
+    return [
+        entry.text for entry in hall.run(lambda tx: tx.decisions.of_meeting(int(NUMBER))) if entry.saved_at
+    ]
+
+
+def test_only_those_who_lead_the_meeting_have_the_desk(hall: Website, chair: Browser) -> None:
+    page = hall.member(SECRETARY).get(PAGE)
+
+    assert f"1. {FIRST}" in page.text
+    assert [
+        words.strip() for words, given in page.form("base").buttons if given.get("class") == "primary"
+    ] == [NEXT]
+    assert all(words in page.text for words in ("Notes for the minutes", "Give an action", "Minutes so far"))
+    assert "Notes for the minutes" not in hall.member("Omar Haddad").get(PAGE).text
+    assert "Notes for the minutes" not in chair.get(f"{PAGE}?view=agenda").text
+
+
+def test_every_button_saves_the_notes(hall: Website, chair: Browser) -> None:
+    clerk = hall.member(SECRETARY)
+    page = clerk.get(PAGE)
+    desk = page.form("base")
+    others = [
+        form for form in page.elements.forms if form.action not in (desk.action, "/language", "/sign-out")
+    ]
+    assert others == []
+
+    for label in ("Record a decision", "Mark who is there", "Change the agenda", "Minutes so far", NEXT):
+        assert write(clerk, clerk.get(PAGE), label, label).status == 200
+        assert list_notes(hall) == [label]
+
+
+def test_going_back_shows_the_notes_and_the_item_that_was_left_comes_again(
+    hall: Website, chair: Browser
+) -> None:
+    second = write(chair, chair.get(PAGE), "First.", NEXT)
+    assert read_area(second) == ""
+    wait(hall, minutes=5)
+
+    first = write(chair, second, "Second.", f"← {FIRST}")
+
+    assert read_area(first) == "First."
+    assert read_area(chair.press(first, NEXT)) == "Second."
+
+
+def test_notes_and_decisions_stay_with_their_item_when_somebody_else_goes_on(
+    hall: Website, chair: Browser
+) -> None:
+    clerk = hall.member(SECRETARY)
+    page = clerk.get(PAGE)
+    chair.press(chair.get(PAGE), NEXT)
+
+    form = write(clerk, page, "Late.", "Record a decision")
+    second = clerk.fills(form, "text", text="We write a letter.")
+
+    assert (read_area(second), "We write a letter." in second.text) == ("", False)
+    first = clerk.press(second, f"← {FIRST}")
+    assert read_area(first) == "Late."
+    assert "Decided We write a letter. Change" in first.text
+
+
+def test_two_writers_both_keep_their_text_also_if_a_form_comes_twice(hall: Website, chair: Browser) -> None:
+    clerk = hall.member(SECRETARY)
+    own, other = chair.get(PAGE), clerk.get(PAGE)
+
+    write(chair, own, "By Helena.")
+    write(clerk, other, "By Ingrid.")
+    write(clerk, other, "By Ingrid.")
+    write(chair, own, "By Helena.")
+
+    assert list_notes(hall) == ["By Helena.\nBy Ingrid."]
+
+
+def test_notes_that_are_too_long_come_back_and_the_meeting_stays(hall: Website, chair: Browser) -> None:
+    long = "word " * (LONGEST_NOTES // 5) + "end"
+
+    refused = write(chair, chair.get(PAGE), long, NEXT)
+
+    assert "Too long" in refused.text
+    assert read_area(refused) == long
+    assert f"1. {FIRST}" in write(chair, refused, "Short.").text
+    assert list_notes(hall) == ["Short."]
+
+
+def test_notes_come_back_after_the_end_of_a_sign_in(hall: Website, chair: Browser) -> None:
+    page = chair.get(PAGE)
+    chair.cookies.clear()
+
+    refused = write(chair, page, "Still here.", NEXT)
+    assert "You are signed out." in refused.text
+    again = hall.member(CHAIR)
+    checked = again.press(refused, "Save the notes")
+    assert list_notes(hall) == []
+    again.press(checked, "Save the notes")
+
+    assert list_notes(hall) == ["Still here."]
+
+
+def test_many_saves_leave_one_version_and_reach_the_minutes_with_their_shape(
+    hall: Website, chair: Browser
+) -> None:
+    def count_events() -> int:
+        return int(
+            hall.run(lambda tx: tx.log._sql.execute(select(func.count()).select_from(events)).scalar_one())
+        )  # type: ignore[attr-defined]
+
+    text, before = "**Costs** differ:\n- Goma", count_events()
+    for length in range(1, len(text) + 1, 4):
+        write(chair, chair.get(PAGE), text[:length])
+    write(chair, chair.get(PAGE), text)
+
+    assert count_events() == before + 1
+    assert [entry.version for entry in hall.run(lambda tx: tx.decisions.of_meeting(int(NUMBER)))] == [1]
+    minutes = hall.member(SECRETARY).get(f"/notes/{NUMBER}")
+    assert "<strong>Costs</strong>" in minutes.html
+    assert "<li>Goma" in minutes.html.replace(' dir="auto"', "")
+
+
+def test_a_secretary_without_organisation_gets_an_action_that_can_be_changed(
+    hall: Website, chair: Browser
+) -> None:
+    (clerk,) = hall.run(lambda tx: tx.people.find_by_name(SECRETARY))
+    hall.run(lambda tx: tx.people.set(clerk.id, organisation_id=None))
+
+    form = chair.press(chair.get(PAGE), "Give an action")
+    assert f'value="#{clerk.id}"' in form.html
+    page = chair.fills(form, "text", text="Draft it", person=f"#{clerk.id}", due="in 9d")
+    assert f"Action Draft it — {SECRETARY}" in page.text
+    form = chair.press(page, "Change")
+    assert f'value="#{clerk.id}" selected' in form.html
+    (given,) = hall.run(lambda tx: tx.actions.of_meeting(int(NUMBER)))
+    page = chair.fills(form, "text", text="Send it", person=f"#{clerk.id}")
+
+    assert f"Action Send it — {SECRETARY}" in page.text
+    assert expect(hall.run(lambda tx: tx.actions.get(given.id))).due_at == given.due_at
+
+
+def test_the_room_is_asked_and_the_result_appears_under_the_item(hall: Website, chair: Browser) -> None:
+    form = chair.press(chair.get(PAGE), "Ask the room")
+    page = chair.fills(form, "question", question="Take a break?", closes="in 2 min")
+    assert "Take a break? " in page.text
+    vote = hall.run(lambda tx: tx.votes.of_meeting(int(NUMBER)))[-1]
+    assert vote.closes_at - expect(vote.opened_at) == pytest.approx(
+        timedelta(minutes=2), abs=timedelta(seconds=60)
+    )
+
+    clerk = hall.member(SECRETARY)  # she votes for her organisation
+    clerk.press(clerk.get(PAGE), "Yes")
+    assert hall.run(lambda tx: tx.ballots.turnout(vote.id)).cast == 1
+    wait(hall, minutes=3)
+    hall.wait(hall.duties.tick())
+
+    assert "Take a break? Too few votes" in chair.get(PAGE).text
+    assert "Take a break?" not in chair.press(chair.get(PAGE), NEXT).text
+
+
+def test_the_meeting_ends_after_its_last_item(hall: Website, chair: Browser) -> None:
+    page = chair.get(PAGE)
+    while label := next((w for w, _ in page.form("base").buttons if w.startswith("Next: ")), "").strip():
+        page = chair.press(page, label)
+
+    question = write(chair, page, "Thanks to the host.", "End the meeting")
+    assert "would be cancelled" in question.text
+    ended = chair.press(question, "End the meeting")
+
+    assert "The meeting has ended" in ended.text
+    assert "Notes for the minutes" not in ended.text
+    assert list_notes(hall) == ["Thanks to the host."]
+    assert expect(hall.run(lambda tx: tx.meetings.get(int(NUMBER)))).ends_at <= hall.clock.now()

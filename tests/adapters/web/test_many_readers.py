@@ -1,0 +1,162 @@
+"""Many readers share the work for a briefing or minutes, and nobody gets an old or a foreign edition."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from adapters.documents import Document, workshop
+from adapters.documents.workshop import NotReady, Order, Workshop, make_order
+from adapters.web.slow_lane import SlowLane
+from bot.domain.meetings.decisions import EntryKind
+from bot.ports import Transaction
+from tests.adapters.web.rig import SECRETARY, WORDS, Website
+
+
+@dataclass
+class Processes:
+    """Counts the processes that write files."""
+
+    started: int = 0
+    running: int = 0
+    most: int = 0
+
+
+@pytest.fixture
+def processes(monkeypatch: pytest.MonkeyPatch) -> Processes:
+    counted, run = Processes(), workshop.run_process
+
+    async def count(pickled: bytes) -> bytes:
+        counted.started += 1
+        counted.running += 1
+        counted.most = max(counted.most, counted.running)
+        try:
+            return await run(pickled)
+        finally:
+            counted.running -= 1
+
+    monkeypatch.setattr(workshop, "run_process", count)
+    return counted
+
+
+def order(site: Website, title: str) -> Order:
+    now = site.run(lambda tx: tx.now).replace(hour=0, minute=0, second=0, microsecond=0)
+    return make_order(Document(WORDS("en").card(title), "UTC", now, "Us", ""), "md")
+
+
+def add_draft(site: Website) -> tuple[str, int, int]:
+    """Returns the address of a draft's file, and the numbers of its decision and of its author."""
+
+    def add(tx: Transaction) -> tuple[str, int, int]:
+        over = tx.now - timedelta(days=20)
+        meeting = tx.meetings.add("Dakar", over - timedelta(days=2), over, "Africa/Dakar", "dakar")
+        (author,) = tx.people.find_by_name(SECRETARY)
+        decision = tx.decisions.add(meeting.id, EntryKind.DECISION, "We meet in Lima", author.id)
+        return f"/notes/{meeting.id}/members.en.md", decision.id, author.id
+
+    return site.run(add)
+
+
+def test_simultaneous_downloads_write_each_file_once_and_in_turn(site: Website, processes: Processes) -> None:
+    titles, shop = ["Lima", "Dakar"] * 15, Workshop()
+    orders = [order(site, title) for title in titles]
+
+    async def download() -> list[bytes]:
+        return await asyncio.gather(*map(shop.fetch, orders))
+
+    files = site.wait(download())
+
+    assert all(title.encode() in file for title, file in zip(titles, files, strict=True))
+    assert (processes.started, processes.most) == (2, 1)
+
+
+def test_a_draft_is_written_again_only_after_a_change(site: Website, processes: Processes) -> None:
+    address, decision, author = add_draft(site)
+    secretary = site.member(SECRETARY)
+    assert b"Lima" in secretary.get(address).body
+    site.clock.step(site.run(lambda tx: tx.now) + timedelta(seconds=1))
+    assert b"Lima" in secretary.get(address).body
+    assert processes.started == 1
+    assert b"Lima" not in site.visitor().get(address).body
+
+    site.run(lambda tx: tx.decisions.correct(decision, "We meet in Quito", author))
+
+    assert b"Quito" in secretary.get(address).body
+    assert processes.started == 2
+
+
+def test_the_oldest_file_makes_room(
+    site: Website, processes: Processes, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(workshop, "KEPT_BYTES", 1)
+    shop = Workshop()
+
+    for title in ("Lima", "Dakar", "Dakar", "Lima"):
+        site.wait(shop.fetch(order(site, title)))
+
+    assert processes.started == 3
+
+
+def test_the_work_goes_on_after_a_reader_has_waited_too_long(site: Website, processes: Processes) -> None:
+    shop, wanted = Workshop(), order(site, "Lima")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(workshop, "LONGEST_WAIT", 0)
+        with pytest.raises(NotReady):
+            site.wait(shop.fetch(wanted))
+
+    assert b"Lima" in site.wait(shop.fetch(wanted))
+    assert processes.started == 1
+
+
+@pytest.mark.parametrize("code", ["raise SystemExit(1)", "import signal; signal.pause()"])
+def test_a_process_that_fails_or_hangs_leads_to_a_page_that_says_so(site: Website, code: str) -> None:
+    address, _, _ = add_draft(site)
+    secretary = site.member(SECRETARY)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(workshop, "COMMAND", (sys.executable, "-c", code))
+        patch.setattr(workshop, "LONGEST_WRITING", 0.5)
+        page = secretary.get(address, accept="text/html")
+
+    assert page.status == 500
+    assert "I could not write this file." in page.text
+    assert b"Lima" in secretary.get(address).body
+
+
+@dataclass
+class HeldStore:
+    """A store whose reads end when the test allows it."""
+
+    reads: int = 0
+    begun: asyncio.Event = field(default_factory=asyncio.Event)
+    allowed: asyncio.Event = field(default_factory=asyncio.Event)
+
+    async def read(self, work: Any) -> Any:
+        self.reads += 1
+        value = work(self.reads)
+        self.begun.set()
+        await self.allowed.wait()
+        return value
+
+
+def test_waiting_readers_share_a_read_but_never_one_that_began_before_they_asked(site: Website) -> None:
+    def build(snapshot: Any, language: str) -> tuple[int, str]:
+        return snapshot, language
+
+    async def read() -> list[tuple[int, str]]:
+        store: Any = HeldStore()
+        lane = SlowLane(store)
+        first = asyncio.create_task(lane.read(build, "en"))
+        await store.begun.wait()
+        later = [asyncio.create_task(lane.read(build, language)) for language in ["en", "fr"] * 100]
+        for _ in range(5):
+            await asyncio.sleep(0)
+        assert store.reads == 1
+        store.allowed.set()
+        return await asyncio.gather(first, *later)
+
+    assert site.wait(read()) == [(1, "en"), *[(2, "en"), (3, "fr")] * 100]

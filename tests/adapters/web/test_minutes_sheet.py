@@ -1,0 +1,82 @@
+"""The minutes as one sheet: its head, its items with their outcomes, and the logo."""
+
+from __future__ import annotations
+
+import io
+import re
+from dataclasses import replace
+from datetime import timedelta
+from zipfile import ZipFile
+
+import pytest
+
+from adapters.community import read_stored, write_community
+from bot.domain.community import Logo
+from bot.domain.meetings.agenda import ItemKind
+from bot.meetings.minutes import draft_minutes
+from bot.ports import Transaction
+from tests.adapters.web.rig import WORDS, Website
+from tests.rigs.images import make_png
+
+SECRETARY = "Ingrid Solberg"
+
+
+def draft(site: Website, chair: str = "") -> int:
+    def run(tx: Transaction) -> int:
+        over = tx.now - timedelta(days=20)
+        meeting = tx.meetings.add("Dakar", over - timedelta(days=2), over, "Africa/Dakar", "dakar")
+        tx.meetings.set_place(meeting.id, "Thiès")
+        tx.meetings.set_chair(meeting.id, chair)
+        tx.agenda.propose(meeting.id, "Fuel", ItemKind.DISCUSSION, 1)
+        draft_minutes(tx, tx.meetings.get(meeting.id) or meeting, WORDS, None)
+        return meeting.id
+
+    return site.run(run)
+
+
+def test_a_discussion_keeps_its_list_and_its_bold_words(site: Website) -> None:
+    address = f"/notes/{draft(site)}"
+    ingrid = site.member(SECRETARY)
+    assert "Fuel" not in ingrid.get(f"{address}/members.en.md").html
+    box = ingrid.get(address).form("field-text")
+
+    note = "Two points came up:\n\n- Diesel is **dear**.\n- Roads are shut."
+    ingrid.post(box.action, box.fields | {"field-text": note})
+
+    page = re.sub(r"<textarea.*?</textarea>", "", ingrid.get(address).html, flags=re.DOTALL)
+    assert "**" not in page
+    assert re.search(r"<li[^>]*>(<[^>]+>|\s)*Roads are shut\.", page)
+    assert "Fuel" in ingrid.get(f"{address}/members.en.md").html
+
+
+@pytest.mark.parametrize(("chair", "has_content"), [("Omar Haddad", True), ("Guest Speaker", False)])
+def test_only_members_read_who_chaired(site: Website, chair: str, has_content: bool) -> None:
+    meeting = draft(site, chair)
+    site.run(lambda tx: tx.minutes.publish(meeting, 2026))
+    address, visitor = f"/notes/{meeting}", site.visitor()
+
+    public = [visitor.get(address + path).html for path in ("", "/1/public.en.md", "/1/content.json")]
+
+    assert f"in Thiès. Chair: {chair}." in site.member(SECRETARY).get(f"{address}/members.en.md").html
+    assert "in Thiès." in public[0]
+    assert not any(name in text for text in public for name in (chair, SECRETARY))
+    assert ("Thiès" in public[2]) is has_content
+
+
+def test_the_page_and_both_files_have_the_logo(site: Website) -> None:
+    address, image = f"/notes/{draft(site)}", make_png()
+    ingrid = site.member(SECRETARY)
+    assert "<img" not in ingrid.get(address).html
+    assert b"/Subtype/Image" not in ingrid.get(f"{address}/members.en.pdf").body.replace(b" ", b"")
+
+    def load(tx: Transaction) -> None:
+        source = write_community(replace(tx.community, logo=Logo(image, "image/png", 300, 100)))
+        tx.load_community(read_stored(source), source)
+
+    site.run(load)
+
+    (shown,) = ingrid.get(address).elements.of("img")
+    assert ingrid.get(shown["src"]).body == image
+    assert b"/Subtype/Image" in ingrid.get(f"{address}/members.en.pdf").body.replace(b" ", b"")
+    word = ZipFile(io.BytesIO(ingrid.get(f"{address}/members.en.docx").body))
+    assert word.read("word/media/image1.png") == image

@@ -1,0 +1,96 @@
+"""Each vote, decision and action is under its item, and the lists at the top agree with the items."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.domain.meetings.minutes import Edition, Part
+from bot.meetings.cards.minutes import render_edition
+from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_versions import read_content
+from tests.meetings.noting import HeldMeeting, read
+from tests.rigs.finding import find_in
+from tests.rigs.office import WORDS, Office
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def fuel(office: Office) -> HeldMeeting:
+    """A vote, a decision and an action during the item “Fuel”. Nothing happens during “Roads”."""
+    held = HeldMeeting(office)
+    held.says("clerk", "item “Fuel” for discussion")
+    held.says("clerk", "item “Roads” for discussion")
+    held.begins(held.first)
+    place = find_in(held.says("clerk", "agenda 1"), r"(\d+)\. \W*Fuel")
+    held.says("clerk", f"item {place} now")
+    held.office.open_motion("clerk", "plenary “Buy together?”")
+    for name, choice in (("Alba", "yes"), ("Beni", "yes"), ("Cora", "no")):
+        held.says(name, f"vote 1 {choice}")
+    held.says("chair", "decide 1 “We ring Paul on 555 0100.”")
+    held.says("clerk", "action “Send the list” Beni 2026-12-01")
+    held.passes(days=12)
+    held.says("clerk", "note 1 draft")
+    return held
+
+
+def correct(held: HeldMeeting, part: Part, old: str, new: str) -> None:
+    text = write_part(read_content(held.note().latest.content).part(part, "en"))
+    held.says("clerk", f"correct 1 {part} en {text.replace(old, new)}")
+
+
+def test_outcomes_are_under_their_item_and_at_the_top_with_its_number(fuel: HeldMeeting) -> None:
+    minutes = read(fuel.edition())
+
+    number = find_in(minutes, r"\n(\d+)\. Fuel\n")
+    top, _, item = minutes.partition(f"\n{number}. Fuel\n")
+    for row in (
+        "Buy together? | Passed, with 2 for",
+        "We ring Paul on 555 0100. | Agreed",
+        "Send the list |",
+    ):
+        assert f"\n{number} | {row}" in top
+    assert item.startswith("Vote 1: Buy together?\nPassed, with 2 for, 1 against and 0 abstained.")
+    assert "Decision: We ring Paul on 555 0100.\nAction: Send the list — Beni (Beni Aid), by 1 Dec" in item
+    assert "Roads" not in minutes
+    assert "Other votes" not in minutes
+
+
+def test_the_list_of_decisions_follows_corrections(fuel: HeldMeeting) -> None:
+    correct(fuel, Part.DECISIONS, " on 555 0100", "")
+    correct(fuel, Part.VOTES, "together", "fuel")
+
+    minutes = read(fuel.edition())
+
+    assert "555 0100" not in minutes
+    assert "together" not in minutes
+    assert minutes.count("We ring Paul.") == minutes.count("Buy fuel?") == 2
+    assert "Other votes" not in minutes
+
+
+def test_outcomes_stay_if_corrections_remove_their_item_and_their_text(fuel: HeldMeeting) -> None:
+    fuel.says("clerk", "correct 1 votes en We voted.")
+    fuel.says("clerk", "correct 1 agenda en We talked.\nThen we left.")
+
+    minutes = read(fuel.edition())
+
+    assert minutes.count("Passed, with 2 for") == 2
+    assert "Decision: We ring Paul" in minutes
+    assert "Send the list" in minutes
+
+
+def test_links_replace_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: HeldMeeting) -> None:
+    note = fuel.note()
+    content, speech = read_content(note.latest.content), WORDS("en")
+
+    linked = fuel.office.do(
+        lambda tx: render_edition(
+            tx, note, content, note.latest, Edition.PUBLIC, speech, url="https://x.test"
+        )
+    )
+
+    assert "Link(text='Check this result', url='https://x.test/votes/1'" in repr(linked)
+    assert read(linked).endswith("Version 1; its fingerprint is at x.test/notes/1/1.")
+    for proof in ("For: 2 of 3", note.latest.hash):
+        assert proof in read(fuel.edition())
+        assert proof not in read(linked)

@@ -1,0 +1,162 @@
+"""Published minutes are true on that day, and a correction holds in all their languages."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.domain.meetings.minutes import Edition, Part
+from bot.domain.votes.history import StepKind
+from bot.facts.minutes import Wait, find_obstacle
+from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_versions import read_content
+from bot.requests import decode_reply
+from bot.views import Button, Card, Paragraph, Style
+from tests.meetings.noting import HeldMeeting, read
+from tests.rigs.office import as_form
+
+pytestmark = pytest.mark.slow
+
+NOTE = "Alba Aid asked for lower prices."
+
+
+def find_wait(held: HeldMeeting) -> Wait | None:
+    minutes = held.note()
+    obstacle = held.office.do(lambda tx: find_obstacle(tx, minutes))
+    return obstacle.wait if obstacle else None
+
+
+def read_editions(held: HeldMeeting) -> list[str]:
+    return [read(held.edition(which, code)) for which in Edition for code in ("en", "fr", "es")]
+
+
+def reword(held: HeldMeeting, part: Part, old: str, new: str, language: str = "en", **more: str) -> str:
+    text = write_part(read_content(held.note().latest.content).part(part, language))
+    assert old in text
+    fields = {"meeting": "1", "language": language, f"text-{part}": text.replace(old, new), **more}
+    answer = decode_reply(held.office.fills("clerk", "correct-parts", fields)).view
+    assert isinstance(answer, Card)
+    return read(answer)
+
+
+def test_a_result_that_becomes_final_is_published_as_final_after_one_round(held: HeldMeeting) -> None:
+    held.circulate()
+    assert "not final" in read(held.edition()).lower()
+    assert find_wait(held) is Wait.AGREEMENT
+    held.passes(days=10)
+    assert find_wait(held) is Wait.FINALITY
+    held.office.confirms("clerk", "make final 1")
+    assert find_wait(held) is None
+
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert len(held.note().calls) == 1
+    for minutes in read_editions(held):
+        assert not any(words in minutes.lower() for words in ("not final", "pas encore", "aún no"))
+
+
+def test_publishing_makes_an_unchallenged_result_final_and_says_so_first(held: HeldMeeting) -> None:
+    held.circulate()
+    held.passes(days=10)
+
+    question = held.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
+    assert "This result becomes final too" in str(question)
+    assert find_wait(held) is Wait.FINALITY
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert "Final since" in held.says("clerk", "result 1")
+    assert "not final" not in read(held.edition()).lower()
+
+
+def test_agreed_minutes_wait_for_a_challenge_and_go_round_again_if_it_is_upheld(held: HeldMeeting) -> None:
+    held.circulate()
+    held.office.do(lambda tx: tx.vote_history.add_step(1, StepKind.CHALLENGED, None))
+    held.passes(days=10)
+
+    assert "The result of vote 1 is not final yet" in held.says("clerk", "note 1 publish")
+    assert "The minutes wait until vote 1 is final" in held.says("clerk", "secretariat")
+    held.office.confirms("chair", "ruling 1 upheld “The roll was wrong.”")
+
+    assert find_wait(held) is Wait.NEW_VERSION
+    assert "A result has changed" in held.says("clerk", "note 1 publish")
+
+
+def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held: HeldMeeting) -> None:
+    held.circulate()
+    held.passes(days=10)
+    held.office.fills("clerk", "correct-decision", {"entry": "1.1", "text": "We meet in Dakar."})
+
+    assert "A decision or a note has changed" in held.says("clerk", "note 1 publish")
+    held.says("clerk", "note 1 draft")
+
+    assert find_wait(held) is Wait.AGREEMENT
+    assert "Nairobi" not in read(held.edition())
+
+
+def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(minuted: HeldMeeting) -> None:
+    reword(minuted, Part.AGENDA, "All well.", "All is well.")
+    minuted.circulate()
+    minuted.passes(days=10)
+    (report,) = (one for one in minuted.office.do(lambda tx: tx.updates.list_reports(1)) if one.is_report)
+    minuted.office.confirms("ana", f"withdraw {report.id}")
+
+    minuted.office.confirms("clerk", "note 1 publish")
+
+    assert not any("well." in minutes for minutes in read_editions(minuted))
+
+
+def test_struck_words_are_in_no_edition_up_to_the_published_one(minuted: HeldMeeting) -> None:
+    part, words = Part.AGENDA, " for lower prices"
+    assert "I made the same change in: French, Spanish." in reword(minuted, part, words, "")
+    minuted.circulate()
+    minuted.passes(days=10)
+    minuted.office.confirms("clerk", "note 1 publish")
+
+    assert not any(words in minutes for minutes in read_editions(minuted))
+
+
+def test_new_words_are_carried_over_and_can_then_be_translated(minuted: HeldMeeting) -> None:
+    answer = reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
+    assert "I put your words, untranslated, into: French, Spanish." in answer
+    assert "Correct: French" in answer
+
+    answer = reword(minuted, Part.AGENDA, "Fuel was discussed.", "On a parlé du carburant.", "fr")
+
+    assert "It says the same as before in: English, Spanish." in answer
+    assert "Fuel was discussed." in read(minuted.edition())
+    assert "On a parlé du carburant." in read(minuted.edition(language="fr"))
+
+
+def test_a_translation_leaves_the_other_languages_alone(minuted: HeldMeeting) -> None:
+    reword(minuted, Part.AGENDA, NOTE, "Des prix plus bas sont demandés.", "fr", translation="yes")
+
+    assert NOTE in read(minuted.edition())
+    assert NOTE not in read(minuted.edition(language="fr"))
+
+
+def test_one_item_is_corrected_in_a_form_that_begins_with_its_text(minuted: HeldMeeting) -> None:
+    (heading,) = (line for line in read(minuted.edition()).splitlines() if ". Fuel # and" in line)
+    keys = {"meeting": "1", "number": heading.partition(".")[0], "language": "en"}
+    form = as_form(minuted.office.chats_form("clerk", Button("", "correct-passage", tuple(keys.values()))))
+    assert [box.value for box in form.inputs if isinstance(box, Paragraph)] == [NOTE]
+
+    minuted.office.fills("clerk", "correct-passage", keys | {"text": ""})
+    assert all(NOTE not in minutes and "All well." in minutes for minutes in read_editions(minuted))
+    minuted.office.fills("clerk", "correct-passage", keys | {"text": "-"})
+
+    assert read_content(minuted.note().latest.content).corrections == {}
+    assert "no item 99" in minuted.office.fills(
+        "clerk", "correct-passage", keys | {"number": "99", "text": "A"}
+    )
+
+
+def test_voters_are_asked_to_read_the_minutes_and_may_object(held: HeldMeeting) -> None:
+    held.circulate()
+
+    card = held.messages("called")["Alba"]
+
+    assert card.title == "The minutes of Rome are ready"
+    assert "They are agreed unless somebody objects by" in read(card)
+    assert [(button.label, button.style) for button in card.buttons] == [
+        ("Read the minutes", Style.PRIMARY),
+        ("Object", Style.NORMAL),
+    ]

@@ -1,0 +1,61 @@
+"""Notes, decisions, actions and votes belong to the item that the room is at."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import timedelta
+
+import pytest
+
+from bot.facts.proceedings import Proceedings, read_proceedings
+from tests.meetings.noting import HeldMeeting
+from tests.rigs.office import Office
+
+
+@pytest.fixture
+def hall(office: Office) -> HeldMeeting:
+    hall = HeldMeeting(office)
+    hall.says("clerk", "item Fleet")
+    hall.says("clerk", "item Fuel")
+    hall.begins(hall.first)
+    return hall
+
+
+def begin(hall: HeldMeeting, title: str) -> int:
+    items = hall.office.do(lambda tx: tx.agenda.of_meeting(hall.first.id))
+    item = next(item for item in items if item.title == title)
+    hall.office.now += timedelta(minutes=2)
+    hall.office.fills("chair", "item-step", {"item": str(item.id), "step": "now"})
+    return item.id
+
+
+def read(hall: HeldMeeting) -> Mapping[int | None, Proceedings]:
+    return hall.office.do(lambda tx: read_proceedings(tx, hall.first))
+
+
+def test_what_is_typed_in_a_chat_belongs_to_the_current_item(hall: HeldMeeting) -> None:
+    hall.says("chair", "decide “We begin late.”")
+    fleet = begin(hall, "Fleet")
+    hall.says("chair", "decide “We sell the trucks.”")
+    hall.says("chair", "action “Find a buyer” ana in 5d")
+    fuel = begin(hall, "Fuel")
+    items = read(hall).keys()
+    hall.office.open_motion("chair", "plenary “Take a break?” as show-of-hands")
+    hall.says("chair", "action “Ask for prices” bob in 5d")
+
+    found = read(hall)
+
+    assert found.keys() == items
+    assert [decision.text for decision in found[None].decisions] == ["We begin late."]
+    assert [decision.text for decision in found[fleet].decisions] == ["We sell the trucks."]
+    assert [action.text for action in found[fleet].actions] == ["Find a buyer"]
+    assert [held.id for held in found[fuel].votes] == [1]
+
+
+def test_a_meeting_that_runs_over_can_still_ask_the_room(hall: HeldMeeting) -> None:
+    hall.office.now = hall.first.ends_at + timedelta(minutes=10)
+    fleet = begin(hall, "Fleet")
+
+    hall.office.fills("chair", "ask-room", {"item": str(fleet), "question": "Go home?"})
+
+    assert [vote.meeting_id for vote in read(hall)[fleet].votes] == [hall.first.id]

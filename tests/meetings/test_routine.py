@@ -1,0 +1,135 @@
+"""The routine steps that Plenary takes in a community that runs itself."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from adapters import community
+from bot.domain.expecting import expect
+from bot.domain.meetings.meetings import Attendance
+from bot.domain.votes.votes import VoteState
+from bot.people.founding import load_community
+from bot.ports import Transaction
+from bot.prompts.upcoming import forecast_steps
+from tests.meetings.noting import DELEGATES, HeldMeeting
+from tests.rigs.communities import described
+from tests.rigs.office import WORDS, Office
+
+
+def switch(held: HeldMeeting, answer: str) -> None:
+    source = re.sub(r"runs_itself: \w+", f"runs_itself: {answer}", community.find("logistics")[0])
+    held.office.do(lambda tx: load_community(tx, described(source), source))
+    held.passes()
+
+
+def read_state(held: HeldMeeting) -> VoteState:
+    return expect(held.office.do(lambda tx: tx.votes.get(1))).state
+
+
+def prepare(held: HeldMeeting, words: str = "“Adopt the plan?”", *, is_accepted: bool = True) -> int:
+    """Puts a motion on the agenda, and returns its item."""
+    held.says("clerk", f"motion plenary {words}")
+    held.says("clerk", "hand in 1")
+
+    def settle(tx: Transaction) -> int:
+        (item,) = (item for item in tx.agenda.of_meeting(1) if str(item.source) == "vote:1")
+        return tx.agenda.change(item.id, state="accepted" if is_accepted else "proposed").id
+
+    return held.office.do(settle)
+
+
+def begin(held: HeldMeeting, item: int) -> None:
+    held.begins(held.first)
+    held.passes()
+    assert read_state(held) is VoteState.DRAFT
+    held.office.fills("chair", "item-step", {"item": str(item), "step": "now"})
+    held.passes()
+
+
+@pytest.fixture
+def running(office: Office) -> HeldMeeting:
+    held = HeldMeeting(office)
+    switch(held, "yes")
+    return held
+
+
+@pytest.fixture
+def closed(running: HeldMeeting) -> HeldMeeting:
+    """A motion has opened at its item and passed. It can be challenged for one more day."""
+    begin(running, prepare(running))
+    for name in DELEGATES:
+        running.says(name, "vote 1 yes")
+    running.passes(days=5)
+    running.passes(days=4)
+    return running
+
+
+def test_an_accepted_endorsement_opens_with_the_meeting(running: HeldMeeting) -> None:
+    prepare(running, "“Endorse it?” as endorsement on training")
+    running.office.now = running.first.starts_at
+    running.passes()
+    assert read_state(running) is VoteState.OPEN
+
+
+def test_the_steps_are_listed_before_the_meeting(running: HeldMeeting) -> None:
+    prepare(running)
+    steps = running.office.do(lambda tx: sorted(forecast_steps(tx, running.first, WORDS("en"))))
+    assert [what for _, what in steps] == ["Open vote 1", "Draft the minutes", "Make the results final"]
+
+
+def test_a_motion_that_is_not_accepted_stays_a_draft(running: HeldMeeting) -> None:
+    begin(running, prepare(running, is_accepted=False))
+    assert read_state(running) is VoteState.DRAFT
+
+
+def test_a_vote_that_cannot_open_is_left_to_people(running: HeldMeeting) -> None:
+    def decline(tx: Transaction) -> None:
+        for answer in tx.sign_ups.registrations(1):
+            tx.sign_ups.register(1, answer.organisation_id, Attendance.NO, 1)
+
+    running.office.do(decline)
+    begin(running, prepare(running))
+    assert running.told("not-opened") == {"clerk", "chair"}
+
+
+def test_a_result_is_final_a_full_day_after_its_notice_has_arrived(closed: HeldMeeting) -> None:
+    closed.passes(days=3)
+    assert closed.messages("routine-final")["clerk"].title == "Tomorrow I make 1 result final"
+    closed.passes(hours=23)
+    assert read_state(closed) is VoteState.CLOSED
+    closed.passes(hours=1)
+    assert read_state(closed) is VoteState.CERTIFIED
+
+
+@pytest.mark.parametrize(
+    ("name", "line"), [("clerk", "hold-step final 1"), ("Alba", "challenge 1 We could not vote.")]
+)
+def test_waiting_or_a_challenge_stops_the_step(closed: HeldMeeting, name: str, line: str) -> None:
+    assert closed.told("routine-final") == {"clerk"}
+    closed.office.does(name, line)
+    closed.passes(days=9)
+    assert read_state(closed) is VoteState.CLOSED
+    assert closed.told("certify") == ({"clerk"} if name == "clerk" else set())
+
+
+def test_the_secretariat_is_asked_once_the_key_is_switched_off(closed: HeldMeeting) -> None:
+    closed.passes(days=3)
+    switch(closed, "no")
+    assert closed.told("certify") == {"clerk"}
+
+
+@pytest.mark.parametrize("waits", [False, True])
+def test_minutes_are_drafted_and_published_but_not_sent_round(closed: HeldMeeting, *, waits: bool) -> None:
+    assert closed.told("routine-final")
+    closed.passes(days=1)
+    assert closed.note().calls == ()
+    closed.circulate()
+    closed.passes(days=15)
+    assert closed.told("routine-publish") == {"clerk"}
+    assert closed.note().number is None
+    if waits:
+        closed.office.does("clerk", "hold-step publish 1")
+    closed.passes(days=1)
+    assert (closed.note().number is None) is waits
