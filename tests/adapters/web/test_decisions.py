@@ -87,7 +87,7 @@ def test_older_ones_are_a_press_away(prepared_site: Website) -> None:
     assert len(links(first)) >= AT_ONCE
     assert not {*links(first)} & {*links(second)} - {"/votes/1"}
     assert "Older" in second.text
-    assert "Older" not in ana.get("/decisions?when=2026&page=9").text
+    assert "Older" not in ana.get("/decisions?when=2026&page=4").text
 
 
 @pytest.mark.parametrize(
