@@ -286,7 +286,8 @@ def build_endorsement_buttons(
     profile = next((p for p in select_offered(tx, tx.community.profiles) if p.endorses), None)
     if profile is None or not is_allowed(actor, Action.DRAFT_PLENARY_MOTION):
         return ()
-    label, plenary = speech.words("Ask for endorsement"), tx.groups.plenary.slug
+    label = speech.words("Ask for endorsement")
+    plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
     if not _is_worth_asking(tx, subject):

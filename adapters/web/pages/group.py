@@ -104,7 +104,9 @@ def _list_news(tx: Transaction, group: Group, visit: Visit) -> Content:
 
 def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
     """The latest outputs. Those who run the group can ask for their endorsement."""
-    outputs, speech, reader = tx.outputs.list_latest(group.id), visit.speech, visit.find_asker(tx)
+    outputs = tx.outputs.list_latest(group.id)
+    speech = visit.speech
+    reader = visit.find_asker(tx)
     rows = [
         {
             "content": endorsements.render_output(tx, output, speech, HERE),

@@ -25,7 +25,8 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return None
     start = read_number(visit.query.get("after", ""))
     entry = read_entry(tx, organisation)
-    speech, end = visit.speech, start + PER_PAGE
+    speech = visit.speech
+    end = start + PER_PAGE
     return {
         "number": number,
         "name": organisation.name,
