@@ -16,7 +16,7 @@ name:
 languages: [en, fr, es]               # the first is the original: its texts prevail
 zone: Europe/Rome
 members: organisations                # each has one vote; a club writes `people`
-runs_itself: no                       # Plenary takes the routine steps of a meeting
+runs_itself: yes                      # Plenary takes the routine steps of a meeting
 operator:                             # who runs this deployment; shown to everybody who starts the bot
   en: Global Logistics Cluster support team
   fr: Équipe d’appui du Cluster logistique mondial

@@ -7,6 +7,7 @@ community: standards
 name: {en: Interchange Forum, fr: Forum de l’interopérabilité}
 languages: [en, fr]
 zone: Europe/Paris
+runs_itself: yes
 operator:
   en: Interchange Forum staff
   fr: Équipe du Forum de l’interopérabilité

@@ -1,6 +1,7 @@
 # A project whose people vote for themselves, not for their employers.
 community: steering
 name: Lighthouse Project
+runs_itself: yes
 organisations:
   member: {name: Company or university, votes: no}
 groups:

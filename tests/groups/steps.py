@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from adapters import community
 from bot.people import founding
 from bot.ports import Transaction
 from bot.requests import Args, Reply, decode_reply, split_command
 from bot.views import Card, Form
+from tests.rigs.communities import described, read_by_hand
 from tests.rigs.office import Office, as_form, read_untouched
 from tests.rigs.outgoing import deliver
 from tests.rigs.reading import lines
@@ -23,8 +23,8 @@ def receive(timely: Timely, *kinds: str) -> dict[str, Card]:
 
 def founding_again(tx: Transaction) -> None:
     """Does the same as a start."""
-    source, label = community.find("logistics")
-    founding.load_community(tx, community.read_community(source, label), source)
+    source = read_by_hand()
+    founding.load_community(tx, described(source), source)
 
 
 def pass_week(timely: Timely) -> list[tuple[str, str]]:

@@ -148,7 +148,7 @@ class World:
         return self.vote(VoteState.CLOSED, *steps, result=Result.PASSED, **rule)
 
     def announced(self, routine: Routine, subject_id: int) -> int:
-        source = community.find("logistics")[0].replace("runs_itself: no", "runs_itself: yes")
+        source = community.find("logistics")[0]
         self.tx.load_community(described(source), source)
         self.tx.routine.announce(routine, subject_id, subject_id)
         return subject_id

@@ -1,4 +1,4 @@
-"""Reads each community file only once, because many tests need the same one."""
+"""Community files for tests. Each is read only once, because many tests need the same one."""
 
 from __future__ import annotations
 
@@ -11,3 +11,8 @@ from bot.domain.community import Community
 @cache
 def described(source: str) -> Community:
     return community.read_community(source, "a test's file")
+
+
+def read_by_hand(name: str = "logistics") -> str:
+    """A community's file, changed so that people take the routine steps."""
+    return community.find(name)[0].replace("runs_itself: yes", "runs_itself: no")

@@ -23,7 +23,6 @@ import pytest
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from adapters import clock as calendar
-from adapters import community
 from adapters.chat.rate_limits import Limits
 from adapters.clock import Clock
 from adapters.demo import Demo, Stage, founding_clock
@@ -39,7 +38,7 @@ from bot.service.duties import Duties
 from store import open_store
 from tests.adapters.web.story import CAST, FOUNDED, PRESENT, Story
 from tests.rigs.background import in_background, run_on, serve_asgi
-from tests.rigs.communities import described
+from tests.rigs.communities import described, read_by_hand
 from tests.rigs.finding import find_in
 from tests.rigs.office import REGISTRY, WORDS
 from tests.rigs.request_limits import allow_all
@@ -326,7 +325,7 @@ async def play_story(file: Path) -> None:
 def _found(tx: Transaction) -> None:
     if tx.organisations.all():
         return  # a copy of a community
-    source, _ = community.find("logistics")
+    source = read_by_hand()
     tx.load_community(described(source), source)
     plan_calendar(tx, calendar.list_occurrences)
 
