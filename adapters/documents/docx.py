@@ -6,7 +6,7 @@ import io
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import chain
-from typing import assert_never
+from typing import assert_never, cast
 from zipfile import ZipFile
 
 import docx
@@ -16,6 +16,7 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_TAB_ALIGNMENT
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.oxml.text.paragraph import CT_P
 from docx.shared import Cm, Emu, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run
@@ -62,24 +63,34 @@ def write(document: Document) -> bytes:
     return _repack(word)
 
 
+def _add_paragraph(word: Word, style: str | None = None) -> Paragraph:
+    """python-docx would search all paragraphs for the end of the text, and all styles for this one."""
+    element = OxmlElement("w:p")
+    word.element.body[-1].addprevious(element)  # the settings of the page are always last
+    paragraph = Paragraph(cast("CT_P", element), word)
+    if style:
+        paragraph._p.style = style.replace(" ", "")  # noqa: SLF001 - Word makes a style's id from its name
+    return paragraph
+
+
 def _add_element(word: Word, element: views.Element, document: Document) -> None:
     match element:
         case views.Text(spans=spans, style=style):
-            paragraph = word.add_paragraph(style=_HEADINGS.get(style))
+            paragraph = _add_paragraph(word, _HEADINGS.get(style))
             _fill(paragraph, spans, document, muted=style is views.Style.MUTED)
         case views.Prose(lines=lines):
             _add_blocks(word, nest_blocks(lines))
         case views.Fields(pairs=pairs):
             for label, value in pairs:
-                _fill(word.add_paragraph(), (views.Strong(f"{label}{document.colon}"), *value), document)
+                _fill(_add_paragraph(word), (views.Strong(f"{label}{document.colon}"), *value), document)
         case views.Table(header=header, rows=rows):
             _add_table(word, [tuple((views.Strong(name),) for name in header), *rows], document)
         case views.Chart(title=title, bars=bars):
-            _fill(word.add_paragraph(), (title,), document)
+            _fill(_add_paragraph(word), (title,), document)
             for label, number in bars:
-                _fill(word.add_paragraph(style="List Bullet"), (f"{label}: {number}",), document)
+                _fill(_add_paragraph(word, "List Bullet"), (f"{label}: {number}",), document)
         case views.Divider():
-            _add_line(word.add_paragraph())
+            _add_line(_add_paragraph(word))
         case views.Actions():
             pass
         case _:
@@ -90,9 +101,9 @@ def _add_blocks(word: Word, blocks: Iterable[Block], depth: int = 0) -> None:
     for block in blocks:
         if block.lines:
             runs = [run for line in block.lines for run in (prose.Run("\n"), *line)]
-            _add_runs(word.add_paragraph(), runs[1:])
+            _add_runs(_add_paragraph(word), runs[1:])
         elif block.heading:
-            paragraph = word.add_paragraph()
+            paragraph = _add_paragraph(word)
             paragraph.paragraph_format.keep_with_next = True
             _add_runs(paragraph, _make_bold(block.heading))
         elif block.rows:
@@ -122,7 +133,7 @@ def _add_items(word: Word, items: Iterable[Item], depth: int) -> None:
     for item in items:
         kind = "List" if item.box else "List Number" if item.number else "List Bullet"
         style = f"{kind} {depth + 1}" if depth else kind
-        paragraph = word.add_paragraph(style=style)
+        paragraph = _add_paragraph(word, style)
         if item.number:
             numbering = numbering if item.number == expected else _start_numbering(word, style, item.number)
             paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # noqa: SLF001
