@@ -49,6 +49,7 @@ def write(document: Document) -> bytes:
     if document.logo:
         picture = word.add_picture(io.BytesIO(document.logo.image), Cm(fit_logo(document.logo)))
         picture._inline.docPr.set("descr", make_printable(document.author))  # noqa: SLF001 - for screen readers
+        picture._inline.set("distL", "0")  # noqa: SLF001 - LibreOffice would indent it
     label = word.add_paragraph().add_run(make_printable(document.label))
     label.bold = True
     label.font.size = Pt(9)

@@ -9,7 +9,7 @@
   set document(title: title, author: author, date: at)
   set text(lang: language, size: 10.5pt, fill: ink, hyphenate: false)
   // Word files use Arial. Typst includes the last of these fonts, so every machine has one.
-  set text(font: ("Arial", "Liberation Sans", "Noto Sans", "Libertinus Serif"))
+  set text(font: ("Arial", "Liberation Sans", "Noto Sans", "DejaVu Sans", "Libertinus Serif"))
   set par(leading: 0.68em, spacing: 1em)
   set page(
     paper: "a4",
@@ -56,8 +56,9 @@
   ..pairs.map(((label, value)) => terms.item(label, value)),
 )
 
-#let sheet(header, cells, ..layout) = {
-  set text(size: 9.5pt)
+#let sheet(header, cells, ..layout) = context {
+  // The widths of columns are calculated for Arial, so a wider font gets a smaller size.
+  set text(size: 9.5pt * calc.min(1, 5.56pt / measure(text(size: 10pt, "0")).width))
   show table.cell.where(y: 0): strong
   table(
     stroke: (x, y) => (bottom: 0.5pt + rgb("#c9d2ce")),

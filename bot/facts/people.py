@@ -126,8 +126,16 @@ def name_in_document(member: Member, speech: Speech) -> str:
 
 
 def name_with_organisation(tx: Transaction, member_id: int, organisation_id: int | None) -> str:
-    """“Ana Reyes (Cordillera Relief)”, or the name alone."""
-    return _add_organisation(tx, tx.people.member(member_id).name, organisation_id)
+    """“Ana Reyes (Cordillera Relief)”, or the name alone.
+
+    Ballots and documents keep this text, so it has only the part of a mail address before the “@”.
+    """
+    member = tx.people.member(member_id)
+    if member.has_name:
+        return _add_organisation(tx, member.name, organisation_id)
+    name = member.name.partition("@")[0]
+    organisation = "" if organisation_id is None else name_organisation(tx, organisation_id)
+    return f"{name} ({organisation})" if organisation else name
 
 
 def describe_member(tx: Transaction, member: Member) -> str:

@@ -52,6 +52,8 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
         "Minutes: Rome",
         "3 of 5 organisations took part.",
         "In the room: Alba Aid (Alba), Beni Aid (Beni)\nOnline: Cora Aid (Cora)\n",
+        "Signed up, but not marked as present: Dede Aid",
+        "Items keep their numbers from the agenda",
         "Fuel # and *prices*\nAlba Aid asked for lower prices.",
         "All well.",
         "The groups’ reports are shared for information.",
@@ -174,9 +176,9 @@ def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMee
     minuted.office.fills("clerk", "correct", form | {"text-agenda": "Fuel was discussed."})
 
     corrections = read_content(minuted.note().latest.content).corrections
-    assert {key: text for key, text in corrections.items() if key[1] == "en"} == {
+    assert corrections == {
         (Part.UPDATES, "en"): "The module is late.",
-        (Part.AGENDA, "en"): "Fuel was discussed.",
+        **{(Part.AGENDA, language): "Fuel was discussed." for language in ("en", "fr", "es")},
     }
 
 
@@ -374,6 +376,9 @@ def test_the_conversation_that_follows_the_global_meeting_shows_what_is_publishe
 
     assert read(shown).splitlines()[1:] == ["Compte rendu NFR 2026/1", "Lire le compte rendu"]
     assert "Rome" in shown.title
+    summary = held.office.says("Alba", "note 1")
+    assert held.note().latest.hash in summary
+    assert f"/votes/{call}" in summary
     assert "http://x.test/notes/1" in repr(shown)
 
 

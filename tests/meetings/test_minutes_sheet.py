@@ -94,3 +94,12 @@ def test_links_replace_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: 
     for proof in ("For: 2 of 3", note.latest.hash):
         assert proof in read(fuel.edition())
         assert proof not in read(linked)
+
+
+def test_an_organisation_that_was_marked_as_absent_is_listed(office: Office) -> None:
+    held = HeldMeeting(office)
+    held.begins(held.first)
+    held.says("clerk", "attendance 1 Dede Aid absent")
+    held.says("clerk", "note 1 draft")
+
+    assert "\nDid not take part: Dede Aid\n" in read(held.edition())

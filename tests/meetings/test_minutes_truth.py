@@ -104,8 +104,13 @@ def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(minuted
     assert not any("well." in minutes for minutes in read_editions(minuted))
 
 
-def test_struck_words_are_in_no_edition_up_to_the_published_one(minuted: HeldMeeting) -> None:
-    part, words = Part.AGENDA, " for lower prices"
+@pytest.mark.parametrize(
+    ("part", "words"),
+    [(Part.AGENDA, " for lower prices"), (Part.DECISIONS, " in Nairobi")],
+)
+def test_struck_words_are_in_no_edition_up_to_the_published_one(
+    minuted: HeldMeeting, part: Part, words: str
+) -> None:
     assert "I made the same change in: French, Spanish." in reword(minuted, part, words, "")
     minuted.circulate()
     minuted.passes(days=10)

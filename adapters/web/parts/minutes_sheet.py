@@ -55,7 +55,7 @@ class MinutesPage:
         )
 
     def gives_content(self, tx: Transaction, speech: Speech) -> bool:
-        """Whether the reader may have the bytes that are hashed. Visitors may not if these have an update."""
+        """Whether the reader may have the bytes that are hashed. Visitors may not if these say more."""
         if self.version is None:
             return False
         content = self.read_content(tx, speech)
@@ -109,6 +109,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
             (write_item_heading(tx, one, speech), one) for key, one in items.items() if key not in printed
         ],
         "decisions": list_decisions(tx, wanted.meeting) if edits else (),
+        "actions": tx.actions.of_meeting(wanted.meeting.id) if edits else (),
         "edits": edits,
         "write_seen": write_seen,
         "corrects": corrects,

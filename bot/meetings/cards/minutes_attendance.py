@@ -8,6 +8,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.attendance import Presence, list_people_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
+from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
 from bot.facts.decisions import list_discussion
@@ -17,7 +18,13 @@ from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
 
-_PRESENT = {Presence.IN: marked("in the room"), Presence.ONLINE: marked("online")}
+_PRESENT = (Presence.IN, Presence.ONLINE)
+_LISTS: Mapping[Presence | None, str] = {
+    Presence.IN: marked("in the room"),
+    Presence.ONLINE: marked("online"),
+    Presence.ABSENT: marked("did not take part"),
+    None: marked("signed up, but not marked as present"),
+}
 
 
 def say_days(meeting: Meeting, speech: Speech) -> Spans:
@@ -27,11 +34,22 @@ def say_days(meeting: Meeting, speech: Speech) -> Spans:
     return speech.say("{at}", at=first)
 
 
+def _say_days_in_full(meeting: Meeting, speech: Speech) -> Spans:
+    """“20 to 22 October 2026”, at the beginning of a sentence."""
+    first, last = (to_local(at, meeting.zone).date() for at in (meeting.starts_at, meeting.ends_at))
+    if first == last or first.replace(day=1) != last.replace(day=1):
+        days = plain(say_days(meeting, speech))
+    else:
+        month = f"{speech.month(first)} {first.year}"
+        days = speech.words("{first} to {last} {month}", first=first.day, last=last.day, month=month)
+    return (days[:1].upper() + days[1:],)
+
+
 def render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     """The days and the place. The chair and the minute takers are fields, which only members get."""
-    days = say_days(meeting, speech)
+    days = _say_days_in_full(meeting, speech)
     is_online = Presence.ONLINE in _find_present(tx, meeting).values()
-    place = meeting.place or ", ".join(site.name for site in tx.sites.of_meeting(meeting.id))
+    place = ", ".join(list_places(meeting, tx.sites.of_meeting(meeting.id)))
     if place and is_online:
         line = speech.text("{days}, in {place} and online.", days=days, place=place)
     elif place:
@@ -50,7 +68,9 @@ def _keep_chair(tx: Transaction, meeting: Meeting) -> Spans:
         return ()
     found = tx.people.find_by_name(meeting.chair)
     named = [member for member in found if fold_text(member.name) == fold_text(meeting.chair)]
-    return (keep_for_members(named[0].id) if len(named) == 1 else Person(meeting.chair),)
+    if len(named) == 1:
+        return (keep_for_members(named[0].id),)
+    return () if "@" in meeting.chair else (Person(meeting.chair),)
 
 
 def _list_minute_takers(tx: Transaction, meeting: Meeting) -> list[Member]:
@@ -81,9 +101,9 @@ def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Span
 
 
 def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    """A table with a row for each organisation that took part. `list_participants` shows it."""
-    present = _find_present(tx, meeting)
-    if not present:
+    """A table with a row for each organisation that came or was expected. `list_participants` shows it."""
+    presences = find_minuted_presences(tx, meeting)
+    if not presences:
         return []
     marks = list_marks_with_voters(tx, meeting)
     checked_in = list_people_present(marks)
@@ -91,11 +111,11 @@ def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list
     for mark in marks:
         if mark.member_id is not None and mark.member_id in checked_in:
             people.setdefault(mark.organisation_id, set()).add(mark.member_id)
-    organisations = sorted(map(tx.organisations.get, present), key=lambda o: (o.name.casefold(), o.id))
+    organisations = sorted(map(tx.organisations.get, presences), key=lambda o: (o.name.casefold(), o.id))
     rows: list[tuple[Cell, ...]] = []
-    for how in (Presence.IN, Presence.ONLINE):
-        label = speech.words(_PRESENT[how]).capitalize()
-        for one in (one for one in organisations if present[one.id] is how):
+    for how in _LISTS:
+        label = speech.words(_LISTS[how]).capitalize()
+        for one in (one for one in organisations if presences[one.id] is how):
             ids = [one.person_id] if one.person_id else sorted(people.get(one.id, ()))
             rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
     header = (speech.words("Attendance"), speech.words("Organisation"), speech.words("Person"))

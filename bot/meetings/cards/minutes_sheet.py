@@ -93,6 +93,14 @@ class Sheet:
         )
         return [*show_persons(self.tx, body, self.edition), *self._render_participants()]
 
+    def say_numbering(self) -> Spans:
+        """Explains a gap between the numbers of the items."""
+        headings = (passage.heading for passage in _split_passages(self.parts[Part.AGENDA].body))
+        numbers = list(filter(None, map(read_item_number, headings)))
+        if all(number == str(place) for place, number in enumerate(numbers, 1)):
+            return ()
+        return self.speech.say("Items keep their numbers from the agenda; empty ones are left out.")
+
     def _render_decisions(self, matters: Sequence[_Matter]) -> list[Element]:
         ordered = sorted(matters, key=lambda matter: (matter.item == NO_ITEM, matter.item.zfill(9)))
         rows = [(one.item, one.question or one.name, one.result) for one in ordered if one.result]

@@ -49,7 +49,7 @@ def _render_result(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element
     elif vote.state in COUNTED_STATES and find_shown_figures(tx, vote):
         body += history.render_vetoes(tx, vote, speech)
     if vote.rule.subject:
-        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech)
+        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech, has_number=False)
         body.append(speech.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
     return keep_voters((*body, *render_history(tx, vote, speech)), speech)

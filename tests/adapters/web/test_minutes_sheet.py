@@ -13,6 +13,7 @@ import pytest
 from adapters.community import read_stored, write_community
 from bot.domain.community import Logo
 from bot.domain.meetings.agenda import ItemKind
+from bot.facts.people import name_with_organisation
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from tests.adapters.web.rig import WORDS, Website
@@ -59,6 +60,7 @@ def test_only_members_read_who_chaired(site: Website, chair: str, has_content: b
 
     assert f"in Thiès. Chair: {chair}." in site.member(SECRETARY).get(f"{address}/members.en.md").html
     assert "in Thiès." in public[0]
+    assert ("people’s names" in visitor.get(f"{address}/1/downloads").text) is not has_content
     assert not any(name in text for text in public for name in (chair, SECRETARY))
     assert ("Thiès" in public[2]) is has_content
 
@@ -80,3 +82,32 @@ def test_the_page_and_both_files_have_the_logo(site: Website) -> None:
     assert b"/Subtype/Image" in ingrid.get(f"{address}/members.en.pdf").body.replace(b" ", b"")
     word = ZipFile(io.BytesIO(ingrid.get(f"{address}/members.en.docx").body))
     assert word.read("word/media/image1.png") == image
+
+
+@pytest.mark.parametrize("is_done", [False, True])
+def test_the_text_of_an_action_is_corrected_on_the_page(site: Website, is_done: bool) -> None:
+    meeting, ingrid = draft(site), site.member(SECRETARY)
+    action = site.run(lambda tx: tx.actions.add("Ring Paul on 555 0100", 1, None, tx.now, 1, meeting))
+    if is_done:
+        site.run(lambda tx: tx.actions.mark_done(action.id, 1))
+    (box,) = (
+        f for f in ingrid.get(f"/notes/{meeting}").elements.forms if "change-action" in f.fields.values()
+    )
+
+    ingrid.post(box.action, box.fields | {"field-text": "Ring Paul"})
+
+    french = ingrid.get(f"/notes/{meeting}/public.fr.md").html
+    assert "Ring Paul" in french
+    assert "555 0100" not in french
+
+
+def test_a_mail_address_names_no_chair_and_no_candidate(site: Website) -> None:
+    meeting = draft(site, "guest@example.org")
+
+    def rename(tx: Transaction) -> str:
+        (omar,) = tx.people.find_by_name("Omar Haddad")
+        tx.people.correct(omar.id, name="omar@example.org")
+        return name_with_organisation(tx, omar.id, omar.organisation_id)
+
+    assert site.run(rename) == "omar (Nations Air Bridge)"
+    assert "@" not in site.member(SECRETARY).get(f"/notes/{meeting}/members.en.md").html
