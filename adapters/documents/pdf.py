@@ -6,52 +6,30 @@ Members' texts only reach Typst as string literals, so they cannot contain marku
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from functools import cache
 from importlib.resources import files
 from typing import assert_never
 
-import typst
-
 from adapters.documents import Document, find_web_address, fit_logo, make_printable
 from adapters.documents.tables import Column, fit_table, share_width
+from adapters.documents.typesetter import meets_standard, typeset
 from adapters.text.blocks import WIDE_SPACE, Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views
 from bot.domain.prose import Run
 
 _STYLES = (files("adapters.documents") / "styles.typ").read_text("utf-8")
-STANDARD: typst.PDFStandard = "ua-1"
-"""PDF/UA, which screen readers need."""
 
 
 def write(document: Document) -> bytes:
-    source = _write_source(document).encode()
-    at = document.at.replace(microsecond=0)
-    fonts = _load_fonts()
-    try:
-        return typst.compile(source, format="pdf", font_paths=fonts, timestamp=at, pdf_standards=[STANDARD])
-    except typst.TypstError:
-        # The standard forbids characters that no font has. A PDF with boxes instead is better than none.
-        return typst.compile(source, format="pdf", font_paths=fonts, timestamp=at)
+    return typeset(write_source(document).encode())
 
 
 def can_write(characters: str) -> bool:
     """Whether the fonts of this machine have all these characters."""
-    source = f'#set document(title: "x")\n#{_quote(" ".join(characters))}'
-    try:
-        typst.compile(source.encode(), format="pdf", font_paths=_load_fonts(), pdf_standards=[STANDARD])
-    except typst.TypstError:
-        return False
-    return True
+    return meets_standard(f'#set document(title: "x")\n#{_quote(" ".join(characters))}'.encode())
 
 
-@cache
-def _load_fonts() -> typst.Fonts:
-    """Without this, each PDF would search the machine again, and keep its own copy of large fonts."""
-    return typst.Fonts()
-
-
-def _write_source(document: Document) -> str:
+def write_source(document: Document) -> str:
     at = document.at
     settings = {
         "title": _quote(document.card.title),

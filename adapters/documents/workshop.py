@@ -11,7 +11,10 @@ import pickle
 import subprocess
 import sys
 from collections import OrderedDict
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from pathlib import Path
 
 from adapters.documents import Document
 
@@ -24,6 +27,9 @@ LONGEST_WRITING = 180.0
 """Seconds after which the process is ended."""
 MOST_ORDERS = 32
 COMMAND = (sys.executable, "-P", "-m", "adapters.documents")
+TYPESETTER = (sys.executable, "-P", str(Path(__file__).with_name("typesetter.py")))
+_MALLOC = {"MALLOC_ARENA_MAX": "1", "MALLOC_MMAP_THRESHOLD_": "65536"}
+"""With these settings, glibc reuses or returns the memory that Typst frees."""
 
 
 class NotReady(Exception):
@@ -40,6 +46,7 @@ class Order:
 
     key: bytes
     pickled: bytes
+    ending: str
 
 
 def make_order(document: Document, ending: str) -> Order:
@@ -47,7 +54,7 @@ def make_order(document: Document, ending: str) -> Order:
     pickler = pickle.Pickler(values)
     pickler.fast = True  # otherwise the bytes depend on which equal values are the same object
     pickler.dump((document, ending))
-    return Order(hashlib.sha256(values.getbuffer()).digest(), pickle.dumps((document, ending)))
+    return Order(hashlib.sha256(values.getbuffer()).digest(), pickle.dumps((document, ending)), ending)
 
 
 class Workshop:
@@ -78,7 +85,7 @@ class Workshop:
     async def _fill(self, order: Order) -> bytes | None:
         try:
             async with self._turn:
-                file = await run_process(order.pickled)
+                file = await write_file(order)
         except (OSError, subprocess.TimeoutExpired, NotWritten) as error:
             log.error("a file was not written: %s", error)  # noqa: TRY400 - the cause is in another process
             return None
@@ -93,21 +100,34 @@ class Workshop:
             self._files.popitem(last=False)
 
 
-async def run_process(pickled: bytes) -> bytes:
+async def write_file(order: Order) -> bytes:
+    """Typst gets a second process, so that the document and our modules have left the memory by then."""
+    printed = await _run_process(COMMAND, order.pickled)
+    return await _run_process(TYPESETTER, printed) if order.ending == "pdf" else printed
+
+
+async def _run_process(command: Sequence[str], given: bytes) -> bytes:
     """Returns what the process prints. With asyncio's own processes, uvloop would fork the server."""
-    environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
+    environment = os.environ | _MALLOC | {"PYTHONPATH": os.pathsep.join(sys.path)}
     pipe = subprocess.PIPE
-    process = subprocess.Popen(COMMAND, stdin=pipe, stdout=pipe, stderr=pipe, env=environment)  # noqa: S603, ASYNC220
+    process = subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=pipe, env=environment)  # noqa: S603, ASYNC220
+    _protect_server(process.pid)
     try:
-        return await asyncio.to_thread(_read_file, process, pickled)
+        return await asyncio.to_thread(_read_file, process, given)
     finally:
         process.kill()  # if the server stops in the meantime
 
 
-def _read_file(process: subprocess.Popen[bytes], pickled: bytes) -> bytes:
+def _protect_server(child: int) -> None:
+    """Makes Linux end the child instead of the server when memory runs out."""
+    with suppress(OSError):  # other systems have no such file
+        Path(f"/proc/{child}/oom_score_adj").write_text("1000", "ascii")
+
+
+def _read_file(process: subprocess.Popen[bytes], given: bytes) -> bytes:
     with process:
         try:
-            file, complaint = process.communicate(pickled, LONGEST_WRITING)
+            file, complaint = process.communicate(given, LONGEST_WRITING)
         finally:
             process.kill()
     if process.returncode:

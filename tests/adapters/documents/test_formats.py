@@ -186,8 +186,8 @@ def test_what_runs_from_right_to_left_is_set_so() -> None:
         written = packed.read("word/document.xml").decode()
 
     assert (written.count("<w:bidi/>"), written.count("<w:rtl/>")) == (1, 1)
-    assert "leftwards" in pdf._write_source(document(said("مرحبا"))).partition("#show: written.with")[2]
-    assert "leftwards" not in pdf._write_source(document(said("hello"))).partition("#show: written.with")[2]
+    assert "leftwards" in pdf.write_source(document(said("مرحبا"))).partition("#show: written.with")[2]
+    assert "leftwards" not in pdf.write_source(document(said("hello"))).partition("#show: written.with")[2]
 
 
 def test_markdown_says_what_the_card_says_and_no_text_is_markup() -> None:

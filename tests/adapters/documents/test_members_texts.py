@@ -12,7 +12,7 @@ import typst
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml.ns import qn
 
-from adapters.documents import Document, markdown, pdf
+from adapters.documents import Document, markdown, pdf, typesetter
 from adapters.documents import docx as word
 from tests.rigs.office import WORDS
 
@@ -44,13 +44,13 @@ def test_two_numbers_with_a_tab_between_them_do_not_look_like_one() -> None:
 
 
 def test_the_pdf_has_tables_and_boxes_without_a_font_of_the_machine() -> None:
-    source = pdf._write_source(make_document(REPORT)).encode()
+    source = pdf.write_source(make_document(REPORT)).encode()
 
     (table,) = json.loads(typst.query(source, "table", ignore_system_fonts=True))
 
     assert table["align"] == ["start", "end"]
     assert [child["func"] for child in table["children"]] == ["header", *["cell"] * 4]
-    assert b"pdfuaid" in typst.compile(source, pdf_standards=[pdf.STANDARD], ignore_system_fonts=True)
+    assert b"pdfuaid" in typst.compile(source, pdf_standards=[typesetter.STANDARD], ignore_system_fonts=True)
     assert draw_page("- [x] Count") != draw_page("- [ ] Count") != draw_page("- Count")
 
 

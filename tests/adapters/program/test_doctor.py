@@ -19,7 +19,7 @@ import typst
 from sqlalchemy import update
 from typer.testing import CliRunner
 
-from adapters.documents import pdf
+from adapters.documents import typesetter
 from adapters.program import cli
 from adapters.program.doctor import diagnose
 from adapters.program.settings import Settings
@@ -130,7 +130,7 @@ def test_characters_without_a_font_are_found_in_names_and_texts(
         tx.updates.add(group_id(tx), author.id, organisation(tx, "Склад").id, "Loaded 🚚 ✓", None)
         draft(tx, replace(RULE, question="仓库?"))
 
-    monkeypatch.setattr(pdf, "_load_fonts", lambda: typst.Fonts(include_system_fonts=False))
+    monkeypatch.setattr(typesetter, "_load_fonts", lambda: typst.Fonts(include_system_fonts=False))
     open_database.now = None
     open_database.run(write_texts)
 

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import sys
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
 
-from adapters.documents import Document, workshop
+from adapters.documents import Document, workshop, write_document
 from adapters.documents.workshop import NotReady, Order, Workshop, make_order
 from adapters.web.slow_lane import SlowLane
+from bot.domain.expecting import expect
 from bot.domain.meetings.decisions import EntryKind
+from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
 from tests.adapters.web.rig import SECRETARY, WORDS, Website
 
@@ -29,18 +32,18 @@ class Processes:
 
 @pytest.fixture
 def processes(monkeypatch: pytest.MonkeyPatch) -> Processes:
-    counted, run = Processes(), workshop.run_process
+    counted, run = Processes(), workshop.write_file
 
-    async def count(pickled: bytes) -> bytes:
+    async def count(wanted: Order) -> bytes:
         counted.started += 1
         counted.running += 1
         counted.most = max(counted.most, counted.running)
         try:
-            return await run(pickled)
+            return await run(wanted)
         finally:
             counted.running -= 1
 
-    monkeypatch.setattr(workshop, "run_process", count)
+    monkeypatch.setattr(workshop, "write_file", count)
     return counted
 
 
@@ -111,6 +114,45 @@ def test_the_work_goes_on_after_a_reader_has_waited_too_long(site: Website, proc
 
     assert b"Lima" in site.wait(shop.fetch(wanted))
     assert processes.started == 1
+
+
+def test_the_two_processes_write_the_same_pdf_as_one(site: Website) -> None:
+    document = Document(WORDS("en").card("Lima"), "UTC", datetime(2020, 1, 4, tzinfo=UTC), "Us", "")
+
+    file = site.wait(Workshop().fetch(make_order(document, "pdf")))
+
+    assert file == write_document(document, "pdf")
+    assert set(re.findall(rb"\(D:(\d{8})", file)) == {b"20200104"}
+
+
+def test_a_visitor_never_gets_the_file_that_was_kept_for_members(site: Website) -> None:
+    def publish(tx: Transaction) -> int:
+        meeting = tx.meetings.add("Lima", tx.now - timedelta(days=2), tx.now, "UTC", "lima")
+        tx.meetings.set_chair(meeting.id, "Omar Haddad")
+        draft_minutes(tx, expect(tx.meetings.get(meeting.id)), WORDS, None)
+        tx.minutes.publish(meeting.id, 2026)
+        return meeting.id
+
+    address, visitor = f"/notes/{site.run(publish)}/1", site.visitor()
+    assert b"Omar Haddad" in site.member(SECRETARY).get(f"{address}/members.en.md").body
+
+    public = visitor.get(f"{address}/public.en.md").body
+
+    assert b"Lima" in public
+    assert b"Omar Haddad" not in public
+    assert visitor.get(f"{address}/members.en.md").form("code")
+
+
+def test_a_reader_who_waits_too_long_is_asked_to_come_back(site: Website) -> None:
+    address, _, _ = add_draft(site)
+    secretary = site.member(SECRETARY)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(workshop, "LONGEST_WAIT", 0)
+        page = secretary.get(address, accept="text/html")
+
+    assert page.status == 503
+    assert "This file is not ready yet." in page.text
+    assert b"Lima" in secretary.get(address).body
 
 
 @pytest.mark.parametrize("code", ["raise SystemExit(1)", "import signal; signal.pause()"])
