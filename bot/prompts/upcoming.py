@@ -1,4 +1,4 @@
-"""What Plenary will do and do about a meeting, and when."""
+"""What Plenary will send and do about a meeting, and when."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
 from bot.facts.audience import list_reached
 from bot.facts.routine import find_notice, will_plenary_take
-from bot.facts.votes import read_vote
 from bot.meetings.announcements import SESSION
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -36,6 +35,16 @@ class Sending:
 
     def name(self, speech: Speech) -> str:
         return speech.words(REMINDERS[self.kind].label)
+
+
+@dataclass(frozen=True, slots=True)
+class Forecast:
+    """A routine step that is still to come."""
+
+    at: datetime
+    name: str
+    hold: tuple[Routine, int] | None = None
+    """the step and its subject, once a secretary can keep it with *Wait for me*"""
 
 
 def list_sendings(tx: Transaction, meeting: Meeting, *, mails: bool = True) -> list[Sending]:
@@ -60,34 +69,37 @@ def _forecast(tx: Transaction, case: Case, *, mails: bool) -> Iterator[Sending]:
             yield Sending(case.kind.name, at, at, frozenset(readers), channels)
 
 
-def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[tuple[datetime, str]]:
+def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Forecast]:
     """When Plenary expects to take each routine step of a meeting."""
-    for item, starts_at in find_timetable(tx, meeting):
-        if item.source and item.source.kind is SourceKind.VOTE:
-            yield from _forecast_vote(
-                tx, read_vote(tx, item.source.id), starts_at or meeting.starts_at, speech
-            )
+    starts = {
+        item.source.id: starts_at
+        for item, starts_at in find_timetable(tx, meeting)
+        if item.source and item.source.kind is SourceKind.VOTE
+    }
+    for vote in tx.votes.of_meeting(meeting.id):
+        yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.starts_at, speech)
     if will_plenary_take(tx, Routine.DRAFT, meeting.id):
-        yield meeting.ends_at, speech.words("Draft the minutes")
+        yield Forecast(meeting.ends_at, speech.words("Draft the minutes"))
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
     if notice and will_plenary_take(tx, Routine.PUBLISH, meeting.id):
-        yield notice.announced_at + NOTICE, speech.words("Publish the minutes")
+        at = notice.announced_at + NOTICE
+        yield Forecast(at, speech.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
 
 
-def _forecast_vote(
-    tx: Transaction, vote: Vote, item_at: datetime, speech: Speech
-) -> Iterator[tuple[datetime, str]]:
+def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, speech: Speech) -> Iterator[Forecast]:
     closes_at = vote.closed_at or vote.closes_at
     if vote.state is VoteState.DRAFT:
         profile = tx.community.profile(vote.rule.profile)
         if profile is None or not will_plenary_take(tx, Routine.OPEN, vote.id):
             return
-        yield vote.opens_at or item_at, speech.words("Open vote {number}", number=vote.id)
+        yield Forecast(vote.opens_at or item_at, speech.words("Open vote {number}", number=vote.id))
         closes_at = vote.closes_at if vote.opens_at else calculate_close(vote, profile, item_at)
     if will_plenary_take(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
         earliest = (notice.announced_at if notice else tx.now) + NOTICE
-        yield max(closes_at + vote.rule.challenge, earliest), speech.words("Make the results final")
+        at = max(closes_at + vote.rule.challenge, earliest)
+        hold = (Routine.FINAL, vote.id) if vote.result else None
+        yield Forecast(at, speech.words("Make the results final"), hold)
 
 
 def count_audience(people: int, channels: int, speech: Speech) -> str:

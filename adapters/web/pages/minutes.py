@@ -110,7 +110,7 @@ def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
     rows: list[tuple[Spans, ...]] = []
     for version in minutes.versions:
         member = tx.people.member(version.member_id) if version.member_id is not None else None
-        by = name_in_document(member, speech) if member else "–"
+        by = name_in_document(member, speech) if member else "Plenary"
         link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
         rows.append(((link,), (Moment(version.at),), (by,), (Code(version.hash[:16]),)))
     header = (

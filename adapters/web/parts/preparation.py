@@ -16,6 +16,8 @@ from bot.prompts.upcoming import Sending, count_audience, forecast_steps, list_s
 
 Stage = tuple[str, str, str]
 """A stage of a meeting: its name, its days, and whether it is "done" or "now"."""
+Plan = tuple[str, str, str]
+"""Something that Plenary will do: when, what, and to whom."""
 
 
 def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool) -> Content:
@@ -31,17 +33,22 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails:
 
 def _list_plans(
     tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool
-) -> list[tuple[str, str, str]]:
-    """The messages and the routine steps that are still to come, in order."""
+) -> list[tuple[Plan, tuple[str, ...]]]:
+    """The coming messages and routine steps in order, with the arguments of *Wait for me*."""
     rows = [(one.first, _describe_sending(one, visit)) for one in list_sendings(tx, meeting, mails=mails)]
-    for at, what in forecast_steps(tx, meeting, visit.speech):
-        rows.append((at, (format_weekday(at, visit.zone, visit.speech.language), what, "")))
+    holds: dict[Plan, tuple[str, ...]] = {}
+    for step in forecast_steps(tx, meeting, visit.speech):
+        plan = (format_weekday(step.at, visit.zone, visit.speech.language), step.name, "")
+        rows.append((step.at, plan))
+        if step.hold:
+            routine, number = step.hold
+            earlier = holds.get(plan, ())[1:]
+            holds[plan] = (routine.value, ",".join((*earlier, str(number))))
     rows.sort(key=lambda row: row[0])
-    return list(dict.fromkeys(row for _, row in rows))
+    return [(plan, holds.get(plan, ())) for plan in dict.fromkeys(plan for _, plan in rows)]
 
 
-def _describe_sending(sending: Sending, visit: Visit) -> tuple[str, str, str]:
-    """When, what and to whom."""
+def _describe_sending(sending: Sending, visit: Visit) -> Plan:
     days = format_days(sending.first, sending.last, visit.zone, visit.speech.language)
     if sending.first == sending.last:
         days = format_weekday(sending.first, visit.zone, visit.speech.language)

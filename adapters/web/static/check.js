@@ -401,7 +401,7 @@ const checkVote = async (record, told, refuse) => {
   return isTold ? "counted" : "secret";
 };
 
-// What the export of one vote is: "counted", "secret" or "whole", and all that is wrong with it.
+// What the export of one vote is: "counted", "secret" or "whole", all that is wrong with it, and Plenary's steps.
 const check = async (files) => {
   const wrong = new Set();
   const refuse = (what) => wrong.add(what);
@@ -412,8 +412,10 @@ const check = async (files) => {
     if ((await sha256(files[name])) !== digest) refuse("signature");
   const record = await recordOf(manifest.size, files["log.jsonl"], refuse);
   await record.checkRoot(`${manifest.size}:${manifest.root}`);
-  const found = await checkVote(record, JSON.parse(files["votes.jsonl"]), refuse);
-  return { found, wrong: [...wrong] };
+  const told = JSON.parse(files["votes.jsonl"]);
+  const found = await checkVote(record, told, refuse);
+  const routine = record.entries.filter(({ kind, subject }) => kind === "routine-step" && subject === `vote:${told.vote}`);
+  return { found, wrong: [...wrong], steps: routine.map(({ payload }) => payload.step) };
 };
 
 const place = globalThis.document?.querySelector("[data-record]");
@@ -426,8 +428,8 @@ if (place) {
     show("checking");
     const answer = await fetch(place.dataset.record);
     if (!answer.ok) return show("unreached");
-    const { found, wrong } = await check(await answer.json());
-    show(...(wrong.length ? ["wrong", ...wrong] : [found]));
+    const { found, wrong, steps } = await check(await answer.json());
+    show(...(wrong.length ? ["wrong", ...wrong] : [found, ...steps]));
   };
   run().catch((error) => {
     console.error(error);

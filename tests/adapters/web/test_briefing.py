@@ -7,12 +7,14 @@ from io import BytesIO
 
 import docx
 
+from adapters import community
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result
 from bot.facts.groups import list_reporting_groups
 from bot.ports import Transaction
 from tests.adapters.web.rig import Page, Website
+from tests.rigs.communities import described
 
 PAGE = "/meetings/2"
 BRIEFING = f"{PAGE}/briefing"
@@ -147,3 +149,21 @@ def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> N
     )
 
     assert f"Make vote {vote.id} final" not in secretary.get(PAGE).text
+
+
+def test_a_secretary_keeps_a_routine_step_on_the_meetings_page(site: Website) -> None:
+    secretary = site.member("Ingrid Solberg")
+    vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
+    assert vote.opens_at is not None
+    site.clock.step(vote.opens_at)
+    site.wait(site.duties.tick())
+    source, _ = community.find("logistics")
+    site.run(lambda tx: tx.load_community(described(source), source))
+    assert "Wait for me" not in secretary.get(PAGE).text
+
+    site.run(lambda tx: tx.votes.close(vote.id, tx.now, Result.PASSED))
+    site.run(lambda tx: tx.vote_history.add_step(vote.id, StepKind.CLOSED))
+    assert "Make the results final" in secretary.get(PAGE).text
+    secretary.press(secretary.get(PAGE), "Wait for me")
+
+    assert "Make the results final" not in secretary.get(PAGE).text
