@@ -23,6 +23,7 @@ import pytest
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from adapters import clock as calendar
+from adapters import community
 from adapters.chat.rate_limits import Limits
 from adapters.clock import Clock
 from adapters.demo import Demo, Stage, founding_clock
@@ -277,7 +278,7 @@ async def _serve(
     """`core` can replace the real core. `mail` is the mail server, if there is one."""
     clock = founding_clock() if demo else Clock(PRESENT - datetime.now(UTC))
     store = open_store(f"sqlite:///{file}", parse=described, clock=clock.shift, inline=demo)
-    await store.run(_found)
+    await store.run(lambda tx: _found(tx, runs_itself=demo))
     seals = KeyFolder(file.with_name("keys"))
     dispatch = Dispatcher(store, seals, REGISTRY, WORDS, "http://testing", lambda: None, bool(mail))
     show = Stage(cast("Any", store), dispatch, WORDS, clock) if demo else None
@@ -322,10 +323,10 @@ async def play_story(file: Path) -> None:
     await store.close()  # type: ignore[attr-defined]
 
 
-def _found(tx: Transaction) -> None:
+def _found(tx: Transaction, *, runs_itself: bool = False) -> None:
     if tx.organisations.all():
         return  # a copy of a community
-    source = read_by_hand()
+    source = community.find("logistics")[0] if runs_itself else read_by_hand()
     tx.load_community(described(source), source)
     plan_calendar(tx, calendar.list_occurrences)
 
