@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 
 import pytest
 
@@ -75,8 +76,9 @@ def test_an_accepted_endorsement_opens_with_the_meeting(running: HeldMeeting) ->
 
 def test_the_steps_are_listed_before_the_meeting(running: HeldMeeting) -> None:
     prepare(running)
-    steps = running.office.do(lambda tx: sorted(forecast_steps(tx, running.first, WORDS("en"))))
-    assert [what for _, what in steps] == ["Open vote 1", "Draft the minutes", "Make the results final"]
+    steps = running.office.do(lambda tx: [*forecast_steps(tx, running.first, WORDS("en"))])
+    steps.sort(key=lambda step: step.at)
+    assert [step.name for step in steps] == ["Open vote 1", "Draft the minutes", "Make the results final"]
 
 
 def test_a_motion_that_is_not_accepted_stays_a_draft(running: HeldMeeting) -> None:
@@ -133,3 +135,113 @@ def test_minutes_are_drafted_and_published_but_not_sent_round(closed: HeldMeetin
         closed.office.does("clerk", "hold-step publish 1")
     closed.passes(days=1)
     assert (closed.note().number is None) is waits
+
+
+def read_tasks(held: HeldMeeting) -> str:
+    return held.says("clerk", "secretariat")
+
+
+def test_a_kept_result_becomes_a_task_and_a_secretary_makes_it_final(closed: HeldMeeting) -> None:
+    assert closed.told("routine-final")
+    closed.office.does("clerk", "hold-step final 1")
+    closed.office.does("clerk", "hold-step final 1")
+    closed.passes(days=2)
+    assert "1 result to make final" in read_tasks(closed)
+    closed.office.confirms("clerk", "certify 1")
+    assert read_state(closed) is VoteState.CERTIFIED
+    assert "1 result to make final" not in read_tasks(closed)
+    assert "Nothing is left to do" in closed.says("clerk", "hold-step final 1")
+
+
+def test_one_notice_names_several_results_and_a_challenge_stops_only_its_own(running: HeldMeeting) -> None:
+    begin(running, prepare(running))
+    running.office.open_motion("clerk", "plenary “Adopt the budget?”")
+    for name in DELEGATES:
+        running.says(name, "vote 1 yes")
+        running.says(name, "vote 2 yes")
+    running.passes(days=5)
+    running.passes(days=4)
+    assert running.messages("routine-final")["clerk"].title == "Tomorrow I make 2 results final"
+    running.passes(hours=12)
+    running.office.does("Alba", "challenge 1 We could not vote.")
+    running.passes(hours=13)
+    assert read_state(running) is VoteState.CLOSED
+    assert expect(running.office.do(lambda tx: tx.votes.get(2))).state is VoteState.CERTIFIED
+
+
+def test_a_notice_that_is_sent_days_late_still_gives_a_whole_day(closed: HeldMeeting) -> None:
+    closed.passes(days=3)
+    closed.passes(days=3)
+    assert read_state(closed) is VoteState.CLOSED
+    assert closed.told("routine-final") == {"clerk"}
+    closed.passes(hours=23)
+    assert read_state(closed) is VoteState.CLOSED
+    closed.passes(hours=1)
+    assert read_state(closed) is VoteState.CERTIFIED
+
+
+def test_an_endorsement_follows_its_meeting_to_a_later_day(running: HeldMeeting) -> None:
+    prepare(running, "“Endorse it?” as endorsement on training")
+    later = running.first.starts_at + timedelta(days=14)
+    running.office.confirms("clerk", f"meeting 1 date {later:%Y-%m-%d %H:%M} UTC")
+    running.office.now = running.first.starts_at
+    running.passes(days=3)
+    assert read_state(running) is VoteState.DRAFT
+    assert running.office.do(lambda tx: tx.minutes.get(1)) is None
+    running.office.now = later
+    running.passes()
+    assert read_state(running) is VoteState.OPEN
+
+
+def test_a_cancelled_meeting_gets_no_minutes(running: HeldMeeting) -> None:
+    prepare(running, "“Endorse it?” as endorsement on training")
+    assert "depend on" in running.says("clerk", "meeting 1 drop The hall burnt down.")
+    running.office.confirms("clerk", "discard 1")
+    running.office.confirms("clerk", "meeting 1 drop The hall burnt down.")
+    running.office.now = running.first.starts_at
+    running.passes()
+    running.passes(days=3)
+    assert running.office.do(lambda tx: tx.minutes.get(1)) is None
+
+
+@pytest.fixture
+def agreed(closed: HeldMeeting) -> HeldMeeting:
+    """The minutes are agreed, and the secretary has just got the notice."""
+    assert closed.told("routine-final")
+    closed.passes(days=1)
+    closed.circulate()
+    closed.passes(days=15)
+    assert closed.told("routine-publish") == {"clerk"}
+    return closed
+
+
+def test_kept_minutes_become_a_task_and_a_secretary_publishes_them(agreed: HeldMeeting) -> None:
+    assert "Publish" not in read_tasks(agreed)
+    agreed.office.does("clerk", "hold-step publish 1")
+    agreed.passes(days=2)
+    assert "Publish" in read_tasks(agreed)
+    agreed.office.confirms("clerk", "note 1 publish")
+    assert agreed.note().number is not None
+
+
+def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(agreed: HeldMeeting) -> None:
+    agreed.office.fills("clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi."})
+    assert agreed.office.do(lambda tx: tx.decisions.of_meeting(1))
+    agreed.passes(days=2)
+    assert agreed.note().number is None
+    assert "Draft it again" in read_tasks(agreed)
+    agreed.circulate()
+    agreed.passes(days=15)
+    assert agreed.told("routine-publish") == {"clerk"}
+    agreed.passes(hours=23)
+    assert agreed.note().number is None
+    agreed.passes(hours=1)
+    assert agreed.note().number is not None
+
+
+def test_agreed_minutes_cannot_be_reworded_during_the_notice(agreed: HeldMeeting) -> None:
+    agreed.passes(hours=23)
+    assert "It is agreed as it is" in agreed.says("clerk", "correct 1 agenda en Other words.")
+    agreed.passes(hours=1)
+    assert agreed.note().number is not None
+    assert "Other words." not in agreed.note().latest.content

@@ -157,6 +157,7 @@ def test_a_secretary_keeps_a_routine_step_on_the_meetings_page(site: Website) ->
     assert vote.opens_at is not None
     site.clock.step(vote.opens_at)
     site.wait(site.duties.tick())
+    site.clock.step(vote.opens_at + timedelta(days=4))
     source, _ = community.find("logistics")
     site.run(lambda tx: tx.load_community(described(source), source))
     assert "Wait for me" not in secretary.get(PAGE).text
