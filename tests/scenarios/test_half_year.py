@@ -150,8 +150,8 @@ def hold_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPers
 
     diary.waits(MEETING + 17 * DAY)
     sure(secretary, secretary.presses("Send it round"))
-    diary.waits(MEETING + 28 * DAY)
-    sure(secretary, secretary.presses("Publish"))
+    diary.waits(MEETING + 27 * DAY + HOUR / 4)  # they are agreed, and Plenary gives its notice
+    diary.waits(MEETING + 28 * DAY + HOUR / 2)
     diary.waits(MEETING + 30 * DAY)
 
 

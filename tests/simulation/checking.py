@@ -20,7 +20,7 @@ LATE = timedelta(minutes=3)
 
 def assert_as_reckoned(stage: Stage) -> list[Expected]:
     """Every prompt was sent once, at a decent hour, to the right person and in one message with others."""
-    assert stage.refused == []
+    assert stage.refused == [], stage.refused
     expected = Reckoning(stage.people, stage.script).expected()
     at_night = {(one.who, one.things) for one in expected if one.at_night}
     for person, sent in _first(stage):

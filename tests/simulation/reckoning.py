@@ -226,8 +226,16 @@ class Reckoning:
     def _notices_after(self, meeting: Meeting) -> Iterator[Matter]:
         if ("decides", str(meeting.number)) in self._acts:
             yield _announce("outcome", meeting.end + HOUR)
-        for act in self._acts.get(("publishes", str(meeting.number)), []):
-            yield replace(_announce("minutes", act.at), known=act.at)
+        for act in self._acts.get(("circulates", str(meeting.number)), []):
+            published = self._find_publication(act.at)
+            yield replace(_announce("minutes", published), known=published)
+
+    def _find_publication(self, circulated: datetime) -> datetime:
+        """Minutes are agreed after ten days, and published a day after a secretary has got the notice."""
+        downs = self.script.downs
+        agreed = skip_outages(circulated + 10 * DAY, downs)
+        noticed = min(first_after(agreed, person) for person in self.people if person.secretary)
+        return skip_outages(skip_outages(noticed, downs) + DAY, downs)
 
 
 def _find_turn(person: Person) -> int:

@@ -153,6 +153,13 @@ def fortnight(chance: random.Random, people: list[Person]) -> Script:
     return cut_short(script, START + 14 * DAY)
 
 
+def one_meeting(chance: random.Random, people: list[Person]) -> Script:
+    """From the first sign-ups of a meeting until its minutes are published."""
+    meeting = MONTHLY.meetings[0]
+    acts = [*_prepare(chance, people, meeting, START), *record_meeting(meeting)]
+    return Script(START, meeting.start + 22 * DAY, _sorted(acts, ()), (), (), MONTHLY)
+
+
 def _sorted(acts: list[Act], downs: tuple[Down, ...]) -> tuple[Act, ...]:
     """Removes acts during an outage and in the hour after it, when clocks may differ."""
     awake = (act for act in acts if not any(d.start - HOUR <= act.at < d.end + HOUR for d in downs))
@@ -206,12 +213,10 @@ def _prepare(chance: random.Random, people: list[Person], meeting: Meeting, sinc
 
 
 def record_meeting(meeting: Meeting) -> Iterator[Act]:
-    """The secretary notes a decision, and publishes the minutes three weeks later."""
+    """The secretary notes a decision and sends the minutes round. Plenary drafts and publishes them."""
     number = str(meeting.number)
     yield Act(meeting.start + HOUR, "clerk", f"decide {number} “We meet in Nairobi”", "decides", number)
-    yield Act(meeting.start + 9 * DAY + HOUR, "clerk", f"note {number} draft", "drafts minutes", number)
     yield Act(meeting.start + 9 * DAY + 2 * HOUR, "clerk", f"note {number} circulate", "circulates", number)
-    yield Act(meeting.start + 3 * WEEK - 2 * HOUR, "clerk", f"note {number} publish", "publishes", number)
 
 
 def _absences(people: list[Person]) -> list[Act]:
