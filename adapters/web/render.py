@@ -92,6 +92,15 @@ class Renderer:
         self.people: tuple[tuple[str, str], ...] = ()
         """the people whom the forms of this page offer, as (value, label) pairs"""
         self._is_filled = False
+        self._form_id = ""
+
+    def attach_buttons(self, form_id: str) -> str:
+        """Makes all later buttons send the form `form_id`, so that none of them loses what was typed in it.
+
+        Returns an unseen button for that form, because Enter presses a form's first button.
+        """
+        self._form_id = form_id
+        return self._call("default_button", form_id=form_id)
 
     def view(self, view: views.View, level: int = 2) -> str:
         """Renders a card or form as an article with a heading of `level`."""
@@ -179,7 +188,7 @@ class Renderer:
         return self._call(
             "actions", buttons=described[: at_once or None], folded=described[at_once:] if at_once else (),
             more=self._reader.speech.words("More"), keys=self.keys, root=self._root, kind=kind,
-            labelled_by=labelled_by,
+            labelled_by=labelled_by, form_id=self._form_id,
             reason=reason and replace(reason, hint=add_limit(reason, self._reader.speech)),
         )  # fmt: skip
 
@@ -201,7 +210,7 @@ class Renderer:
         press = json.dumps((command, *map(str, args)))
         return self._call(
             "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
-            keys=self.keys, root=self._root,
+            keys=self.keys, root=self._root, form_id=self._form_id,
         )  # fmt: skip
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:

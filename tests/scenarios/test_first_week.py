@@ -113,13 +113,13 @@ class Week:
 
 
 @contextmanager
-def set_up(forker: Forker, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
-    """The state after `plenary setup`. The secretary has opened the link that it prints."""
+def install(forker: Forker, tmp_path: Path, community: str) -> Iterator[tuple[Week, str]]:
+    """The state after `plenary setup`, and what it has printed."""
     host = MailHost()
     clock = tmp_path / "clock"
     days = until_first_day()
     clock.write_text(str(days * 86400))
-    (tmp_path / "community.yaml").write_text(COMMUNITY, "utf-8")
+    (tmp_path / "community.yaml").write_text(community, "utf-8")
     with MailServerHere(host) as here:
         url = f"sqlite:///{tmp_path / 'plenary.db'}"
         server = ForkedServer(tmp_path, url, {"CLOCK_OFFSET": str(clock)}, CLOCKED, forker=forker)
@@ -130,10 +130,15 @@ def set_up(forker: Forker, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
         )  # fmt: skip
         server.settings = {**server.settings, "PLENARY_SETTINGS": "plenary.toml"}
         with server:
-            made = Week(server, host, clock, days)
-            secretary = made.person("Sol Secretary", "sol@example.org", printed)
-            yield made, secretary
+            yield Week(server, host, clock, days), printed
         assert '"level": "error"' not in server.log_text()
+
+
+@contextmanager
+def set_up(forker: Forker, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
+    """A new installation whose secretary has opened the link that `setup` prints."""
+    with install(forker, tmp_path, COMMUNITY) as (made, printed):
+        yield made, made.person("Sol Secretary", "sol@example.org", printed)
 
 
 def test_the_first_week_goes_as_its_page_says(forker: Forker, tmp_path: Path) -> None:

@@ -71,7 +71,7 @@ def plan_meeting(clerk: SlackPerson, ana: SlackPerson) -> None:
     assert "It is number 1" in sure(clerk, clerk.fills(title="Spring", date="2027-01-20 10:00-12:00"))
     clerk.presses("See the meeting")
     clerk.presses("Details")
-    clerk.presses("Add the link")
+    clerk.presses("Change the details")
     sure(clerk, clerk.fills(link="https://meet.example.org/spring"))
     for person in (clerk, ana):
         person.says("meeting")
