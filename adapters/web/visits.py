@@ -37,6 +37,7 @@ class Audience:
     languages: tuple[str, ...]
     sees: bool
     runs: bool
+    leads: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +63,8 @@ class Visit:
     """whether they may see what confirmed members see"""
     runs: bool = False
     """whether they may run the community, as the secretariat does"""
+    leads: bool = False
+    """whether they may lead a meeting, as the chair and the secretariat do"""
     organisation: str = ""
     """the name to show next to the member's own"""
     endorses: bool = False
@@ -78,7 +81,7 @@ class Visit:
 
     @property
     def audience(self) -> Audience:
-        return Audience(self.speech, self.languages, self.sees, self.runs)
+        return Audience(self.speech, self.languages, self.sees, self.runs, self.leads)
 
     @property
     def clock(self) -> str:

@@ -14,7 +14,7 @@ from starlette.routing import Route
 from adapters.text.times import format_days, format_distance
 from adapters.web.parts.agenda_editor import Unsaved, build_editor
 from adapters.web.parts.chair_desk import build_chair_desk
-from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided, may_lead
+from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
@@ -120,7 +120,7 @@ def build_page(
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),
         "to_vote": next((panel["number"] for panel in panels if panel and panel["waiting"]), 0),
-        "leads": may_lead(tx, visit),
+        "leads": visit.leads,
         "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
         "link": meeting.link if hall else "",
         "online": meeting.link if sees else "",

@@ -73,9 +73,9 @@ def _read(
 def _find_minutes(
     tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Audience
 ) -> MinutesPage | None:
-    """The secretariat has a draft from the meeting's start. Visitors only get what is published."""
+    """The chair and the secretariat have a draft from the start. Visitors only get what is published."""
     meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
-    if meeting is None or (minutes is None and not (visit.runs and meeting.starts_at <= tx.now)):
+    if meeting is None or (minutes is None and not (visit.leads and meeting.starts_at <= tx.now)):
         return None
     minutes = minutes or Minutes(meeting_id, ())
     state = read_minutes_state(tx, minutes)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall, may_lead
+from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -42,7 +42,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     meeting = tx.meetings.get(number)
     if meeting is None or not is_under_way(meeting, tx.now):
         return None
-    if visit.query.get("view") == "agenda" or not may_lead(tx, visit):
+    if visit.query.get("view") == "agenda" or not visit.leads:
         return None
     hall, timetable = expect(build_hall(tx, meeting, visit)), find_timetable(tx, meeting)
     items = [item for item, _ in timetable]
@@ -87,7 +87,6 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "own_buttons": [
             button for part in taking_part if isinstance(part, Actions) for button in part.buttons
         ],
-        "has_minutes": visit.runs or tx.minutes.get(meeting.id) is not None,
         "answer": _list_answer_texts(visit),
     }
 

@@ -15,7 +15,6 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.time_spent import measure_time_spent
-from bot.domain.policy import Action, is_allowed
 from bot.domain.spelling import hash_text, read_number
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
@@ -173,11 +172,6 @@ def _describe_quorum(gathering: Gathering, visit: Visit) -> str:
     return visit.speech.count_words(
         "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
     )
-
-
-def may_lead(tx: Transaction, visit: Visit) -> bool:
-    """Whether the reader may choose the meeting's current item."""
-    return visit.member is not None and is_allowed(visit.find_asker(tx), Action.DECIDE)
 
 
 def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:

@@ -52,10 +52,11 @@ def _describe_sending(sending: Sending, visit: Visit) -> Plan:
     days = format_days(sending.first, sending.last, visit.zone, visit.speech.language)
     if sending.first == sending.last:
         days = format_weekday(sending.first, visit.zone, visit.speech.language)
+    audience = count_audience(len(sending.readers), sending.channels, visit.speech)
     return (
         days,
         sending.name(visit.speech),
-        count_audience(len(sending.readers), sending.channels, visit.speech),
+        audience if sending.readers or sending.channels else "",  # nobody may have signed up yet
     )
 
 

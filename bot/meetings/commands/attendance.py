@@ -75,7 +75,7 @@ def attendance(ctx: Context) -> Reply:
     session = _find_session(ctx, meeting)
     is_button = ctx.request.args.pressed and not ctx.text("called")
     if is_button or ctx.means("choice", "form", ctx.text("called")):
-        return Reply(_ask_for_marks(ctx, meeting, session, (), ""))
+        return Reply(_ask_for_marks(ctx, meeting, session, (), Presence.IN.value))
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session, [])
     names, how = _read_marks(ctx)

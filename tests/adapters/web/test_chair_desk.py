@@ -61,6 +61,11 @@ def test_only_those_who_lead_the_meeting_have_the_desk(hall: Website, chair: Bro
     assert "Notes for the minutes" not in chair.get(f"{PAGE}?view=agenda").text
 
 
+def test_the_chair_reads_the_minutes_so_far_before_there_is_a_draft(hall: Website, chair: Browser) -> None:
+    assert "Costs differ." in write(chair, chair.get(PAGE), "Costs differ.", "Minutes so far").text
+    assert hall.member("Omar Haddad").get(f"/notes/{NUMBER}").status == 404
+
+
 def test_every_button_saves_the_notes(hall: Website, chair: Browser) -> None:
     clerk = hall.member(SECRETARY)
     page = clerk.get(PAGE)
