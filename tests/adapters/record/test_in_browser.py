@@ -11,7 +11,7 @@ from playwright.sync_api import Page
 from adapters.encryption.signer import Signer
 from manifest import verify
 from tests.adapters.record.changes import CHANGES, told_again
-from tests.adapters.record.years import SIGNER
+from tests.adapters.record.years import SIGNER, Years
 
 pytestmark = pytest.mark.lab
 
@@ -30,6 +30,21 @@ def test_every_vote_is_accepted(checking_page: Page, exports: Exports) -> None:
 
     assert {number: wrong for number, (_, wrong) in answers.items() if wrong} == {}
     assert {said for said, _ in answers.values()} == {"counted", "secret", "whole"}
+
+
+@pytest.fixture(scope="session")
+def with_routine_step(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
+    with Years(tmp_path_factory.mktemp("routine")) as years:
+        assert isinstance(years, Years)
+        years.elect()
+        number = next(years.held()).id
+        years.do(lambda tx: tx.log.append("routine-step", f"vote:{number}", {"step": "final"}))
+        years.sequence()
+        return {name: content.decode() for name, content in years.exported("vote", number).items()}
+
+
+def test_it_names_the_steps_that_plenary_took(with_routine_step: dict[str, str], checking_page: Page) -> None:
+    assert checking_page.evaluate("(files) => check(files)", with_routine_step)["steps"] == ["final"]
 
 
 def test_every_change_is_refused(checking_page: Page, exports: Exports) -> None:
