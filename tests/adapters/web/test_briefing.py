@@ -98,18 +98,20 @@ def test_the_files_have_headings_and_links_in_the_language_of_the_reader(site: W
     assert reader.get(f"{BRIEFING}.pdf").body.startswith(b"%PDF")
 
 
-def test_the_secretary_always_finds_the_next_step_as_the_one_filled_button(site: Website) -> None:
+def test_the_one_filled_button_saves_the_agenda_and_later_takes_the_next_step(site: Website) -> None:
     secretary = site.member("Ingrid Solberg")
     page = secretary.get(PAGE)
-    assert list_filled(page) == ["Remind them"]
+    assert list_filled(page) == ["Save the agenda"]
+    assert "Remind them" in page.text
     assert "What Plenary will do" in page.text
     assert "What Plenary will do" not in site.member("Omar Haddad").get(PAGE).text
 
     hand_in_reports(site)
     site.member("Lucia Ferrante").says("item “Customs delays”")
-    assert list_filled(secretary.get(PAGE)) == ["Add it"]
+    assert list_filled(secretary.get(PAGE)) == ["Save the agenda"]
     secretary.press(secretary.get(PAGE), "Add it")
-    assert list_filled(secretary.get(PAGE)) == ["Give a role"]
+    assert "proposes “Customs delays”" not in secretary.get(PAGE).text
+    assert "Give a role" in secretary.get(PAGE).text
     assert "have not said if they come" in secretary.get(PAGE).text
     moved = secretary.press(secretary.get(PAGE), "↓").form("rows").fields
     assert [title for name, title in moved.items() if name[1:].isdecimal() and name[0] == "t"][1].startswith(
