@@ -13,10 +13,11 @@ from bot.domain.profiles import Kind
 from bot.domain.votes.consensus import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
-from bot.facts.meetings import find_phases
+from bot.facts.meetings import find_phases, read_meeting
 from bot.facts.minutes import (
     can_publish,
     find_minutes_of,
+    list_awaited_votes,
     list_minutes_calls,
     needs_new_version,
     read_minutes_state,
@@ -109,8 +110,16 @@ def ask_next_step(tx: Transaction, vote: Vote) -> None:
     if minutes := find_minutes_of(tx, vote):
         tx.slots.touch(Key.MINUTES.of(minutes.meeting_id))
         ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
-    elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)) and can_publish(tx, minutes):
-        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+    elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)):
+        if can_publish(tx, minutes):
+            ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+        elif tx.community.runs_itself and _can_go_round_first_time(tx, minutes):
+            ask_secretariat(tx, minutes.meeting_id, "counted")
+
+
+def _can_go_round_first_time(tx: Transaction, minutes: Minutes) -> bool:
+    """Plenary drafts the minutes while votes are still open, so it asks again when a result is final."""
+    return not minutes.calls and not list_awaited_votes(tx, read_meeting(tx, minutes.meeting_id))
 
 
 def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:

@@ -11,6 +11,7 @@ from adapters import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.votes.votes import VoteState
+from bot.meetings.prompts import MINUTES_STEP
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.upcoming import forecast_steps
@@ -245,3 +246,9 @@ def test_agreed_minutes_cannot_be_reworded_during_the_notice(agreed: HeldMeeting
     agreed.passes(hours=1)
     assert agreed.note().number is not None
     assert "Other words." not in agreed.note().latest.content
+
+
+def test_the_secretary_is_asked_to_send_the_minutes_round_once_a_result_is_final(closed: HeldMeeting) -> None:
+    assert closed.told("routine-final")
+    closed.passes(days=1)
+    assert "Send it round" in repr(closed.messages(MINUTES_STEP.name)["clerk"])
