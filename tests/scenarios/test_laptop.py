@@ -17,6 +17,8 @@ from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, CLOCKED, TEAM, Town, settings, stand_ins, tokens
 
 ITEMS = 8
+FIRST_TOPIC = 4
+"""The opening, a report and other business have the first numbers."""
 
 
 @pytest.fixture
@@ -105,7 +107,7 @@ def write_minutes(clerk: SlackPerson) -> None:
         clerk.says("note")
         read_whole(clerk, "Read the minutes")
         clerk.presses("Note a discussion")
-        sure(clerk, clerk.fills(item=str(number + 2), text=write_words("d", number)))  # 1 is a report
+        sure(clerk, clerk.fills(item=str(FIRST_TOPIC + number), text=write_words("d", number)))
 
 
 def test_a_meeting_needs_no_page(laptop: Town) -> None:
