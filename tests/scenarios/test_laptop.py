@@ -17,8 +17,8 @@ from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, CLOCKED, TEAM, Town, settings, stand_ins, tokens
 
 ITEMS = 8
-FIRST_TOPIC = 4
-"""The opening, a report and other business have the first numbers."""
+FIRST_TOPIC = 6
+"""The usual items of a new agenda have the first numbers."""
 
 
 @pytest.fixture
