@@ -154,12 +154,14 @@ def hold_the_meeting(club: Club) -> None:
 
 def publish_the_minutes(club: Club) -> None:
     club.town.later(days=15)
-    club.does(club.sol, f"note {club.meeting} draft")
+    told(club.sol, "Minutes to correct")
+    club.does(club.sol, f"note {club.meeting}")
     assert "Sent round" in club.presses(club.sol, "Send it round")
     club.town.later(days=11)
-    told(club.sol, "Minutes to publish")
-    club.sol.says("thanks")
-    assert "Published as" in club.presses(club.sol, "Publish", "Minutes to publish")
+    told(club.sol, "Tomorrow I publish the minutes")
+    club.town.rests()
+    assert not any("are published" in text for text in club.ana.reads())
+    club.town.later(days=1, hours=1)
     told(club.ana, "are published")
 
 

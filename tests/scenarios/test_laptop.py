@@ -133,7 +133,8 @@ def test_a_meeting_needs_no_page(laptop: Town) -> None:
     told(ana, "are published")
     published = read_whole(ana, "Read the minutes", "are published")
     assert_whole(published, "d")
-    assert "published" in published[0]
+    assert "NFR 2027/1" in published[0]
+    assert "Agreed on" in published[0]
 
     laptop.rests()
     everything = repr([shown.content for shown in laptop.slack.shown])

@@ -124,7 +124,7 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
     ]
 
     document = Document(card, "UTC", datetime(2027, 1, 4, tzinfo=UTC), "Plenary", "")
-    paragraphs = docx.Document(io.BytesIO(write_document(document, "docx"))).paragraphs
+    _sender, *paragraphs = docx.Document(io.BytesIO(write_document(document, "docx"))).paragraphs
     assert [p.style.name for p in paragraphs[2:]] == ["List Bullet"] * 2 + ["List Number"] * 2
     assert [link.url for p in paragraphs for link in p.hyperlinks] == [REPORT, STOCK, DRAFTS]
     assert [run.text.strip() for p in paragraphs for run in p.runs if run.bold] == ["Next:"]
