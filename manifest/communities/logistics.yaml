@@ -17,6 +17,7 @@ languages: [en, fr, es]               # the first is the original: its texts pre
 zone: Europe/Rome
 members: organisations                # each has one vote; a club writes `people`
 runs_itself: yes                      # Plenary takes the routine steps of a meeting
+# logo: logo.png                      # an image above the minutes; the file lies next to this one
 operator:                             # who runs this deployment; shown to everybody who starts the bot
   en: Global Logistics Cluster support team
   fr: Équipe d’appui du Cluster logistique mondial

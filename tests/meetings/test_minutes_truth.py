@@ -73,7 +73,7 @@ def test_agreed_minutes_wait_for_a_challenge_and_go_round_again_if_it_is_upheld(
     held.passes(days=10)
 
     assert "The result of vote 1 is not final yet" in held.says("clerk", "note 1 publish")
-    assert "The minutes wait until vote 1 is final" in held.says("clerk", "secretariat")
+    assert "The minutes wait until vote 1 is final" in held.says("clerk", "note 1")
     held.office.confirms("chair", "ruling 1 upheld “The roll was wrong.”")
 
     assert find_wait(held) is Wait.NEW_VERSION

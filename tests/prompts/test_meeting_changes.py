@@ -57,10 +57,10 @@ def test_a_move_to_another_place_makes_one_message_for_people_and_the_channel(br
 
 
 def test_a_new_place_is_told_once_and_a_new_chair_is_no_news(briefed: Coming) -> None:
-    assert change(briefed, "change-meeting 1 “” “Omar Haddad”") == {}
-    change(briefed, "change-meeting 1 Bonn", "site 1 Rome drop")
+    assert change(briefed, "change-meeting 1 chair “Omar Haddad”") == {}
+    change(briefed, "change-meeting 1 place Bonn", "site 1 Rome drop")
 
-    told = change(briefed, "change-meeting 1 Nairbi", "change-meeting 1 Nairobi")
+    told = change(briefed, "change-meeting 1 place Nairbi", "change-meeting 1 place Nairobi")
 
     for reader in ("al", "cy", "general"):
         (message,) = told[reader]

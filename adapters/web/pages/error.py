@@ -102,7 +102,8 @@ async def _show_error(
     except Exception:  # noqa: BLE001 - the store itself may have failed, which is already logged
         visit = site.make_stranger(request)
     usual = _FAILED_VIEWS if request.method == "GET" else _FAILURES
-    words = visit.speech.words(sentence or usual.get(status, _NOT_UNDERSTOOD))
+    sentence = sentence or usual.get(status, _NOT_UNDERSTOOD)
+    words = visit.speech.words(sentence)
     return await site.page(visit, "error.html", status=status, sentence=words, reference=reference)
 
 

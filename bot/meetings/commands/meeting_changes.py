@@ -117,6 +117,7 @@ def add_meeting(ctx: Context) -> Reply:
             at=added.starts_at,
             number=added.id,
         ),
+        *cards.render_details(ctx.tx, added, ctx.speech),
         ctx.muted("You can add sites and more sessions now."),
         ctx.button("See the meeting", "meeting", str(added.id)),
         ctx.button("Add a session", "session", str(added.id)),

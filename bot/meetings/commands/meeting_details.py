@@ -27,9 +27,16 @@ from bot.views import Form, Strong
 router = Router()
 
 DETAILS = (
-    Param("place", Takes.LINE, "Place", optional=True, hint="Leave it empty if you meet only online."),
+    Param(
+        "place",
+        Takes.LINE,
+        "Place",
+        optional=True,
+        after="place",
+        hint="Leave it empty if you meet only online.",
+    ),
     Param("link", Takes.WORD, "Link to take part online", optional=True, after="link"),
-    Param("chair", Takes.LINE, "Chaired by", optional=True),
+    Param("chair", Takes.LINE, "Chaired by", optional=True, after="chair"),
 )
 _CHECKS: Mapping[str, Callable[[str], str]] = {
     "place": check_session_title,

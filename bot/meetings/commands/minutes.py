@@ -33,7 +33,7 @@ from bot.facts.minutes import (
 )
 from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards import minutes as cards
-from bot.meetings.cards.minutes_steps import build_step_buttons
+from bot.meetings.cards.minutes_steps import build_step_buttons, find_next_step
 from bot.meetings.cards.minutes_versions import draft_content, read_content
 from bot.meetings.meeting_choice import find_meeting
 from bot.meetings.minutes import draft_minutes, publish_minutes
@@ -85,7 +85,16 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
         ctx.muted("Names are in the members’ edition only: sign in to read it.") if ctx.has_pages else None
     )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
-    return ctx.show(card.title, *before, *card.body, private, *buttons, ctx.button("Private link", "web"))
+    notes = (_explain_wait(ctx, minutes), private)
+    return ctx.show(card.title, *before, *card.body, *notes, *buttons, ctx.button("Private link", "web"))
+
+
+def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
+    """Tells a secretary what the minutes wait for, when there is nothing to press."""
+    if not ctx.is_allowed(Action.ADMINISTER):
+        return None
+    step = find_next_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.speech)
+    return ctx.speech.paragraph(*step.text) if step and step.button is None else None
 
 
 @router.command(

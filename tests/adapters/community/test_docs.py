@@ -59,6 +59,6 @@ def test_every_shipped_community_is_named() -> None:
 
 def test_the_largest_shipped_file_writes_every_key_in_the_order_of_the_page() -> None:
     source, label = find("logistics")
-    tree = yaml.safe_load(source)
+    tree = yaml.safe_load(source.replace("# logo:", "logo:"))  # no image is shipped
 
     assert list(tree) == list(list_known_keys(())), label

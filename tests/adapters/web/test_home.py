@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from datetime import timedelta
 from pathlib import Path
 
@@ -59,10 +58,10 @@ def test_an_answer_leads_back_to_what_waits_once(site: Website) -> None:
 
 def test_the_chats_start_and_the_page_agree_on_whether_anything_waits(site: Website) -> None:
     ingrid = site.member("Ingrid Solberg")
+    assert heading(ingrid) == "4 things to do"
     said = ingrid.says("home").text
-    counts = re.findall(r"(\d+) things? (?:for the secretariat|to do)", said)
-    assert "things for the secretariat" in said
-    assert heading(ingrid) == f"{sum(map(int, counts))} things to do"
+    assert "Nothing to do" not in said
+    assert "4 things for the secretariat" in said
 
 
 def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
