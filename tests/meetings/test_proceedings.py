@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.facts.agenda import list_agenda_items
 from bot.facts.proceedings import Proceedings, read_proceedings
 from tests.meetings.noting import HeldMeeting
 from tests.rigs.office import Office
@@ -59,3 +60,20 @@ def test_a_meeting_that_runs_over_can_still_ask_the_room(hall: HeldMeeting) -> N
     hall.office.fills("chair", "ask-room", {"item": str(fleet), "question": "Go home?"})
 
     assert [vote.meeting_id for vote in read(hall)[fleet].votes] == [hall.first.id]
+
+
+def test_the_items_keep_their_numbers_when_the_meeting_ends_early(hall: HeldMeeting) -> None:
+    def list_ids() -> list[int]:
+        return [item.id for item in hall.office.do(lambda tx: list_agenda_items(tx, hall.first))]
+
+    first = list_ids()[0]
+    last_day = hall.office.do(lambda tx: tx.sessions.of_meeting(hall.first.id))[-1]
+    hall.office.do(lambda tx: tx.agenda.change(first, session_id=last_day.id))
+    planned = list_ids()
+    begin(hall, "Fleet")
+
+    hall.office.confirms("chair", f"end-meeting {hall.first.id}")
+
+    assert planned[0] != first
+    assert hall.office.do(lambda tx: tx.meetings.get(hall.first.id)).adjourned_at
+    assert list_ids() == planned

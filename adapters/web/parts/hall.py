@@ -120,6 +120,8 @@ def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
     if item.minutes is None or item.begun_at is None:
         return ""
     spent = measure_time_spent(item.begun_at, tx.now, tx.sessions.of_meeting(item.meeting_id))
+    if spent is None:
+        return ""
     left = ceil(item.minutes - spent / MINUTE)
     if left > 0:
         return visit.speech.count_words("{count} minute left", "{count} minutes left", left)

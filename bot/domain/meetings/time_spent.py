@@ -8,15 +8,20 @@ from datetime import datetime, timedelta
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.sessions import Session, Span
 
+NIGHT = timedelta(hours=4)
+"""After so long a break the room has gone home, even if nobody has ended its last item."""
 
-def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Session]) -> timedelta:
-    """The time since an item began, without nights and other breaks between the sessions.
+
+def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Session]) -> timedelta | None:
+    """The time since an item began, without the breaks between the sessions; None after a night.
 
     If it began in a break, the room is running late or has started early. Up to `OVERRUN` of that counts.
     """
     spent = now - begun_at
     for starts_at, ends_at in _list_breaks(sessions):
         overlap = max(min(ends_at, now) - max(starts_at, begun_at), timedelta(0))
+        if overlap > NIGHT:
+            return None
         is_working = starts_at <= begun_at and overlap <= OVERRUN
         if not is_working:
             spent -= overlap

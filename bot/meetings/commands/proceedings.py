@@ -5,7 +5,7 @@ They name their item, because the meeting may go on while somebody fills in a fo
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
@@ -21,6 +21,7 @@ from bot.domain.meetings.notes import LONGEST_NOTES, merge_notes
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
+from bot.facts.agenda import list_agenda_items
 from bot.facts.hall import find_hands_profile
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.meetings.cards.agenda import name_item
@@ -191,6 +192,7 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     if ctx.now <= meeting.starts_at:
         raise Refusal("{meeting} has not begun yet.", meeting=meeting)
     sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    _fix_order(ctx, meeting, [session.id for session in sessions if session.starts_at < ctx.now])
     later = [(number, session) for number, session in enumerate(sessions, 1) if session.starts_at >= ctx.now]
     for session in sessions:
         if session.starts_at < ctx.now < session.ends_at:
@@ -209,3 +211,11 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
         ctx.speech.text("You cannot undo this."),
         yes=ctx.speech.words("End the meeting"),
     )
+
+
+def _fix_order(ctx: Context, meeting: Meeting, held: Sequence[int]) -> None:
+    """Keeps each item's number. The items of cancelled sessions end the last session that was `held`."""
+    items = list_agenda_items(ctx.tx, meeting)
+    ctx.tx.agenda.set_order([item.id for item in items])
+    for item in items:
+        ctx.tx.agenda.change(item.id, session_id=item.session_id if item.session_id in held else held[-1])
