@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
 from bot.facts.agenda import list_agenda_items
 from bot.facts.proceedings import Proceedings, read_proceedings
+from bot.ports import Transaction
 from tests.meetings.noting import HeldMeeting
 from tests.rigs.office import Office
 
@@ -66,9 +68,15 @@ def test_the_items_keep_their_numbers_when_the_meeting_ends_early(hall: HeldMeet
     def list_ids() -> list[int]:
         return [item.id for item in hall.office.do(lambda tx: list_agenda_items(tx, hall.first))]
 
+    def move_to_next_day(tx: Transaction) -> None:
+        (today,) = tx.sessions.of_meeting(hall.first.id)
+        day = timedelta(days=1)
+        sitting = replace(today.sitting, starts_at=today.starts_at + day, ends_at=today.ends_at + day)
+        tx.sessions.add(hall.first.id, sitting)
+        tx.agenda.change(first, session_id=tx.sessions.of_meeting(hall.first.id)[-1].id)
+
     first = list_ids()[0]
-    last_day = hall.office.do(lambda tx: tx.sessions.of_meeting(hall.first.id))[-1]
-    hall.office.do(lambda tx: tx.agenda.change(first, session_id=last_day.id))
+    hall.office.do(move_to_next_day)
     planned = list_ids()
     begin(hall, "Fleet")
 

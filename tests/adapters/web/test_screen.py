@@ -66,7 +66,7 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     assert "1 minute over" in secretary.get(SCREEN).text
 
 
-def test_the_night_does_not_count_against_the_last_item_of_a_day(hall: Website) -> None:
+def test_the_next_day_opens_without_the_clock_of_the_last_item(hall: Website) -> None:
     for line in ("item 1 lasts 20", "item 1 now"):
         hall.member("Ingrid Solberg").says(line)
     now, day, quarter = hall.clock.now(), timedelta(days=1), timedelta(minutes=15)
@@ -79,9 +79,13 @@ def test_the_night_does_not_count_against_the_last_item_of_a_day(hall: Website) 
         tx.sessions.add(NUMBER, replace(first.sitting, starts_at=now + day, ends_at=now + day + quarter))
 
     hall.run(plan_two_days)
+    assert "20 minutes left" in hall.member("Ingrid Solberg").get(SCREEN).text
     hall.clock.step(now + day)
+    screen = hall.member("Ingrid Solberg").get(SCREEN).text
 
-    assert "5 minutes left" in hall.member("Ingrid Solberg").get(SCREEN).text
+    assert "Session 2" in screen
+    assert "minutes left" not in screen
+    assert "minutes over" not in screen
 
 
 def test_a_show_of_hands_comes_before_the_vote_of_the_current_item(hall: Website) -> None:
