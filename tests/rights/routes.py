@@ -219,7 +219,7 @@ MEETINGS = (
 )
 
 MINUTES = (
-    page("/notes/{unminuted}", "Extra meeting", SECRETARY),
+    page("/notes/{unminuted}", "Extra meeting", CHAIR | SECRETARY),
     page("/notes/{unpublished}", c.DRAFT_MINUTES, CONFIRMED),
     page("/notes/{unpublished}/1", c.DRAFT_MINUTES, CONFIRMED),
     page("/notes/{unpublished}/public.en.md", c.DRAFT_MINUTES, CONFIRMED),
