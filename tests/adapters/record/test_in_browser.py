@@ -32,8 +32,9 @@ def test_every_vote_is_accepted(checking_page: Page, exports: Exports) -> None:
     assert {said for said, _ in answers.values()} == {"counted", "secret", "whole"}
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="session", autouse=True)
 def with_routine_step(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
+    """The files of a vote. Every test asks for them, so they exist before the browser's event loop runs."""
     with Years(tmp_path_factory.mktemp("routine")) as years:
         assert isinstance(years, Years)
         years.elect()
