@@ -13,7 +13,7 @@ from tests.adapters.web.browsers import context
 from tests.rigs.finding import find_in
 from tests.rigs.forker import Forker
 from tests.rigs.waiting import until
-from tests.scenarios.test_first_week import LIST, PEOPLE, Week, install
+from tests.scenarios.installation import LIST, PEOPLE, Week, install
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import read_text
 
