@@ -43,8 +43,10 @@ def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, P
     items = list_agenda_items(tx, meeting)
     item_ids = {item.id for item in items}
     by_source = {item.source: item.id for item in items}
-    discussion, decisions = list_discussion(tx, meeting), list_decisions(tx, meeting)
-    votes, actions = list_votes_held(tx, meeting), tx.actions.of_meeting(meeting.id)
+    discussion = list_discussion(tx, meeting)
+    decisions = list_decisions(tx, meeting)
+    votes = list_votes_held(tx, meeting)
+    actions = tx.actions.of_meeting(meeting.id)
 
     def locate(item_id: int | None) -> int | None:
         return item_id if item_id in item_ids else None

@@ -80,7 +80,8 @@ def list_new_rows(fields: Mapping[str, str]) -> Iterator[tuple[int, str]]:
 
 
 def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str], speech: Speech) -> Edits:
-    edits, by_id = Edits(), {item.id: item for item in items}
+    edits = Edits()
+    by_id = {item.id: item for item in items}
     for row in read_rows(fields):
         item = by_id.get(row.id)
         name = f"t{row.id}"

@@ -31,7 +31,8 @@ def routes(site: Site) -> list[Route]:
 
 
 async def _take_form(site: Site, request: HttpRequest) -> Response:
-    visit, number = await site.visit(request), request.path_params["number"]
+    visit = await site.visit(request)
+    number = request.path_params["number"]
     form = await site.read_unchecked_form(request)
     fields = {name: text for name, text in form.items() if name not in _OF_PAGE}
     here = f"/meetings/{number}?view=agenda"

@@ -38,7 +38,8 @@ def routes(site: Site) -> list[Route]:
 
 
 async def _take_form(site: Site, request: HttpRequest) -> Response:
-    visit, desk = await site.visit(request), f"/meetings/{request.path_params['number']}"
+    visit = await site.visit(request)
+    desk = f"/meetings/{request.path_params['number']}"
     session.refuse_foreign(request.headers, site.url)
     form = await forms.read_fields(request, forms.LARGEST_RETURNED if visit.session else forms.LARGEST)
     is_script = "script" in form
@@ -102,7 +103,8 @@ async def _give_back(
     site: Site, visit: Visit, form: Mapping[str, str], desk: str, failure: NotSaved
 ) -> Response:
     """A page with the notes, from which the writer can send them again."""
-    text, base = _read_notes(form), form.get("base", "")
+    text = _read_notes(form)
+    base = form.get("base", "")
     if text.strip() == base.strip():
         return site.redirect(desk if visit.session else f"/sign-in?to={desk}")
     page = {"desk": desk, "item": form.get("item", ""), "base": base, "text": text, "reason": failure.reason}

@@ -55,9 +55,11 @@ class State:
 
 
 def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsaved | None) -> Content:
-    speech, typed = visit.speech, unsaved.fields if unsaved else {}
+    speech = visit.speech
+    typed = unsaved.fields if unsaved else {}
     starts = dict(find_timetable(tx, meeting))
-    items, sessions = list(starts), tx.sessions.of_meeting(meeting.id)
+    items = list(starts)
+    sessions = tx.sessions.of_meeting(meeting.id)
     titles = {item: write_title(tx, item, speech) for item in items}
     edits = read_edits(tx, items, typed, speech)
     faults = {name: _explain(refusal, speech) for name, refusal in edits.faults.items()}
@@ -151,7 +153,8 @@ def _find_state(tx: Transaction, meeting: Meeting, item: Item, speech: Speech) -
 
 
 def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, speech: Speech) -> State | None:
-    group, report = tx.groups.get(group_id), tx.updates.find_report(group_id, meeting.id)
+    group = tx.groups.get(group_id)
+    report = tx.updates.find_report(group_id, meeting.id)
     if report:
         label = name_state(report.state, speech) if report.state else speech.words("Handed in")
         address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
@@ -166,7 +169,8 @@ def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, speech: S
 
 
 def _describe_vote(tx: Transaction, vote_id: int, speech: Speech) -> State:
-    vote, label = read_vote(tx, vote_id), speech.words("Vote")
+    vote = read_vote(tx, vote_id)
+    label = speech.words("Vote")
     if vote.state not in UNOPENED_STATES:
         return State(label, "info", link=speech.words("See the vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:

@@ -44,7 +44,8 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         return None
     if visit.query.get("view") == "agenda" or not visit.leads:
         return None
-    hall, timetable = expect(build_hall(tx, meeting, visit)), find_timetable(tx, meeting)
+    hall = expect(build_hall(tx, meeting, visit))
+    timetable = find_timetable(tx, meeting)
     items = [item for item, _ in timetable]
     progress = find_progress(items)
     item = progress.now

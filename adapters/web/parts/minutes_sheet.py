@@ -78,7 +78,9 @@ class Section:
 
 
 def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str) -> Content:
-    speech, minutes, edition = visit.speech, wanted.minutes, wanted.editions[0]
+    speech = visit.speech
+    minutes = wanted.minutes
+    edition = wanted.editions[0]
     content = wanted.read_content(tx, speech)
     card = cards.render_edition(tx, minutes, content, wanted.version, edition, speech, url=url)
     sections = list(_split_sections(card.body, speech))

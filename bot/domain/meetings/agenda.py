@@ -180,7 +180,8 @@ def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[
     for item in items:
         if item.session_id in used:
             used[item.session_id] += item.length
-    assigned, session = [], sessions[0]
+    assigned = []
+    session = sessions[0]
     for item in items:
         if item.session_id in used:
             assigned.append(item)

@@ -17,7 +17,9 @@ def merge_notes(stored: str, base: str, written: str) -> str:
     """
     if stored == base:
         return written
-    theirs, before, own = stored.splitlines(), base.splitlines(), written.splitlines()
+    theirs = stored.splitlines()
+    before = base.splitlines()
+    own = written.splitlines()
     surplus = (Counter(before) - Counter(own)) & (Counter(theirs) - Counter(own))
     new = Counter(own) - Counter(before)
     missing = Counter({line: count for line, count in (Counter(own) - Counter(theirs)).items() if new[line]})

@@ -101,7 +101,8 @@ def _is_run(places: Pairs, first: int, last: int) -> bool:
 
 def list_displaced(own: Lines, was: Lines, now: Lines) -> list[Change]:
     """The changes to lines that the new draft no longer has in their place."""
-    kept, followed = _pair_lines(was, own), _pair_lines(was, now)
+    kept = _pair_lines(was, own)
+    followed = _pair_lines(was, now)
     gone = (at for at in range(len(was)) if at not in followed)
     changes = (Change(was[at], own[kept[at]] if at in kept else "") for at in gone)
     return [change for change in changes if change.own != change.drafted]
@@ -112,7 +113,8 @@ def follow_facts(own: Lines, was: Lines, now: Lines, displaced: Sequence[Change]
 
     Struck words stay struck, also in a line that has moved. A reworded line goes when its fact goes.
     """
-    kept, followed = _pair_lines(was, own), _pair_lines(was, now)
+    kept = _pair_lines(was, own)
+    followed = _pair_lines(was, now)
     lines = list(own)
     for at, place in kept.items():
         if at not in followed:
@@ -262,7 +264,8 @@ def _find_twins(source: Wording, target: Wording, touched: Collection[int]) -> t
 
     Where that is unknown for a touched line, the passage of `source` replaces that of `target`.
     """
-    here, there = _pair_lines(source.drafted, source.present), _pair_lines(target.drafted, target.present)
+    here = _pair_lines(source.drafted, source.present)
+    there = _pair_lines(target.drafted, target.present)
     across = _pair_translations(source.drafted, target.drafted)
     twins = {here[at]: there[place] for at, place in across.items() if at in here and place in there}
     for own, other in list(_list_gaps(twins, len(source.present), len(target.present))):

@@ -202,7 +202,8 @@ def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) 
 def build_report(
     tx: Transaction, report: Update, meeting: Meeting, speech: Speech, url: str, anchor: str = ""
 ) -> Topic:
-    group, member = tx.groups.get(report.group_id), tx.people.member(report.member_id)
+    group = tx.groups.get(report.group_id)
+    member = tx.people.member(report.member_id)
     author = name_in_document(member, speech)
     done = describe_facts(tx, collect_facts(tx, group, meeting), speech, url) if report.is_report else ()
     if report.kind is UpdateKind.ENTERED and member.has_name:

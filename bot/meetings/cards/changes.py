@@ -120,7 +120,8 @@ def _describe_end(meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[
 
 def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[News]:
     current = tx.sites.of_meeting(meeting.id)
-    zones, places = {site.name: site.zone for site in current}, list_places(meeting, current)
+    zones = {site.name: site.zone for site in current}
+    places = list_places(meeting, current)
     earlier = dict(Fact.SITE.select(changed))
     left = dict.fromkeys((changed.get(Fact.PLACE, ""), *earlier))
     gone = [name for name in left if name and name not in zones and not is_named_in(name, meeting.place)]

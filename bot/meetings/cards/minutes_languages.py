@@ -33,7 +33,8 @@ def correct_part(
     corrected = _set_lines(content, part, language, lines)
     foreign = {line for line in source.present if (language, digest_text(line)) in content.untranslated}
     marks = set(content.untranslated)
-    untranslated, left_out = set(done.untranslated), set(done.left_out)
+    untranslated = set(done.untranslated)
+    left_out = set(done.left_out)
     for other in (card.language for card in content.parts[part] if card.language != language):
         if is_translation:
             left_out.add(other)

@@ -44,7 +44,8 @@ def render_final_notice(
     votes = [vote for vote in _list_votes(tx, prompt) if is_announced(tx, Routine.FINAL, vote.id)]
     if not votes:
         return None
-    count, numbers = len(votes), ",".join(str(vote.id) for vote in votes)
+    count = len(votes)
+    numbers = ",".join(str(vote.id) for vote in votes)
     return speech.card(
         speech.count_words(
             "Tomorrow I make {count} result final", "Tomorrow I make {count} results final", count

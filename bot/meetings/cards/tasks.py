@@ -175,7 +175,8 @@ def _list_ending_mandates(
 
 
 def _list_arrangements(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
-    number, closes_at = str(meeting.id), find_phases(tx, meeting)[Phase.FREEZE]
+    number = str(meeting.id)
+    closes_at = find_phases(tx, meeting)[Phase.FREEZE]
     if _lacks_link(tx, meeting):
         title = speech.words("There is no link to take part online")
         add = speech.button("Add the link", "meeting", number, "link")

@@ -36,10 +36,12 @@ MOST_ITEMS = 200
 )
 def save_agenda(ctx: Context) -> Reply:
     """Saves the inputs that were touched, adds the new rows, and then moves an item if that was asked for."""
-    meeting, fields = find_meeting(ctx), ctx.request.args.fields
+    meeting = find_meeting(ctx)
+    fields = ctx.request.args.fields
     if not can_be_edited(meeting, ctx.now):
         raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
-    before, rows = list_agenda_items(ctx.tx, meeting), read_rows(fields)
+    before = list_agenda_items(ctx.tx, meeting)
+    rows = read_rows(fields)
     edits = read_edits(ctx.tx, before, fields, ctx.speech)
     if edits.faults:
         raise next(iter(edits.faults.values()))
@@ -103,7 +105,8 @@ def _take_step(ctx: Context, meeting: Meeting, rows: Sequence[Row], item_id: int
     if row is None or row.id not in stored or row.session_id not in sessions:
         raise Refusal("Somebody has changed this since you opened it.")
     mates = [other.id for other in rows if other.session_id == row.session_id and other.id in stored]
-    place, session = mates.index(item_id) + step, sessions.index(row.session_id) + step
+    place = mates.index(item_id) + step
+    session = sessions.index(row.session_id) + step
     others = [item for item in items if item.id != item_id]
     if 0 <= place < len(mates):
         neighbour = stored[mates[place]]

@@ -60,7 +60,8 @@ def read_details(ctx: Context) -> dict[str, str]:
 def save_details(ctx: Context, meeting: Meeting, details: Mapping[str, str]) -> Meeting:
     """Stores the details that differ, and returns the changed meeting."""
     changed = _find_changed(meeting, details)
-    store, subject = ctx.tx.meetings, Key.MEETING.of(meeting.id)
+    store = ctx.tx.meetings
+    subject = Key.MEETING.of(meeting.id)
     with announce_changes(ctx, meeting) if meeting.is_ahead(ctx.now) else nullcontext():
         if "place" in changed:
             store.set_place(meeting.id, changed["place"])

@@ -156,7 +156,9 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def ask_room(ctx: Context) -> Reply:
     """Opens a show of hands at once."""
-    item, profile, plenary = _find_item(ctx), find_hands_profile(ctx.tx), ctx.tx.groups.plenary
+    item = _find_item(ctx)
+    profile = find_hands_profile(ctx.tx)
+    plenary = ctx.tx.groups.plenary
     if profile is None:
         raise Refusal("This community does not use that.")
     _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))

@@ -143,7 +143,8 @@ def _list_unreached(
     tx: Transaction, voting: Sequence[Vote], speech: Speech, *, mails: bool
 ) -> Iterator[Task]:
     """People who act for others and cannot be reached, or have not come yet."""
-    lost, meeting = list_unreached(tx), tx.meetings.next()
+    lost = list_unreached(tx)
+    meeting = tx.meetings.next()
     ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
     until = min((at for at in ends if at > tx.now), default=None)
     if troubled := unreachable.select_troubled(lost):
