@@ -44,7 +44,7 @@ def routes(site: Site) -> list[Route]:
         if content is None:
             raise NoSuchPage
         if isinstance(content, dict):
-            template = "minutes_files.html" if name else "minutes.html"
+            template = "minutes_files.html" if name == "downloads" else "minutes.html"
             return await site.page(visit, template, is_long=True, page=content)
         if isinstance(content, Logo):
             return Response(content.image, media_type=content.media)
@@ -67,6 +67,8 @@ def _read(
         return tx.community.logo
     if name == "downloads":
         return _build_downloads(tx, wanted, site, visit)
+    if name == Edition.PUBLIC:
+        return build_sheet(tx, wanted.choose_public_edition(), visit, site.url)
     return _find_file(tx, wanted, name, site, visit) if name else build_sheet(tx, wanted, visit, site.url)
 
 

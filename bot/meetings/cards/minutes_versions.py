@@ -38,6 +38,8 @@ class Content:
     entries: Sequence[str] | None = None
     untranslated: frozenset[tuple[Language, str]] = frozenset()
     """the digests of lines that a correction in another language has put here"""
+    typed_names: Sequence[str] | None = None
+    """the names that the public edition hides. None if it hides no name and no mail address"""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -51,6 +53,8 @@ class Content:
             stored["entries"] = self.entries
         if self.untranslated:
             stored["untranslated"] = sorted(map(list, self.untranslated))
+        if self.typed_names is not None:
+            stored["typed_names"] = self.typed_names
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -64,9 +68,9 @@ class Content:
         return [(which, card) for which, card in parts if card.body]
 
     @property
-    def has_struck_words(self) -> bool:
-        """Whether the drafted text has words that a correction has taken out."""
-        return any(
+    def hides_words(self) -> bool:
+        """Whether the stored text has typed names, or words that a correction has taken out."""
+        return self.typed_names is not None or any(
             strikes_words(Change(write_part(self.find_drafted(*key)), text))
             for key, text in self.corrections.items()
         )
@@ -101,6 +105,7 @@ def read_content(content: str) -> Content:
         stored.get("overturns"),
         stored.get("entries"),
         frozenset((language, digest) for language, digest in stored.get("untranslated", ())),
+        stored.get("typed_names"),
     )
 
 
@@ -123,7 +128,13 @@ def draft_content(
         corrections |= _follow_facts(before, content, language)
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
     overturns = minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else before.overturns
-    return replace(content, corrections=corrections, overturns=overturns, untranslated=before.untranslated)
+    return replace(
+        content,
+        corrections=corrections,
+        overturns=overturns,
+        untranslated=before.untranslated,
+        typed_names=before.typed_names,
+    )
 
 
 def _follow_facts(before: Content, drafted: Content, language: Language) -> Corrections:

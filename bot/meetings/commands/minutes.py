@@ -273,6 +273,7 @@ def _circulate(ctx: Context) -> Reply:
             "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
             length=profile.window,
         ),
+        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
         yes=ctx.speech.words("Send them round"),
     )
     return _show_minutes(
@@ -326,6 +327,7 @@ def _publish(ctx: Context) -> Reply:
             )
             for vote in pending
         ),
+        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
         yes=ctx.speech.words("Publish the minutes"),
     )
     return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
