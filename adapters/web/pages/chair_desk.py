@@ -34,7 +34,7 @@ class NotSaved(Exception):
 
 
 def routes(site: Site) -> list[Route]:
-    return [Route("/meetings/{number:int}/desk", partial(_take_form, site), methods=["POST"])]
+    return [site.route_form("/meetings/{number:int}/desk", partial(_take_form, site), "/meetings/{number}")]
 
 
 async def _take_form(site: Site, request: HttpRequest) -> Response:

@@ -10,7 +10,7 @@ from itertools import pairwise
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import check_title
 
@@ -142,11 +142,7 @@ def check_minutes(words: str) -> int | None:
         return None
     minutes = read_number(words)
     if not 1 <= minutes <= LONGEST_ITEM:
-        raise Refusal(
-            "“{words}” is not a number of minutes.",
-            words=words,
-            remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST_ITEM),
-        )
+        raise Refusal("An item takes 1 to {limit} minutes, not “{words}”.", limit=LONGEST_ITEM, words=words)
     return minutes
 
 

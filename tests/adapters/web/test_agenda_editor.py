@@ -151,6 +151,23 @@ def test_a_refusal_keeps_everything_that_was_typed(editor: Editor) -> None:
     assert editor.read() == before
 
 
+def test_the_address_of_a_refused_form_leads_to_the_agenda(editor: Editor) -> None:
+    page = editor.open()
+
+    refused = editor.send(page, {f"m{editor.item(OPENING).id}": "0"})
+
+    assert "An item takes 1 to 480 minutes" in refused.text
+    assert "Save the agenda" in editor.browser.get(page.form("rows").action).text
+
+
+@pytest.mark.parametrize("path", ["/meetings/2/desk", "/language", "/sign-out"])
+def test_the_addresses_of_other_forms_lead_to_a_page_and_change_nothing(
+    secretary: Browser, path: str
+) -> None:
+    assert secretary.get(path).status == 200
+    assert "Sign out" in secretary.get("/chat").text
+
+
 def test_a_form_survives_the_end_of_its_session(editor: Editor) -> None:
     page = editor.open()
     editor.browser = editor.site.visitor()
