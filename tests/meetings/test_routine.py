@@ -11,6 +11,8 @@ from adapters import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.votes.votes import VoteState
+from bot.facts.meetings import read_meeting
+from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.prompts import MINUTES_STEP
 from bot.people.founding import load_community
 from bot.ports import Transaction
@@ -142,6 +144,22 @@ def read_tasks(held: HeldMeeting) -> str:
     return held.says("clerk", "secretariat")
 
 
+def read_step(held: HeldMeeting) -> str:
+    """The title of the next step, as the page of the minutes shows it."""
+    speech = WORDS("en")
+    return expect(held.office.do(lambda tx: find_next_step(tx, read_meeting(tx, 1), speech))).title
+
+
+def test_the_minutes_do_not_ask_for_a_result_that_plenary_makes_final(closed: HeldMeeting) -> None:
+    closed.passes(days=1)
+    assert read_state(closed) is VoteState.CLOSED, "the notice has not gone out"
+    assert read_step(closed) == "Send the minutes round"
+
+    closed.office.does("clerk", "hold-step final 1")
+
+    assert read_step(closed) == "Make vote 1 final"
+
+
 def test_a_kept_result_becomes_a_task_and_a_secretary_makes_it_final(closed: HeldMeeting) -> None:
     assert closed.told("routine-final")
     closed.office.does("clerk", "hold-step final 1")
@@ -218,8 +236,10 @@ def agreed(closed: HeldMeeting) -> HeldMeeting:
 
 def test_kept_minutes_become_a_task_and_a_secretary_publishes_them(agreed: HeldMeeting) -> None:
     assert "Publish" not in read_tasks(agreed)
+    assert read_step(agreed) == "I publish the minutes"
     agreed.office.does("clerk", "hold-step publish 1")
     agreed.passes(days=2)
+    assert read_step(agreed) == "Publish the minutes"
     assert "Publish" in read_tasks(agreed)
     agreed.office.confirms("clerk", "note 1 publish")
     assert agreed.note().number is not None

@@ -9,7 +9,6 @@ from datetime import datetime
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
-from bot.domain.meetings.minutes import MinutesStep
 from bot.domain.meetings.routine import Routine
 from bot.domain.prompts.desk import AGENDA_CHECK, MANDATE_NOTICE, NEAR, Need
 from bot.facts.agenda import list_agenda_items, waits_for_meeting
@@ -28,7 +27,6 @@ from bot.votes.cards.questions import say_numbered_question
 
 MOST_PROPOSALS = 5
 """Proposals that are tasks of their own. The others share one."""
-_ROUTINES = {MinutesStep.DRAFT.value: Routine.DRAFT, MinutesStep.PUBLISH.value: Routine.PUBLISH}
 
 
 def list_meeting_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
@@ -205,10 +203,7 @@ def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
     step = find_next_step(tx, meeting, speech)
-    if step is None or step.button is None or step.button.command == "certify":
-        return
-    routine = _ROUTINES.get(step.button.args[-1])
-    if routine and will_plenary_take(tx, routine, meeting.id):
+    if step is None or step.is_routine or step.button is None or step.button.command == "certify":
         return
     name = speech.words("{note}: {meeting}", note=name_minutes(tx, speech), meeting=meeting)
     read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
