@@ -131,3 +131,14 @@ def test_where_the_board_is_not_public_no_group_is(story: Path) -> None:
     with website(story, board="members") as site:
         assert site.visitor().get("/groups/training").form("code")
         assert "Have organisations train together" in site.member("Ana Reyes").get("/groups/training").text
+
+
+def test_the_secretariats_tasks_get_the_rows_that_votes_and_duties_leave(site: Website) -> None:
+    ingrid = site.member("Ingrid Solberg")
+    assert ingrid.get("/chat").html.count('id="task-') == 3
+
+    ingrid.says("office Ana Reyes as secretary")
+    page = site.member("Ana Reyes").get("/chat")
+
+    assert 'id="task-' not in page.html
+    assert find_in(page.html, r'href="/desk">(\d+) things for the secretariat<') == "4"
