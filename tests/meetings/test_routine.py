@@ -77,6 +77,15 @@ def test_an_accepted_endorsement_opens_with_the_meeting(running: HeldMeeting) ->
     assert read_state(running) is VoteState.OPEN
 
 
+def test_a_motion_is_open_as_soon_as_its_item_has_begun(running: HeldMeeting) -> None:
+    item = prepare(running)
+    running.begins(running.first)
+
+    running.office.fills("chair", "item-step", {"item": str(item), "step": "now"})
+
+    assert read_state(running) is VoteState.OPEN
+
+
 def test_the_steps_are_listed_before_the_meeting(running: HeldMeeting) -> None:
     prepare(running)
     steps = running.office.do(lambda tx: [*forecast_steps(tx, running.first, WORDS("en"))])

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall
+from adapters.web.parts.hall import (
+    build_hall,
+    build_topic,
+    describe_time_left,
+    fingerprint_hall,
+    list_fresh_results,
+)
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -16,8 +22,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import find_timetable
-from bot.facts.hall import find_hands_profile, is_complete
+from bot.facts.hall import find_hands_profile, is_show_of_hands
 from bot.facts.proceedings import Proceedings, read_proceedings
+from bot.facts.shows_of_hands import count_awaited, is_answered
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.actions import render_action
 from bot.meetings.cards.agenda import name_item
@@ -72,13 +79,13 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "rows": _list_rows(tx, proceedings, visit),
         "draft": _find_draft(tx, item),
         "panels": [
-            build_panel(tx, vote, visit) | {"can_close": is_complete(tx, vote)}
+            build_panel(tx, vote, visit)
+            | {"can_close": is_answered(tx, vote), "awaited": _count_awaited(tx, vote)}
             for vote in _list_open(tx, meeting, held)
         ],
         "results": [
             (vote.id, say_question(vote.rule, visit.speech), say_outcome(tx, vote, visit.speech))
-            for vote in reversed(held)
-            if vote.state in COUNTED_STATES
+            for vote in _list_results(tx, meeting, held)
         ],
         "can_ask": find_hands_profile(tx) is not None,
         "previous": (items[place - 1].id, name_item(tx, items[place - 1], visit.speech)) if place else None,
@@ -156,6 +163,17 @@ def _list_open(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[
     return [*own, *others[:MOST_OTHER_VOTES]]
 
 
+def _count_awaited(tx: Transaction, vote: Vote) -> int:
+    """The ballots that are missing before the chair can close a show of hands; 0 for other votes."""
+    return count_awaited(tx, vote) if vote.state is VoteState.OPEN and is_show_of_hands(tx, vote) else 0
+
+
+def _list_results(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:
+    """The counted votes that were `held` under the current item, then fresh results of other items."""
+    own = [vote for vote in reversed(held) if vote.state in COUNTED_STATES]
+    return [*own, *(vote for vote in list_fresh_results(tx, meeting) if vote not in own)]
+
+
 def _list_today(
     tx: Transaction,
     meeting: Meeting,
@@ -189,6 +207,7 @@ def fingerprint_chair_desk(tx: Transaction, meeting: Meeting) -> str:
         fingerprint_hall(tx, meeting),
         tx.decisions.of_meeting(meeting.id),
         tx.actions.of_meeting(meeting.id),
+        [_count_awaited(tx, vote) for vote in tx.votes.of_meeting(meeting.id)],
         f"{tx.now:%H:%M}",
     )
     return f"{meeting.id}.{hash_text(repr(parts))[:12]}{MARK}"

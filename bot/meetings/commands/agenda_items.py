@@ -14,19 +14,24 @@ from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import can_handle, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.routine import wake_routine
+from bot.facts.shows_of_hands import is_answered
+from bot.facts.votes import is_open
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
+from bot.meetings.routine import open_at_item
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Text
+from bot.votes.closing import close_vote
 
 router = Router()
 
@@ -258,12 +263,14 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
     items = list_agenda_items(ctx.tx, meeting)
     before = rules.find_progress(items).now
     if before is None or before.id != item.id:
-        if before and (rules.is_slip(before, ctx.now) or rules.is_going_back(items, before, item)):
+        if before and _comes_again(ctx, meeting, items, before, item):
             ctx.tx.agenda.change(before.id, begun_at=None)
         ctx.tx.agenda.change(item.id, begun_at=ctx.now)
         wake_routine(ctx.tx)
         ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
         ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
+        _close_answered(ctx, meeting)
+        open_at_item(ctx.tx, item, ctx.seals)
     return ctx.done(
         "Now in the room",
         *cards.render_progress(ctx.tx, meeting, ctx.speech),
@@ -271,6 +278,28 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
         ctx.button("Record a decision", "decide", str(meeting.id)),
         ctx.button("See agenda", "agenda", str(meeting.id)),
     )
+
+
+def _comes_again(
+    ctx: Context, meeting: Meeting, items: Sequence[rules.Item], left: rules.Item, begun: rules.Item
+) -> bool:
+    """Whether the item that the meeting leaves is not finished."""
+    if rules.is_slip(left, ctx.now):
+        return True
+    # Only the log remembers an item that was left within a minute.
+    starts = ctx.tx.log.list_since("item-begun", meeting.starts_at - EARLY)
+    was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
+    return rules.is_going_back(items, left, begun, was_visited=was_visited)
+
+
+def _close_answered(ctx: Context, meeting: Meeting) -> None:
+    """Closes the shows of hands that the room has answered. The others keep their time."""
+    if not ctx.is_allowed(Action.OPEN_PLENARY_VOTE):
+        return
+    reason = ctx.speech.words("The room has voted.")
+    for vote in ctx.tx.votes.of_meeting(meeting.id):
+        if is_open(ctx.tx, vote) and is_answered(ctx.tx, vote):
+            close_vote(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, reason)
 
 
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
