@@ -8,8 +8,8 @@ from enum import Enum, auto
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState
-from bot.domain.votes.history import find_chair_deadline, is_final
+from bot.domain.meetings.minutes import Minutes, MinutesState, Version
+from bot.domain.votes.history import StepKind, find_chair_deadline, is_final
 from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
@@ -138,6 +138,16 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
         return before != now
     # Seats are taken when a result becomes final, so a seat that is new is no change.
     return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
+
+
+def list_votes_final_since(tx: Transaction, meeting: Meeting, version: Version) -> list[Vote]:
+    """The votes that were made final after a version was written."""
+
+    def is_later(vote: Vote) -> bool:
+        steps = tx.vote_history.steps(vote.id)
+        return any(step.kind is StepKind.CERTIFIED and step.at > version.at for step in steps)
+
+    return [vote for vote in list_minuted_votes(tx, meeting) if is_later(vote)]
 
 
 def _has_changed_entry(tx: Transaction, minutes: Minutes) -> bool:

@@ -44,12 +44,15 @@ def test_a_result_that_becomes_final_is_published_as_final_after_one_round(held:
     assert find_wait(held) is Wait.AGREEMENT
     held.passes(days=10)
     assert find_wait(held) is Wait.FINALITY
+    assert "This text is from" not in read(held.edition())
     held.office.confirms("clerk", "make final 1")
     assert find_wait(held) is None
+    assert "Final since then: Vote 1." in read(held.edition())
 
     held.office.confirms("clerk", "note 1 publish")
 
     assert len(held.note().calls) == 1
+    assert "This text is from" not in read(held.edition())
     for minutes in read_editions(held):
         assert not any(words in minutes.lower() for words in ("not final", "pas encore", "aún no"))
 
@@ -86,6 +89,7 @@ def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held:
     held.office.fills("clerk", "correct-decision", {"entry": "1.1", "text": "We meet in Dakar."})
 
     assert "A decision or a note has changed" in held.says("clerk", "note 1 publish")
+    assert "a decision or a note has changed since then" in read(held.edition())
     held.says("clerk", "note 1 draft")
 
     assert find_wait(held) is Wait.AGREEMENT

@@ -20,6 +20,7 @@ from bot.prompts.upcoming import forecast_steps
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office
+from tests.rigs.outgoing import deliver
 
 
 def switch(held: HeldMeeting, answer: str) -> None:
@@ -267,6 +268,15 @@ def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(
     assert agreed.note().number is None
     agreed.passes(hours=1)
     assert agreed.note().number is not None
+
+
+def test_the_notice_is_taken_back_at_once_if_a_decision_is_added(agreed: HeldMeeting) -> None:
+    agreed.office.fills("clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi."})
+
+    agreed.passes(minutes=1)
+
+    assert not agreed.office.do(lambda tx: tx.routine.list_notices())
+    assert "A decision or a note has changed" in str(agreed.office.do(deliver))
 
 
 def test_agreed_minutes_cannot_be_reworded_during_the_notice(agreed: HeldMeeting) -> None:

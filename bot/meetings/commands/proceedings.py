@@ -29,6 +29,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
 from bot.meetings.commands.agenda_items import find_item
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting
+from bot.meetings.minutes import follow_changed_entry
 from bot.meetings.rescheduling import announce_changes, follow_sessions
 from bot.requests import Reply
 from bot.views import Form, Strong
@@ -93,6 +94,7 @@ def _store_notes(ctx: Context, item: Item, notes: Entry | None, text: str) -> No
         ctx.tx.decisions.correct(notes.id, text, ctx.member.id)
         ctx.log("discussion-corrected", Key.DECISION.of(notes.id), number=notes.reference)
     ctx.tx.decisions.save_notes(notes.id, text)
+    follow_changed_entry(ctx.tx, item.meeting_id)
 
 
 @router.command(
