@@ -15,6 +15,7 @@ from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_versions
 from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_languages import build_translation_buttons, render_uncorrected
 from bot.meetings.cards.minutes_parts import list_minuted_items, write_item_heading
 from bot.meetings.cards.minutes_public import select_edition
 from bot.meetings.cards.minutes_sheet import read_item_number
@@ -122,6 +123,8 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "edits": edits,
         "write_seen": write_seen,
         "corrects": corrects,
+        "uncorrected": render_uncorrected(content, speech) if corrects else (),
+        "translations": build_translation_buttons(wanted.meeting.id, content.uncorrected, speech),
         "step": find_next_step(tx, wanted.meeting, speech) if runs else None,
         "is_preview": is_preview,
         "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),

@@ -38,6 +38,8 @@ class Content:
     entries: Sequence[str] | None = None
     untranslated: frozenset[tuple[Language, str]] = frozenset()
     """the digests of lines that a correction in another language has put here"""
+    uncorrected: frozenset[tuple[Part, Language]] = frozenset()
+    """the parts that lack a correction, because it was made in another language and needs a translation"""
     typed_names: Sequence[str] | None = None
     """the names that the public edition hides. None if it hides no name and no mail address"""
 
@@ -53,6 +55,8 @@ class Content:
             stored["entries"] = self.entries
         if self.untranslated:
             stored["untranslated"] = sorted(map(list, self.untranslated))
+        if self.uncorrected:
+            stored["uncorrected"] = sorted(map(list, self.uncorrected))
         if self.typed_names is not None:
             stored["typed_names"] = self.typed_names
         if self.overturns:
@@ -105,6 +109,7 @@ def read_content(content: str) -> Content:
         stored.get("overturns"),
         stored.get("entries"),
         frozenset((language, digest) for language, digest in stored.get("untranslated", ())),
+        frozenset((Part(part), language) for part, language in stored.get("uncorrected", ())),
         stored.get("typed_names"),
     )
 
@@ -133,6 +138,7 @@ def draft_content(
         corrections=corrections,
         overturns=overturns,
         untranslated=before.untranslated,
+        uncorrected=before.uncorrected,
         typed_names=before.typed_names,
     )
 

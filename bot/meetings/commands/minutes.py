@@ -33,6 +33,7 @@ from bot.facts.minutes import (
 )
 from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards import minutes as cards
+from bot.meetings.cards.minutes_languages import render_uncorrected
 from bot.meetings.cards.minutes_steps import build_step_buttons, find_next_step
 from bot.meetings.cards.minutes_versions import draft_content, read_content
 from bot.meetings.meeting_choice import find_meeting
@@ -273,6 +274,7 @@ def _circulate(ctx: Context) -> Reply:
             "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
             length=profile.window,
         ),
+        *render_uncorrected(read_content(draft.latest.content), ctx.speech),
         cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
         yes=ctx.speech.words("Send them round"),
     )
