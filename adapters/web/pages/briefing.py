@@ -22,7 +22,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 
 ROOM, SHORTEST = 30_000, 300
-"""Characters of all texts on the page, and of one at least. The files always have the whole texts."""
+"""Characters of all texts on the page, and of one at least. The files never cut a text."""
 AROUND_UPDATE = 300
 """Characters that an update needs besides its text: its day, its author and their markup."""
 
@@ -134,7 +134,7 @@ def _order_file(
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    card = render_document(tx, meeting, zone, speech, url)
+    card = render_document(tx, meeting, zone, speech, url, is_file=True)
     author = choose_name(tx.community.names, speech.language)
     # With the day as its time, the file is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
