@@ -78,6 +78,8 @@ class Section:
     heading: Spans = ()
     badge: tuple[str, str] | None = None
     body: list[Element] = field(default_factory=list)
+    html: dict[str, str] = field(default_factory=dict)
+    """the rendered body by time zone, for the readers who share this sheet"""
 
     @property
     def item(self) -> str:
