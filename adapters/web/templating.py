@@ -9,15 +9,18 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from importlib.resources import files
+from typing import Any
 from urllib.parse import urlsplit
 
-from jinja2 import Environment, PackageLoader, StrictUndefined
+from jinja2 import Environment, PackageLoader, StrictUndefined, Template
+from jinja2.runtime import Context
 
 from adapters.web.render import ADDRESS, render_prose
 
 HUES = 5
 """Number of colours for initials in style.css."""
 
+_CONTEXTS = "_contexts"
 _TYPES = {"css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8", "svg": "image/svg+xml"}
 
 
@@ -43,6 +46,28 @@ def load_assets() -> Mapping[str, Asset]:
     return assets
 
 
+class _ListedContext(Context):
+    """Adds itself to the list of `render_page`. Each template that a page imports has its own context."""
+
+    def __init__(self, *args: Any, **named: Any) -> None:  # noqa: ANN401 - Jinja's own
+        super().__init__(*args, **named)
+        self.parent.get(_CONTEXTS, []).append(self)
+
+
+def render_page(template: Template, content: Mapping[str, object], /, **values: object) -> str:
+    """Renders a template, and frees its values at once.
+
+    Jinja's contexts and macros refer to each other. They would keep each page until a garbage collection.
+    """
+    contexts: list[Context] = []
+    try:
+        return template.render({**content, **values, _CONTEXTS: contexts})
+    finally:
+        for context in contexts:
+            context.vars.clear()
+            context.parent.clear()
+
+
 @cache
 def make_environment() -> Environment:
     """Templates that escape all values and fail on undefined names."""
@@ -50,6 +75,7 @@ def make_environment() -> Environment:
         loader=PackageLoader("adapters.web"), autoescape=True, undefined=StrictUndefined,
         trim_blocks=True, lstrip_blocks=True,
     )  # fmt: skip
+    environment.context_class = _ListedContext
     environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
     environment.globals["ui"] = environment.get_template("parts/ui.html").module
     return environment
