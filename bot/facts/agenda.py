@@ -35,11 +35,17 @@ from bot.ports import Transaction
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
     """The items on the agenda in order, each with its session.
 
-    Dropped items and those whose source is gone are left out.
+    Dropped items are left out, and so are those whose source is gone and that nobody has changed.
     """
     stored = tx.agenda.of_meeting(meeting.id)
-    groups = _list_groups_on_agenda(tx, meeting, is_usual=_is_usual(stored)) if stored else set()
-    items = [settle_item(tx, item) for item in stored if _is_on_agenda(tx, item, meeting, groups)]
+    is_usual = _is_usual(stored)
+    groups = _list_groups_on_agenda(tx, meeting, is_usual=is_usual) if stored else set()
+    items = [
+        settle_item(tx, item)
+        for item in stored
+        if item.state is not ItemState.DROPPED
+        and (_has_source(tx, item, meeting, groups) or (is_usual and _is_changed(tx, item)))
+    ]
     return assign_sessions(items, _list_sessions(tx, meeting))
 
 
@@ -58,9 +64,8 @@ def settle_item(tx: Transaction, item: Item) -> Item:
     return replace(item, state=ItemState.ACCEPTED)
 
 
-def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting, groups: set[int]) -> bool:
-    if item.state is ItemState.DROPPED:
-        return False
+def _has_source(tx: Transaction, item: Item, meeting: Meeting, groups: set[int]) -> bool:
+    """Whether the reason for an item still exists. A typed item needs none."""
     if item.source is None:
         return True
     match item.source.kind:
@@ -73,6 +78,14 @@ def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting, groups: set[int
             return vote is not None and vote.state is not VoteState.VOID
         case SourceKind.GROUP:
             return item.source.id in groups
+
+
+def _is_changed(tx: Transaction, item: Item) -> bool:
+    """Whether somebody has changed or begun an item. A withdrawn vote takes its item along anyway."""
+    if item.source is None or item.source.kind is SourceKind.VOTE:
+        return False
+    has_own_length = item.minutes not in (None, USUAL_MINUTES[item.source.kind])
+    return bool(item.title or has_own_length or item.begun_at or read_background(tx, item))
 
 
 def _is_usual(stored: Sequence[Item]) -> bool:
