@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import TypeVar
 
 from bot.domain.meetings.actions import ActionPoint
@@ -40,6 +41,17 @@ def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
     if not any(session.starts_at - EARLY <= tx.now < session.ends_at + OVERRUN for session in sessions):
         return None
     return find_progress(list_agenda_items(tx, meeting)).now
+
+
+def list_times_of_work(tx: Transaction, meeting: Meeting) -> list[datetime]:
+    """When the room began its items, and when it noted, decided or asked something."""
+    times = (
+        *(item.begun_at for item in tx.agenda.of_meeting(meeting.id)),
+        *(entry.saved_at or entry.at for entry in tx.decisions.of_meeting(meeting.id)),
+        *(action.given_at for action in tx.actions.of_meeting(meeting.id)),
+        *(vote.opened_at for vote in list_votes_held(tx, meeting) if vote.item_id),
+    )
+    return [at for at in times if at]
 
 
 def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, Proceedings]:
