@@ -92,12 +92,16 @@ def is_for_next_meeting(tx: Transaction, deadline: Deadline) -> bool:
 
 
 def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
-    """When each phase is. If the previous meeting leaves no time for papers, they are due at the start."""
-    given = tx.phases.of_meeting(meeting.id)
-    phases = schedule_phases(tx.community.phases, meeting, given)
-    if Phase.PAPERS in given or phases[Phase.PAPERS] - CLOSE >= find_preparation_start(tx, meeting):
-        return phases
-    return {**phases, Phase.PAPERS: meeting.starts_at}
+    """When each phase is. Papers that have no time and were not postponed are due at the start."""
+    phases = schedule_phases(tx.community.phases, meeting, tx.phases.of_meeting(meeting.id))
+    return {**phases, Phase.PAPERS: meeting.starts_at} if has_no_time_for_papers(tx, meeting) else phases
+
+
+def has_no_time_for_papers(tx: Transaction, meeting: Meeting) -> bool:
+    """Whether the previous meeting is too close for the usual deadline, and no other one is set."""
+    usual = schedule_phases(tx.community.phases, meeting, {})[Phase.PAPERS]
+    is_too_close = usual - CLOSE < find_preparation_start(tx, meeting)
+    return is_too_close and Phase.PAPERS not in tx.phases.of_meeting(meeting.id)
 
 
 def number_sessions(tx: Transaction, meeting: Meeting) -> list[tuple[int, Session]]:
