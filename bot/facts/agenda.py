@@ -19,6 +19,7 @@ from bot.domain.meetings.agenda import (
     Source,
     SourceKind,
     assign_sessions,
+    is_under_way,
     order_as_usual,
     schedule_items,
 )
@@ -238,9 +239,18 @@ def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, dateti
     return [(item, starts.get(item.id)) for item in items]
 
 
+def choose_editing_right(meeting: Meeting, now: datetime) -> Action:
+    """The right to change a whole agenda, even a closed one. The chair has it while the meeting runs."""
+    return Action.DECIDE if is_under_way(meeting, now) else Action.ADMINISTER
+
+
+def can_edit_agenda(tx: Transaction, actor: Actor, meeting_id: int) -> bool:
+    return is_allowed(actor, choose_editing_right(expect(tx.meetings.get(meeting_id)), tx.now))
+
+
 def can_handle(tx: Transaction, actor: Actor, item: Item) -> bool:
-    """Whether somebody may accept, order and drop an item. On a closed agenda only the secretariat may."""
-    if is_allowed(actor, Action.ADMINISTER):
+    """Whether somebody may accept, order and drop an item. Its group's lead may until the agenda closes."""
+    if can_edit_agenda(tx, actor, item.meeting_id):
         return True
     is_open = tx.agenda.get_freeze(item.meeting_id) is None
     return is_open and is_allowed(actor, Action.RUN_GROUP, Target(group_id=item.group_id))

@@ -41,8 +41,8 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     if visit.session is None:
         reason = speech.words("You are signed out. Keep this page open, and sign in again.")
         return await _hold_form(site, visit, number, Unsaved(fields, reason), 401)
-    if not visit.runs:
-        raise Refused(403, "only the secretariat changes an agenda here")
+    if not visit.leads:
+        raise Refused(403, "only the chair and the secretariat change an agenda here")
     visit = replace(visit, back=here)
     try:
         session.refuse_forged(form.get("token", ""), visit.token)

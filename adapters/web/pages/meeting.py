@@ -23,7 +23,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Progress, can_be_edited, find_progress, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
-from bot.facts.agenda import list_agenda_items, read_background
+from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_background
 from bot.facts.meetings import (
     find_own_answer,
     find_phases,
@@ -92,7 +92,8 @@ def build_page(
     speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
     is_coming = meeting.starts_at > tx.now and is_held
     is_closed = tx.agenda.get_freeze(meeting.id) is not None
-    is_edited = visit.runs and can_be_edited(meeting, tx.now)
+    may_edit = visit.leads and can_edit_agenda(tx, visit.find_asker(tx), meeting.id)
+    is_edited = may_edit and can_be_edited(meeting, tx.now)
     hall = build_hall(tx, meeting, visit) if sees and not is_edited else None
     is_over = not meeting.is_ahead(tx.now)
     votes = _build_votes(tx, meeting, visit, hall) if hall or (sees and is_over) else None
@@ -122,7 +123,7 @@ def build_page(
         "editor": render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if is_edited else None,
         "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
         "is_under_way": is_under_way(meeting, tx.now),
-        "may_propose": is_next and is_held and (visit.runs or (takes_part and not is_closed)),
+        "may_propose": is_next and is_held and (may_edit or (takes_part and not is_closed)),
         "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),

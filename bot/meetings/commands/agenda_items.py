@@ -18,7 +18,7 @@ from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import can_handle, list_agenda_items, settle_item
+from bot.facts.agenda import can_edit_agenda, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.routine import wake_routine
 from bot.facts.shows_of_hands import is_answered
@@ -120,7 +120,7 @@ def add_item(
         if (item.title, item.member_id, item.group_id) == fields:
             return item
     item = ctx.tx.agenda.propose(meeting.id, title, kind, *fields[1:], minutes)
-    if ctx.may_run(item.group_id):
+    if ctx.may_run(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         item = ctx.tx.agenda.change(item.id, state=rules.ItemState.ACCEPTED.value)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     slug = group.slug if group else ""
@@ -142,7 +142,7 @@ def _find_meeting(ctx: Context) -> Meeting:
     meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.next())
     if not meeting.is_ahead(ctx.now):
         raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
-    if not ctx.is_allowed(Action.ADMINISTER):
+    if not can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         refuse_closed(ctx, meeting)
     return meeting
 
@@ -311,8 +311,10 @@ def confirm_change(ctx: Context, item: rules.Item) -> Reply:
 def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
     """An item that the reader may change, with its meeting."""
     item, meeting = _find_with_meeting(ctx, number, None)
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
-    if not can_handle(ctx.tx, ctx.actor, item):
+    if can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
+        ctx.authorise(Action.DECIDE)
+    else:
+        ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
         refuse_closed(ctx, meeting)
     return item, meeting
 
