@@ -113,6 +113,7 @@ def test_the_page_leads_to_the_languages_that_lack_a_correction(site: Website) -
     page = ingrid.get(address).text
     assert "“The meeting” still needs your correction in" in page
     assert "Correct: French" in page
+    assert "Correct: Spanish" in page
     assert "still needs" not in site.member("Ana Reyes").get(address).text
 
 
