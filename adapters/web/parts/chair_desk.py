@@ -59,6 +59,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     place = items.index(item) if item else 0
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
     held = proceedings.votes if item else ()
+    in_room, others = _split_open_votes(tx, meeting, held)
     taking_part = render_participation(tx, expect(visit.member), meeting, visit.speech)
     return {
         "number": meeting.id,
@@ -78,11 +79,8 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "notes": build_notes(tx, item, visit) if item else None,
         "rows": _list_rows(tx, proceedings, visit),
         "draft": _find_draft(tx, item),
-        "panels": [
-            build_panel(tx, vote, visit)
-            | {"can_close": is_answered(tx, vote), "awaited": _count_awaited(tx, vote)}
-            for vote in _list_open(tx, meeting, held)
-        ],
+        "panels": [_build_panel(tx, vote, visit) for vote in in_room],
+        "other_panels": [_build_panel(tx, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
         "results": [
             (vote.id, say_question(vote.rule, visit.speech), say_outcome(tx, vote, visit.speech))
             for vote in _list_results(tx, meeting, held)
@@ -153,14 +151,20 @@ def _find_draft(tx: Transaction, item: Item | None) -> int | None:
     return vote.id if vote and vote.state is VoteState.DRAFT else None
 
 
-def _list_open(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:
-    """The open votes of the meeting: first those that are `held` under the current item, newest first."""
-    own = [vote for vote in reversed(held) if vote.state is VoteState.OPEN]
-    own_ids = {vote.id for vote in own}
-    others = [
-        vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id and vote.id not in own_ids
-    ]
-    return [*own, *others[:MOST_OTHER_VOTES]]
+def _split_open_votes(
+    tx: Transaction, meeting: Meeting, held: Sequence[Vote]
+) -> tuple[list[Vote], list[Vote]]:
+    """The open votes that are `held` under the current item or by hands, newest first, and the others."""
+    held_ids = {vote.id for vote in held}
+    votes = [vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id]
+    in_room = [vote for vote in votes if vote.id in held_ids or is_show_of_hands(tx, vote)]
+    in_room.sort(key=lambda vote: (vote.opened_at, vote.id), reverse=True)
+    return in_room, [vote for vote in votes if vote not in in_room]
+
+
+def _build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    closing = {"can_close": is_answered(tx, vote), "awaited": _count_awaited(tx, vote)}
+    return build_panel(tx, vote, visit) | closing
 
 
 def _count_awaited(tx: Transaction, vote: Vote) -> int:

@@ -110,7 +110,8 @@ def _store_notes(ctx: Context, item: Item, notes: Entry | None, text: str) -> No
 )
 def record_item_decision(ctx: Context) -> Reply:
     item = _find_item(ctx)
-    return decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
+    shown = decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
+    return shown if ctx.in_chat else ctx.done("The decision is recorded")  # the desk shows its text
 
 
 @router.command(

@@ -108,6 +108,7 @@ def test_notes_and_decisions_stay_with_their_item_when_somebody_else_goes_on(
     form = write(clerk, page, "Late.", "Record a decision")
     second = clerk.fills(form, "text", text="We write a letter.")
 
+    assert "The decision is recorded" in second.text
     assert (read_area(second), "We write a letter." in second.text) == ("", False)
     first = clerk.press(second, f"← {FIRST}")
     assert read_area(first) == "Late."
@@ -240,6 +241,13 @@ def test_a_prepared_motion_is_open_when_the_desk_arrives_at_its_item(site: Websi
 
     assert "Nobody has voted yet Adopt the budget?" in page.text
     assert "Open the vote" not in page.text
+
+
+def test_the_vote_of_another_item_does_not_look_like_a_part_of_this_one(chair: Browser) -> None:
+    own, _, others = chair.get(PAGE).text.partition("Other open votes")
+
+    assert "Nobody has voted yet" not in own
+    assert "Nobody has voted yet Does the global meeting endorse" in others
 
 
 def test_the_desk_warns_that_notes_become_public(chair: Browser) -> None:

@@ -86,6 +86,7 @@ def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: We
         hall.member(name).says(f"vote {number} yes")
     hall.clock.step(hall.clock.now() + timedelta(minutes=2))
     chair.says("item 2 now")
+    assert "Now: Report of Strategic Advisory Group" in chair.get(SCREEN).text
     assert f"/votes/{number}" in chair.get(SCREEN).text
 
     hall.clock.step(hall.clock.now() + timedelta(minutes=9))
