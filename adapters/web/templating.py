@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from importlib.resources import files
+from importlib.resources.abc import Traversable
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -36,12 +37,25 @@ def _compact_css(source: bytes) -> bytes:
     return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
 
 
+def _compact_script(source: bytes) -> bytes:
+    """Removes indentation, empty lines and lines that are comments."""
+    lines = (line.strip() for line in source.splitlines())
+    return b"\n".join(line for line in lines if line and not line.startswith(b"//"))
+
+
+def _read_asset(file: Traversable) -> bytes:
+    """What every page loads is made small. The other scripts stay readable, above all the one that counts."""
+    if file.name.endswith(".css"):
+        return _compact_css(file.read_bytes())
+    return _compact_script(file.read_bytes()) if file.name == "page.js" else file.read_bytes()
+
+
 def load_assets() -> Mapping[str, Asset]:
     assets = {}
     for file in (files("adapters.web") / "static").iterdir():
         kind = file.name.rpartition(".")[2]
         if kind in _TYPES:
-            content = _compact_css(file.read_bytes()) if kind == "css" else file.read_bytes()
+            content = _read_asset(file)
             assets[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
     return assets
 
