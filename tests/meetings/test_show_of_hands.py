@@ -72,23 +72,9 @@ def test_it_waits_for_its_quorum_and_for_everybody_if_nobody_is_marked(office: O
     assert "Missing: 3." in hall.says("chair", "close 1 Time is short.")
 
 
-@pytest.mark.parametrize(("seconds", "stays_open"), [(30, True), (60, False)])
-def test_going_on_closes_it_only_if_the_room_has_voted(
-    hall: HeldMeeting, seconds: int, *, stays_open: bool
-) -> None:
-    hall.passes(seconds=seconds)
-
-    assert "Now: " in hall.says("chair", "item 1 now")
-
-    assert is_open(hall) is stays_open
-
-
-def test_going_on_leaves_a_formal_vote_open(hall: HeldMeeting) -> None:
-    hall.office.open_motion("chair", "plenary “Adopt the plan?”")
-    for name in DELEGATES:
-        hall.says(name, "vote 2 yes")
+def test_going_on_takes_nobodys_vote_away(hall: HeldMeeting) -> None:
     hall.passes(minutes=1)
 
     assert "Now: " in hall.says("chair", "item 1 now")
 
-    assert expect(hall.office.do(lambda tx: tx.votes.get(2))).state is VoteState.OPEN
+    assert is_open(hall)

@@ -21,8 +21,6 @@ from bot.domain.spelling import read_number
 from bot.facts.agenda import can_edit_agenda, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.routine import wake_routine
-from bot.facts.shows_of_hands import is_answered
-from bot.facts.votes import is_open
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
@@ -31,7 +29,6 @@ from bot.meetings.routine import open_at_item
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Text
-from bot.votes.closing import close_vote
 
 router = Router()
 
@@ -269,7 +266,6 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
         wake_routine(ctx.tx)
         ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
         ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
-        _close_answered(ctx, meeting)
         open_at_item(ctx.tx, item, ctx.seals)
     return ctx.done(
         "Now in the room",
@@ -290,16 +286,6 @@ def _comes_again(
     starts = ctx.tx.log.list_since("item-begun", meeting.starts_at - EARLY)
     was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
     return rules.is_going_back(items, left, begun, was_visited=was_visited)
-
-
-def _close_answered(ctx: Context, meeting: Meeting) -> None:
-    """Closes the shows of hands that the room has answered. The others keep their time."""
-    if not ctx.is_allowed(Action.OPEN_PLENARY_VOTE):
-        return
-    reason = ctx.speech.words("The room has voted.")
-    for vote in ctx.tx.votes.of_meeting(meeting.id):
-        if is_open(ctx.tx, vote) and is_answered(ctx.tx, vote):
-            close_vote(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, reason)
 
 
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
