@@ -10,7 +10,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from bot import views
-from bot.requests import Reply, decode_reply, encode_reply
+from bot.reply_json import decode_reply, encode_reply
+from bot.requests import Reply
 from bot.views import Actions, Button, Card
 
 st.register_type_strategy(datetime, st.datetimes(timezones=st.just(UTC)))

@@ -9,7 +9,7 @@ from bot.domain.votes.history import StepKind
 from bot.facts.minutes import Wait, find_obstacle
 from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
-from bot.requests import decode_reply
+from bot.reply_json import decode_reply
 from bot.views import Button, Card, Paragraph, Style
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.finding import find_in

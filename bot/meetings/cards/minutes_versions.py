@@ -6,7 +6,6 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.meetings.rewording import Change, follow_facts, list_displaced, strikes_words
@@ -17,6 +16,7 @@ from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.reply_json import from_json, to_json
 from bot.views import Card, Language, Text
 
 Corrections = Mapping[tuple[Part, Language], str]
@@ -45,11 +45,11 @@ class Content:
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
-            "parts": {part: requests.to_json(tuple(cards)) for part, cards in self.parts.items()},
+            "parts": {part: to_json(tuple(cards)) for part, cards in self.parts.items()},
             "corrections": [[*key, text] for key, text in sorted(self.corrections.items())],
         }
         if self.outcomes:
-            outcomes = {card.language: requests.to_json(card) for card in self.outcomes}
+            outcomes = {card.language: to_json(card) for card in self.outcomes}
             stored |= {"outcomes": outcomes, "results": self.results}
         if self.entries is not None:
             stored["entries"] = self.entries
@@ -102,9 +102,9 @@ def _choose_card(cards: Sequence[Card], language: Language) -> Card:
 def read_content(content: str) -> Content:
     stored = json.loads(content)
     return Content(
-        {Part(part): requests.from_json(cards) for part, cards in stored["parts"].items()},
+        {Part(part): from_json(cards) for part, cards in stored["parts"].items()},
         {(Part(part), language): text for part, language, text in stored["corrections"]},
-        tuple(map(requests.from_json, stored.get("outcomes", {}).values())),
+        tuple(map(from_json, stored.get("outcomes", {}).values())),
         stored.get("results"),
         stored.get("overturns"),
         stored.get("entries"),
