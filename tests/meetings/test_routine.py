@@ -13,10 +13,12 @@ from bot.domain.meetings.meetings import Attendance
 from bot.domain.votes.votes import VoteState
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.minutes_steps import find_next_step
+from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.meetings.prompts import MINUTES_STEP
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.upcoming import forecast_steps
+from bot.views import Button
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office
@@ -291,3 +293,36 @@ def test_the_secretary_is_asked_to_send_the_minutes_round_once_a_result_is_final
     assert closed.told("routine-final")
     closed.passes(days=1)
     assert "Send it round" in repr(closed.messages(MINUTES_STEP.name)["clerk"])
+
+
+def test_a_proposed_endorsement_is_one_task(running: HeldMeeting) -> None:
+    prepare(running, "“Endorse it?” as endorsement on training", is_accepted=False)
+
+    tasks = read_tasks(running)
+
+    assert "proposes “Endorse it?”" in tasks
+    assert "vote to open" not in tasks
+
+
+def test_the_draft_of_a_motion_for_a_meeting_says_that_its_close_follows_its_opening(
+    running: HeldMeeting,
+) -> None:
+    prepare(running)
+
+    assert " after it opens; " in running.office.says("clerk", "drafts 1 everything")
+
+
+def test_a_member_who_is_named_as_chair_is_offered_the_office(running: HeldMeeting) -> None:
+    running.office.fills("clerk", "change-meeting", {"meeting": "1", "chair": "Alba"})
+    running.office.now = running.first.starts_at - timedelta(days=2)
+
+    def list_buttons(tx: Transaction) -> list[Button]:
+        tasks = list_meeting_tasks(tx, read_meeting(tx, 1), WORDS("en"))
+        return [task.buttons[0] for task in tasks if task.title.startswith("Alba chairs")]
+
+    (button,) = running.office.do(list_buttons)
+    running.office.does("clerk", " ".join((button.command, *button.args)))
+
+    assert running.office.do(list_buttons) == []
+    running.begins(running.first)
+    assert "Now: " in running.says("Alba", "item 1 now")
