@@ -159,3 +159,17 @@ def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: W
     hall.wait(hall.duties.tick())
 
     assert "Meet in Nairobi? Passed Vote and read along" in chair.get(SCREEN).text
+
+
+def test_a_visitor_can_check_a_show_of_hands_once_it_has_closed(hall: Website) -> None:
+    number, voters = ask_room(hall)
+    for name in voters[:4]:
+        hall.member(name).says(f"vote {number} yes")
+    assert "Nairobi" not in hall.visitor().get(f"/votes/{number}").text
+
+    hall.clock.step(hall.clock.now() + timedelta(minutes=11))
+    hall.wait(hall.duties.tick())
+
+    page = hall.visitor().get(f"/votes/{number}").text
+    assert "Meet in Nairobi?" in page
+    assert not any(name in page for name in voters)
