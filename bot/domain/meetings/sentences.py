@@ -109,7 +109,8 @@ def merge_words(theirs: str, base: str, own: str) -> str | None:
 
 def list_new_words(old: str, new: str) -> list[str]:
     """The passages of a sentence that its old version does not have."""
-    return ["".join(edit.tokens).strip() for edit in _list_edits(old, new) if edit.tokens]
+    passages = ("".join(edit.tokens).lstrip(_END_MARKS).strip() for edit in _list_edits(old, new))
+    return [passage for passage in passages if passage]
 
 
 def _list_edits(old: str, new: str) -> list[_Edit]:

@@ -90,6 +90,7 @@ def test_two_people_who_type_in_turns_at_the_end_of_a_paragraph_keep_their_sente
     [
         ("Base line. I add two. He adds one.", "Base line. I add two.", ["He adds one."]),
         ("Costs differ a lot in Goma.", "Costs differ a lot.", ["in Goma"]),
+        ("He is late.Chair: we begin.", "He is late.", ["Chair: we begin"]),
         ("Base line.\n\nMine.", "Base line. Mine.", []),
     ],
 )
