@@ -326,3 +326,16 @@ def test_a_member_who_is_named_as_chair_is_offered_the_office(running: HeldMeeti
     assert running.office.do(list_buttons) == []
     running.begins(running.first)
     assert "Now: " in running.says("Alba", "item 1 now")
+
+
+def test_an_objection_to_the_minutes_is_a_task_until_it_is_withdrawn(closed: HeldMeeting) -> None:
+    closed.circulate()
+    call = closed.note().calls[-1]
+    assert "objects" not in read_tasks(closed)
+
+    closed.says("Dede", f"object {call} We were online.")
+    assert "Somebody objects to the minutes" in read_tasks(closed)
+    assert "We were online." in read_tasks(closed)
+
+    closed.office.does("Dede", f"retract {call}")
+    assert "objects" not in read_tasks(closed)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
@@ -14,9 +15,10 @@ from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import list_minutes_calls, read_minutes_state
 from bot.facts.routine import waits_for_certifier, will_plenary_take
+from bot.facts.votes import find_call
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Card, Spans, Style
+from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
 
 
@@ -29,6 +31,8 @@ class NextStep:
     button: Button | None = None
     is_routine: bool = False
     """Plenary takes the step; the button is for somebody who does not want to wait"""
+    fails_at: datetime | None = None
+    """when the minutes are not agreed, if an objection is still left"""
 
 
 def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
@@ -53,9 +57,22 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
         return NextStep(title, speech.say("The minutes need a new version."), again)
     if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
         return _find_step_of_draft(tx, meeting, speech)
-    call = list_minutes_calls(tx, minutes)[-1]
-    ends = consensus.say_call_end(tx, call, speech) if call.id in minutes.calls else ()
-    return NextStep(speech.words("The minutes are sent round"), ends or (questions.name_vote(call, speech),))
+    return _find_step_of_call(tx, minutes, speech)
+
+
+def _find_step_of_call(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
+    vote = list_minutes_calls(tx, minutes)[-1]
+    title = speech.words("The minutes are sent round")
+    if vote.id not in minutes.calls:
+        return NextStep(title, (questions.name_vote(vote, speech),))
+    call = find_call(tx, vote)
+    if not call.objections:
+        return NextStep(
+            title, speech.say("They are agreed unless somebody objects by {at}.", at=call.ends_at)
+        )
+    texts = (*consensus.render_objections(tx, vote, speech), consensus.render_stopped_clock(call, speech))
+    about = join_sentences(*(text.spans for text in texts))
+    return NextStep(speech.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
 
 
 def _build_drafting_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:

@@ -223,9 +223,14 @@ def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
     step = find_next_step(tx, meeting, speech)
-    if step is None or step.is_routine or step.button is None or step.button.command == "certify":
+    if step is None or step.is_routine:
         return
     name = speech.words("{note}: {meeting}", note=name_minutes(tx, speech), meeting=meeting)
+    about = (name, ". ", *step.text)
     read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
-    buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
-    yield Task(Need.MINUTES, step.title, (name, ". ", *step.text), buttons=buttons)
+    if step.fails_at:
+        correct = speech.button("Correct it", "correct", str(meeting.id))
+        yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
+    elif step.button and step.button.command != "certify":
+        buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
+        yield Task(Need.MINUTES, step.title, about, buttons=buttons)

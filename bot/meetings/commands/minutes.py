@@ -282,7 +282,8 @@ def _circulate(ctx: Context) -> Reply:
         ctx,
         replace(draft, calls=(*draft.calls, call.id)),
         ctx.speech.text(
-            "Sent round: agreed {at} unless somebody objects. I have told all voters.", at=opened.closes_at
+            "Sent round to all voters. The minutes are agreed unless somebody objects by {at}.",
+            at=opened.closes_at,
         ),
     )
 

@@ -176,7 +176,7 @@ def _build_inviting_task(tx: Transaction, absent: Sequence[Member], speech: Spee
 def _list_results(tx: Transaction, speech: Speech) -> Iterator[Task]:
     """Results that can no longer be challenged, and that Plenary does not make final itself."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
-    ready = [vote for vote in closed if waits_for_certifier(tx, vote)]
+    ready = [vote for vote in reversed(closed) if waits_for_certifier(tx, vote)]
     for meeting_id, votes in _group_by_meeting(ready).items():
         line = speech.count_words("{count} result to make final", "{count} results to make final", len(votes))
         certify = speech.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
