@@ -109,7 +109,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     assert "Have organisations train together" in page.text
     assert not any(persona.name in page.text or persona.organisation in page.text for persona in CAST)
     assert "72 hours" not in page.text
-    assert "Its review is late" not in page.text
+    assert "Its review was due" not in page.text
 
     assert page.elements.of("a")[-1]["href"] == "/sign-in?to=/groups/training"
 
@@ -119,7 +119,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
         "72 hours",
         "4 of 9 have voted",
         "Aïssa Moussa Lead · Sahel Supply Union",
-        "Its review is late",
+        "Its review was due",
         "9 organisations",
     ):
         assert words in shown
