@@ -20,13 +20,6 @@ def today(passage: str, reader: str = "") -> tuple[str, ...]:
     return ()
 
 
-def replaced(title: str, about: str) -> tuple[str, ...]:
-    """Words of today's answer to a button whose old answer was redesigned. Its line reads `TITLE › ABOUT`."""
-    card = f"{title} › {about}"
-    matches = ((then.fullmatch(card), now) for then, now, _ in _lines() if " › " in then.pattern)
-    return next((tuple(match.expand(now).split(" | ")) for match, now in matches if match), ())
-
-
 @cache
 def _lines() -> list[tuple[re.Pattern[str], str, str]]:
     """Regular expressions, their current texts, and the only reader for whom a line holds."""

@@ -14,7 +14,8 @@ import vobject
 from tests.released.acts import Json, again, carried, heading, in_dialog, name_command
 from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened
-from tests.released.reworded import replaced, shows
+from tests.released.redesigned import find_redesign
+from tests.released.reworded import shows
 from tests.scenarios.people import Person, sure
 
 
@@ -112,8 +113,10 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
 def is_same_card(person: Person, row: Json, answer: str, reader: str) -> bool:
     """Whether an answer has the title, the subject and the values that the released version's had."""
     title, about = row["says"]
-    if any(words in answer for words in replaced(title, about)):
-        return True
+    redesign = find_redesign(title, about)
+    if redesign and redesign.is_in(answer):
+        values = redesign.select_kept(row["carries"])
+        return not lacks(answer, redesign.select_kept([about])) and carried(person, values) == values
     titled = shows(heading(person), title, reader) or (about and about in heading(person))
     if not titled or lacks(answer, [about]):
         return False
