@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from html import unescape
 from pathlib import Path
 
@@ -62,6 +63,7 @@ def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
                 expect(slack).to_contain_text(news)
             if presses == 4:
                 expect(teams).to_contain_text(reply)
+                expect(page.locator("#step h2")).to_contain_text(re.compile("Slack.+Teams"))
             if "/briefing" in page.url:
                 assert not (has_scripts and loads[1:-1]), "the page has reloaded"
                 expect(page.locator("main")).to_contain_text(news)
