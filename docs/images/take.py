@@ -15,7 +15,7 @@ VOTE = "Write a common letter to the donors?"
 HALF_YEAR = (
     # presses of the tour before it, caption, program, words of its messages
     (1, "1 · Join a group", "teams", "Welcome to Training"),
-    (2, "2 · Post an update", "slack", "· Training"),
+    (2, "2 · Post an update", "slack", "Goma"),
     (5, "3 · Get reminded", "slack", "report is due"),
     (9, "4 · Read the briefing", "teams", "Briefing for"),
     (11, "5 · Vote", "slack", "has not voted"),
