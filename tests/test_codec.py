@@ -61,7 +61,7 @@ def test_every_element_span_and_input_can_be_kept() -> None:
     """A repeated request would fail if the codec did not know a new type."""
     shapes = [*get_args(views.Span), *get_args(views.Element), *get_args(views.Input), *get_args(views.View)]
 
-    from bot.requests import _SHAPES
+    from bot.reply_json import _SHAPES
 
     assert {shape.__name__ for shape in shapes if shape is not str} <= _SHAPES.keys()
 
