@@ -71,6 +71,13 @@ class Erasures(Subject):
         )
         return Spellings(filter(None, names), filter(None, addresses), others)
 
+    def list_names(self) -> Sequence[str]:
+        """The names of all members who are not erased, also those of their accounts."""
+        erased = select(erasures.c.member_id).where(erasures.c.done_at.is_not(None))
+        own = select(members.c.name).where(members.c.id.not_in(erased))
+        of_accounts = select(identities.c.name).where(identities.c.member_id.not_in(erased))
+        return [name for name in self._sql.execute(own.union(of_accounts)).scalars() if name]
+
     def find_mentions(self, member_id: int, limit: int) -> Sequence[Mention]:
         """The first texts in which others mention a member's name or address."""
         return list(islice(find_mentions(self._sql, self.read_spellings(member_id)), limit))

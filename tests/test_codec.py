@@ -10,7 +10,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from bot import views
-from bot.requests import Reply, decode_reply, encode_reply
+from bot.reply_json import decode_reply, encode_reply
+from bot.requests import Reply
 from bot.views import Actions, Button, Card
 
 st.register_type_strategy(datetime, st.datetimes(timezones=st.just(UTC)))
@@ -60,7 +61,7 @@ def test_every_element_span_and_input_can_be_kept() -> None:
     """A repeated request would fail if the codec did not know a new type."""
     shapes = [*get_args(views.Span), *get_args(views.Element), *get_args(views.Input), *get_args(views.View)]
 
-    from bot.requests import _SHAPES
+    from bot.reply_json import _SHAPES
 
     assert {shape.__name__ for shape in shapes if shape is not str} <= _SHAPES.keys()
 

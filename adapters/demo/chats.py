@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
@@ -23,6 +24,7 @@ MOST_MESSAGES = 8
 """Messages that a conversation keeps and a window shows, so that pages stay small."""
 FORM = -1
 """The number of the form in front, among those of messages."""
+_PREFIX = re.compile(r"^(/wg|@plenary)(\s+|$)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,9 +121,10 @@ class Chats:
             self._add(place, own={chat.reader: answer})
 
     async def say(self, chat: Chat, text: str) -> None:
-        """Types a line to the bot."""
+        """Types a line to the bot, with or without `/wg` or `@Plenary` before it."""
         self._add(chat.conversation.id, own={chat.reader: {}}, typed=text)
-        answer, self.forms[chat] = await self._make_person(chat).say(self._act(chat), text)
+        words = _PREFIX.sub("", text) or "home"
+        answer, self.forms[chat] = await self._make_person(chat).say(self._act(chat), words)
         if answer:
             self._add(chat.conversation.id, own={chat.reader: answer})
 

@@ -133,6 +133,8 @@ class Demo:
         if page:
             self._tour.has_read |= page == f"/{BRIEFING}"
             return await self._enter(site, visit, persona, page)
+        if "press" not in fields:
+            await self.stage.wait_for_arrival()  # a step may clear the chat, or push the line out of it
         async with self.stage.ticking:  # the answer comes first, then what the bot sends by itself
             if "close" in fields:
                 del chats.forms.get(chat, [])[-1:]  # a second press finds nothing left

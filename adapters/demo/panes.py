@@ -71,7 +71,7 @@ def _read_button(button: Payload) -> Button | None:
 
 def _is_wanted(part: Payload, task: Task) -> bool:
     button = _read_button(part)
-    return button is not None and (button.command, *button.args[-1:]) == task.button
+    return button is not None and task.button in ((button.command,), (button.command, *button.args[-1:]))
 
 
 def find_page(action: Payload) -> str:

@@ -1,4 +1,4 @@
-"""The tour: five steps through a half-year, each with the buttons to press."""
+"""The tour: five steps through the six weeks around a meeting, each with the buttons to press."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from bot.domain.groups.updates import ReportState
 from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Member
 from bot.facts.meetings import find_own_answer, read_meeting
+from bot.groups.cards.replies import REPLY
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -29,12 +30,14 @@ class Task:
     """Something for the visitor to do. If they skip it, the persona types the line that it can `write`."""
 
     persona: Persona
-    button: tuple[str, str] | None
-    """the command and the last argument of the marked button; None if the visitor sends that line"""
+    button: tuple[str, ...] | None
+    """the marked button's command, and perhaps its last argument; None if the visitor sends that line"""
     write: Callable[[Speech], str] | None
     is_done: Callable[[Transaction, Member], object]
     choice: str = ""
     """what is chosen in advance in its form"""
+    draft: Callable[[Speech], str] | None = None
+    """writes the text that its form suggests"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +58,13 @@ def _has_voted(tx: Transaction, member: Member) -> bool:
     return any(ballot.member_id == member.id for ballot in tx.ballots.current_ballots(VOTE))
 
 
+def _has_replied(tx: Transaction, member: Member) -> bool:
+    updates = tx.updates.list_latest(None, 100)
+    return any(
+        reply.member_id == member.id for update in updates for reply in tx.remarks.of_update(update.id)
+    )
+
+
 JOIN = Task(
     NEWCOMER,
     ("join", GROUP),
@@ -66,6 +76,13 @@ POST = Task(
     None,
     lambda speech: f"{speech.name('verb', 'update')} {speech.words('Training:')} {_write_news(speech)}",
     lambda tx, member: member.id in {update.member_id for update in tx.updates.list_latest(None, 100)},
+)
+ANSWER = Task(
+    LEAD,
+    (REPLY,),
+    None,
+    _has_replied,
+    draft=lambda speech: speech.words("Thank you. We can send two trainers."),
 )
 REPORT = Task(
     LEAD,
@@ -88,7 +105,7 @@ BALLOTS = tuple(
 
 STEPS = (
     Step(PRESENT, (JOIN,)),
-    Step(PRESENT, (POST,)),
+    Step(PRESENT, (POST, ANSWER)),
     Step(datetime(2026, 9, 22, 13, tzinfo=UTC), (REPORT, SIGN_UP)),
     Step(datetime(2026, 10, 14, 8, tzinfo=UTC), (READ,)),
     Step(datetime(2026, 10, 21, 8, tzinfo=UTC), BALLOTS),

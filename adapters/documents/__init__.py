@@ -37,6 +37,8 @@ class Document:
     number: str = ""
     """such as “NFR 2026/2”"""
     logo: Logo | None = None
+    font_notice: str = ""
+    """printed below the title of a PDF if no font has one of its characters"""
 
     @property
     def label(self) -> str:

@@ -38,6 +38,7 @@ def write_source(document: Document) -> str:
         "label": _quote(document.label),
         "logo": _write_logo(document),
         "footer": _quote(document.footer),
+        "font-notice": _quote(document.font_notice),
         "language": _quote(document.language),
         "at": f"datetime(year: {at.year}, month: {at.month}, day: {at.day})",
     }

@@ -5,7 +5,7 @@
 
 #let broken(it) = it.text.clusters().join("\u{200b}")
 
-#let written(title: "", subtitle: none, author: "", label: "", logo: none, footer: "", language: "en", at: none, body) = {
+#let written(title: "", subtitle: none, author: "", label: "", logo: none, footer: "", font-notice: "", language: "en", at: none, body) = {
   set document(title: title, author: author, date: at)
   set text(lang: language, size: 10.5pt, fill: ink, hyphenate: false)
   // Word files use Arial. Typst includes the last of these fonts, so every machine has one.
@@ -30,6 +30,7 @@
   block(below: 1em, text(size: 9pt, fill: rail, strong(label)))
   std.title()
   if subtitle != none { par(text(fill: rail, subtitle)) }
+  if "lacks-font" in sys.inputs { par(text(size: 9.5pt, fill: rail, emph(font-notice))) }
   body
 }
 

@@ -12,15 +12,17 @@ import typst
 
 STANDARD: typst.PDFStandard = "ua-1"
 """PDF/UA, which screen readers need."""
+_LACKS_FONT = "could not be displayed"
 
 
 def typeset(source: bytes) -> bytes:
     """The source has to set the document's date, or the PDF gets the current time."""
     try:
         return typst.compile(source, format="pdf", font_paths=_load_fonts(), pdf_standards=[STANDARD])
-    except typst.TypstError:
-        # The standard forbids characters that no font has. A PDF with boxes instead is better than none.
-        return typst.compile(source, format="pdf", font_paths=_load_fonts())
+    except typst.TypstError as error:
+        inputs = {"lacks-font": "yes"} if _LACKS_FONT in error.message else {}
+    # The standard forbids characters that no font has. A PDF with boxes and a notice is better than none.
+    return typst.compile(source, format="pdf", font_paths=_load_fonts(), sys_inputs=inputs)
 
 
 def meets_standard(source: bytes) -> bool:

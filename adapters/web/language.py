@@ -29,4 +29,4 @@ def routes(site: Site) -> list[Route]:
             site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
         return response
 
-    return [Route("/language", change, methods=["POST"])]
+    return [site.route_form("/language", change, "/")]

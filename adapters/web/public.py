@@ -7,8 +7,10 @@ from collections.abc import Collection, Mapping
 from bot.domain.meetings.search import PieceKind, Wanted
 from bot.domain.profiles import Body
 from bot.domain.votes.endorsements import SubjectKind
-from bot.domain.votes.votes import LIVE_STATES, Vote
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.facts.endorsements import find_endorsement, list_endorsed_versions
+from bot.facts.hall import is_show_of_hands
 from bot.ports import Transaction
 
 SEARCHED_VOTES = 1000
@@ -18,6 +20,12 @@ Numbers = Mapping[PieceKind, Collection[int]]
 def is_for_all(tx: Transaction, vote: Vote) -> bool:
     """Whether a result may be public: only votes of the global meeting, and no elections of people."""
     return vote.rule.body == Body.PLENARY and tx.elections.of_vote(vote.id) is None
+
+
+def has_public_page(tx: Transaction, vote: Vote) -> bool:
+    """Whether visitors can check a result. Nobody makes a show of hands final, so its close is enough."""
+    is_counted_by_hands = vote.state is VoteState.CLOSED and is_final(vote) and is_show_of_hands(tx, vote)
+    return (vote.state is VoteState.CERTIFIED or is_counted_by_hands) and is_for_all(tx, vote)
 
 
 def list_public_pieces(tx: Transaction) -> Numbers:

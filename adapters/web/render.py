@@ -119,6 +119,17 @@ class Renderer:
         """Renders elements; headings among them have this `level`."""
         return self._join(self._render_element(element, min(level, DEEPEST)) for element in elements)
 
+    def share(self, elements: tuple[views.Element, ...], level: int, by_zone: dict[str, str]) -> str:
+        """Renders elements once per time zone for all readers who have the same `by_zone`.
+
+        It leaves out buttons, because their forms contain a token of one reader.
+        """
+        zone = self._reader.zone
+        if zone not in by_zone:
+            texts = tuple(element for element in elements if not isinstance(element, views.Actions))
+            by_zone[zone] = self.elements(texts, level)
+        return by_zone[zone]
+
     def spans(self, spans: views.Spans) -> str:
         """Renders a text that may itself be part of a link."""
         return self._join(self._render_span(span) for span in isolate_spans(spans))

@@ -20,7 +20,7 @@ from adapters.web.session import TOKEN
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.ports import Transaction
-from bot.requests import from_json, to_json
+from bot.reply_json import from_json, to_json
 
 READ = timedelta(hours=1)
 """How long an answer can be loaded again."""

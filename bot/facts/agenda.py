@@ -19,6 +19,7 @@ from bot.domain.meetings.agenda import (
     Source,
     SourceKind,
     assign_sessions,
+    is_under_way,
     order_as_usual,
     schedule_items,
 )
@@ -35,11 +36,17 @@ from bot.ports import Transaction
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
     """The items on the agenda in order, each with its session.
 
-    Dropped items and those whose source is gone are left out.
+    Dropped items are left out, and so are those whose source is gone and that nobody has changed.
     """
     stored = tx.agenda.of_meeting(meeting.id)
-    groups = _list_groups_on_agenda(tx, meeting, is_usual=_is_usual(stored)) if stored else set()
-    items = [settle_item(tx, item) for item in stored if _is_on_agenda(tx, item, meeting, groups)]
+    is_usual = _is_usual(stored)
+    groups = _list_groups_on_agenda(tx, meeting, is_usual=is_usual) if stored else set()
+    items = [
+        settle_item(tx, item)
+        for item in stored
+        if item.state is not ItemState.DROPPED
+        and (_has_source(tx, item, meeting, groups) or (is_usual and _is_changed(tx, item)))
+    ]
     return assign_sessions(items, _list_sessions(tx, meeting))
 
 
@@ -58,9 +65,8 @@ def settle_item(tx: Transaction, item: Item) -> Item:
     return replace(item, state=ItemState.ACCEPTED)
 
 
-def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting, groups: set[int]) -> bool:
-    if item.state is ItemState.DROPPED:
-        return False
+def _has_source(tx: Transaction, item: Item, meeting: Meeting, groups: set[int]) -> bool:
+    """Whether the reason for an item still exists. A typed item needs none."""
     if item.source is None:
         return True
     match item.source.kind:
@@ -73,6 +79,14 @@ def _is_on_agenda(tx: Transaction, item: Item, meeting: Meeting, groups: set[int
             return vote is not None and vote.state is not VoteState.VOID
         case SourceKind.GROUP:
             return item.source.id in groups
+
+
+def _is_changed(tx: Transaction, item: Item) -> bool:
+    """Whether somebody has changed or begun an item. A withdrawn vote takes its item along anyway."""
+    if item.source is None or item.source.kind is SourceKind.VOTE:
+        return False
+    has_own_length = item.minutes not in (None, USUAL_MINUTES[item.source.kind])
+    return bool(item.title or has_own_length or item.begun_at or read_background(tx, item))
 
 
 def _is_usual(stored: Sequence[Item]) -> bool:
@@ -225,9 +239,18 @@ def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, dateti
     return [(item, starts.get(item.id)) for item in items]
 
 
+def choose_editing_right(meeting: Meeting, now: datetime) -> Action:
+    """The right to change a whole agenda, even a closed one. The chair has it while the meeting runs."""
+    return Action.DECIDE if is_under_way(meeting, now) else Action.ADMINISTER
+
+
+def can_edit_agenda(tx: Transaction, actor: Actor, meeting_id: int) -> bool:
+    return is_allowed(actor, choose_editing_right(expect(tx.meetings.get(meeting_id)), tx.now))
+
+
 def can_handle(tx: Transaction, actor: Actor, item: Item) -> bool:
-    """Whether somebody may accept, order and drop an item. On a closed agenda only the secretariat may."""
-    if is_allowed(actor, Action.ADMINISTER):
+    """Whether somebody may accept, order and drop an item. Its group's lead may until the agenda closes."""
+    if can_edit_agenda(tx, actor, item.meeting_id):
         return True
     is_open = tx.agenda.get_freeze(item.meeting_id) is None
     return is_open and is_allowed(actor, Action.RUN_GROUP, Target(group_id=item.group_id))

@@ -1,4 +1,4 @@
-"""Questions about a meeting while it takes place: who is there, and whether everybody has voted."""
+"""Questions about a meeting while it takes place: who is there, and which votes are taken in the room."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.profiles import Body, Kind, Profile, Secrecy
-from bot.domain.votes.votes import Ballot, Vote, VoteState
+from bot.domain.votes.votes import Ballot, Vote
 from bot.facts.meetings import find_current_meeting, list_votes_held
 from bot.ports import Transaction
 
@@ -34,20 +34,6 @@ def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
     """The meeting for a new vote of all organisations. One that runs over still takes a show of hands."""
     running = find_current_meeting(tx) if profile.window <= BY_HANDS else None
     return running or tx.meetings.next()
-
-
-def count_silent(tx: Transaction, vote: Vote) -> int:
-    """How many units could still vote. Those that stay out, or have nobody to vote, cannot."""
-    done = {*tx.ballots.units_that_voted(vote.id), *tx.ballots.recused_units(vote.id)}
-    silent = (unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in done)
-    return sum(bool(tx.voters.of_unit(vote, unit.id)) for unit in silent)
-
-
-def is_complete(tx: Transaction, vote: Vote) -> bool:
-    """Whether an open show of hands can be closed, because everybody has voted."""
-    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote):
-        return False
-    return tx.ballots.turnout(vote.id).cast > 0 and count_silent(tx, vote) == 0
 
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:

@@ -15,6 +15,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, CLOSE, Deadline, list_occasions
+from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
 
@@ -92,12 +93,23 @@ def is_for_next_meeting(tx: Transaction, deadline: Deadline) -> bool:
 
 
 def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
-    """When each phase is. If the previous meeting leaves no time for papers, they are due at the start."""
-    given = tx.phases.of_meeting(meeting.id)
-    phases = schedule_phases(tx.community.phases, meeting, given)
-    if Phase.PAPERS in given or phases[Phase.PAPERS] - CLOSE >= find_preparation_start(tx, meeting):
-        return phases
-    return {**phases, Phase.PAPERS: meeting.starts_at}
+    """When each phase is. Papers that have no time and were not postponed are due at the start."""
+    phases = schedule_phases(tx.community.phases, meeting, tx.phases.of_meeting(meeting.id))
+    return {**phases, Phase.PAPERS: meeting.starts_at} if has_no_time_for_papers(tx, meeting) else phases
+
+
+def has_no_time_for_papers(tx: Transaction, meeting: Meeting) -> bool:
+    """Whether the previous meeting is too close for the usual deadline, and no other one is set."""
+    usual = schedule_phases(tx.community.phases, meeting, {})[Phase.PAPERS]
+    is_too_close = usual - CLOSE < find_preparation_start(tx, meeting)
+    return is_too_close and Phase.PAPERS not in tx.phases.of_meeting(meeting.id)
+
+
+def find_named_chair(tx: Transaction, meeting: Meeting) -> Member | None:
+    """The only member with the name of a meeting's chair. The name alone gives them no right."""
+    found = tx.people.find_by_name(meeting.chair) if meeting.chair else ()
+    named = [member for member in found if fold_text(member.name) == fold_text(meeting.chair)]
+    return named[0] if len(named) == 1 else None
 
 
 def number_sessions(tx: Transaction, meeting: Meeting) -> list[tuple[int, Session]]:

@@ -8,8 +8,9 @@ from enum import Enum, auto
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState
-from bot.domain.votes.history import find_chair_deadline, is_final
+from bot.domain.meetings.minutes import Minutes, MinutesState, Version
+from bot.domain.meetings.sessions import EARLY
+from bot.domain.votes.history import StepKind, find_chair_deadline, is_final
 from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
@@ -55,6 +56,23 @@ def find_obstacle(tx: Transaction, minutes: Minutes) -> Obstacle | None:
     pending = _list_pending_votes(tx, meeting)
     pending.sort(key=lambda vote: _can_become_final_with_minutes(tx, vote))
     return Obstacle(Wait.FINALITY, pending[0]) if pending else None
+
+
+def find_meeting_at_hand(tx: Transaction) -> Meeting | None:
+    """The meeting that people look for: the next one, or the last while its votes or minutes are open.
+
+    Some communities never publish minutes, so the last one gives way half-way to the next.
+    """
+    last = tx.meetings.last()
+    coming = tx.meetings.next()
+    if last is None or coming is None:
+        return coming or last
+    if coming.starts_at - tx.now <= max(tx.now - last.ends_at, EARLY):
+        return coming
+    minutes = tx.minutes.get(last.id)
+    is_published = minutes is not None and minutes.number is not None
+    has_open_votes = any(vote.state is VoteState.OPEN for vote in tx.votes.of_meeting(last.id))
+    return last if has_open_votes or not is_published else coming
 
 
 def list_votes_to_make_final(tx: Transaction, minutes: Minutes) -> list[Vote]:
@@ -138,6 +156,16 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
         return before != now
     # Seats are taken when a result becomes final, so a seat that is new is no change.
     return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
+
+
+def list_votes_final_since(tx: Transaction, meeting: Meeting, version: Version) -> list[Vote]:
+    """The votes that were made final after a version was written."""
+
+    def is_later(vote: Vote) -> bool:
+        steps = tx.vote_history.steps(vote.id)
+        return any(step.kind is StepKind.CERTIFIED and step.at > version.at for step in steps)
+
+    return [vote for vote in list_minuted_votes(tx, meeting) if is_later(vote)]
 
 
 def _has_changed_entry(tx: Transaction, minutes: Minutes) -> bool:

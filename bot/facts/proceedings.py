@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
+from typing import TypeVar
 
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.agenda import OVERRUN, Item, Source, SourceKind, find_progress, is_under_way
@@ -15,6 +18,8 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.decisions import list_decisions, list_discussion
 from bot.facts.meetings import list_votes_held
 from bot.ports import Transaction
+
+T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,28 +43,41 @@ def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
     return find_progress(list_agenda_items(tx, meeting)).now
 
 
+def list_times_of_work(tx: Transaction, meeting: Meeting) -> list[datetime]:
+    """When the room began its items, and when it noted, decided or asked something."""
+    times = (
+        *(item.begun_at for item in tx.agenda.of_meeting(meeting.id)),
+        *(entry.saved_at or entry.at for entry in tx.decisions.of_meeting(meeting.id)),
+        *(action.given_at for action in tx.actions.of_meeting(meeting.id)),
+        *(vote.opened_at for vote in list_votes_held(tx, meeting) if vote.item_id),
+    )
+    return [at for at in times if at]
+
+
 def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, Proceedings]:
     """The proceedings by the id of each item on the agenda. The key None has those without such an item."""
     items = list_agenda_items(tx, meeting)
     item_ids = {item.id for item in items}
     by_source = {item.source: item.id for item in items}
-    discussion = list_discussion(tx, meeting)
-    decisions = list_decisions(tx, meeting)
-    votes = list_votes_held(tx, meeting)
-    actions = tx.actions.of_meeting(meeting.id)
 
-    def locate(item_id: int | None) -> int | None:
-        return item_id if item_id in item_ids else None
+    def locate(matter: Entry | Vote | ActionPoint) -> int | None:
+        return matter.item_id if matter.item_id in item_ids else None
 
     def locate_vote(vote: Vote) -> int | None:
-        return by_source.get(Source(SourceKind.VOTE, vote.id)) or locate(vote.item_id)
+        return by_source.get(Source(SourceKind.VOTE, vote.id)) or locate(vote)
 
+    discussion = _group_by_item(list_discussion(tx, meeting), locate)
+    decisions = _group_by_item(list_decisions(tx, meeting), locate)
+    votes = _group_by_item(list_votes_held(tx, meeting), locate_vote)
+    actions = _group_by_item(tx.actions.of_meeting(meeting.id), locate)
     return {
-        key: Proceedings(
-            [point for point in discussion if locate(point.item_id) == key],
-            [decision for decision in decisions if locate(decision.item_id) == key],
-            [vote for vote in votes if locate_vote(vote) == key],
-            [action for action in actions if locate(action.item_id) == key],
-        )
+        key: Proceedings(discussion[key], decisions[key], votes[key], actions[key])
         for key in (*(item.id for item in items), None)
     }
+
+
+def _group_by_item(matters: Iterable[T], locate: Callable[[T], int | None]) -> Mapping[int | None, list[T]]:
+    groups: defaultdict[int | None, list[T]] = defaultdict(list)
+    for matter in matters:
+        groups[locate(matter)].append(matter)
+    return groups

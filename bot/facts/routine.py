@@ -12,6 +12,7 @@ from bot.domain.votes.history import StepKind, find_challenge_deadline, is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import list_agenda_items
 from bot.facts.minutes import can_publish
+from bot.facts.votes import is_ready_to_certify
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -38,6 +39,11 @@ def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> boo
     if routine is Routine.DRAFT:
         return minutes is None and _is_recent(tx, meeting)
     return minutes is None or minutes.number is None
+
+
+def waits_for_certifier(tx: Transaction, vote: Vote) -> bool:
+    """Whether a result can be made final now, and a person has to do that."""
+    return is_ready_to_certify(tx, vote) and not will_plenary_take(tx, Routine.FINAL, vote.id)
 
 
 def _is_unchallenged(tx: Transaction, vote: Vote) -> bool:

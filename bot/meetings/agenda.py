@@ -8,7 +8,8 @@ from datetime import datetime
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.facts.agenda import suggest_items
-from bot.facts.meetings import find_phases
+from bot.facts.briefing import find_briefing_time
+from bot.facts.meetings import find_phases, has_no_time_for_papers
 from bot.facts.prompts import replan_prompts
 from bot.meetings.audience import show_to_community
 from bot.ports import Transaction
@@ -63,8 +64,17 @@ def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None
 
 
 def keep_agenda_open(tx: Transaction, meeting: Meeting) -> None:
-    """Papers and items are due at the start of a meeting that is too soon for the usual time."""
+    """Gives new deadlines to a meeting that is too soon for the usual ones. Items are due at its start."""
+    if meeting.starts_at <= tx.now:
+        return
     due = find_phases(tx, meeting)
-    for phase in (Phase.PAPERS, Phase.FREEZE):
-        if due[phase] <= tx.now < meeting.starts_at:
-            tx.phases.set(meeting.id, phase, meeting.starts_at)
+    if due[Phase.FREEZE] <= tx.now:
+        tx.phases.set(meeting.id, Phase.FREEZE, meeting.starts_at)
+    if due[Phase.PAPERS] <= tx.now or has_no_time_for_papers(tx, meeting):
+        postpone_papers(tx, meeting)
+
+
+def postpone_papers(tx: Transaction, meeting: Meeting) -> None:
+    """Makes reports and papers due when the briefing goes out; at the start if that is at once."""
+    briefed_at = find_briefing_time(tx, meeting)
+    tx.phases.set(meeting.id, Phase.PAPERS, briefed_at if briefed_at > tx.now else meeting.starts_at)

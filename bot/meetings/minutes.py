@@ -23,9 +23,10 @@ from bot.facts.minutes import (
     read_minutes_state,
 )
 from bot.facts.prompts import replan_prompts, tell
-from bot.facts.routine import wake_routine, will_plenary_take
+from bot.facts.routine import find_notice, wake_routine, will_plenary_take
 from bot.meetings.audience import show_to_community
 from bot.meetings.cards.minutes import write_number
+from bot.meetings.cards.minutes_typed_names import note_typed_names
 from bot.meetings.cards.minutes_versions import Content, draft_content
 from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.phrases import Speeches
@@ -42,7 +43,8 @@ def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int
 
 def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | None) -> Minutes:
     """Stores a version if it differs. During a consensus call, everybody on the roll gets a message."""
-    before, text = tx.minutes.get(meeting_id), content.to_json()
+    before = tx.minutes.get(meeting_id)
+    text = note_typed_names(tx, meeting_id, content).to_json()
     if before and before.latest.content == text:
         return before
     minutes = tx.minutes.add(meeting_id, text, by)
@@ -81,6 +83,12 @@ def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: i
     wake_routine(tx)
     replan_prompts(tx)  # for the link to the minutes
     return published
+
+
+def follow_changed_entry(tx: Transaction, meeting_id: int) -> None:
+    """Takes back the notice that Plenary will publish the minutes, after a decision or a note has changed."""
+    if find_notice(tx, Routine.PUBLISH, meeting_id):
+        wake_routine(tx)
 
 
 def plan_minutes(tx: Transaction, meeting: Meeting) -> None:

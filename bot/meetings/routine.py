@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.commands.due_timers import DueTimer, Steps
 from bot.domain.keys import Key, join_key
+from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
 from bot.facts.meetings import read_meeting
 from bot.facts.prompt_kinds import PromptKind
@@ -18,6 +19,7 @@ from bot.meetings.minutes import ask_secretariat, draft_minutes, publish_minutes
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
+from bot.ports.votes import Seals
 from bot.votes.closing import remind_to_certify
 from bot.votes.finality import make_final
 from bot.votes.officers import list_certifiers
@@ -109,31 +111,37 @@ def _find_notice_start(tx: Transaction, notice: Notice) -> datetime:
     return tx.now if any(one.fate is PromptState.NEW for one in own) else notice.announced_at
 
 
-def _is_due(due: DueTimer, routine: Routine) -> bool:
+def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:
     """Asks again just before the step, because a person may have been quicker."""
-    wake_routine(due.tx)
-    for step in list_routine_steps(due.tx):
-        if (step.routine, step.subject_id) == (routine, due.subject_id):
-            at = _find_due_time(due.tx, step)
-            return at is not None and at <= due.tx.now
+    wake_routine(tx)
+    for step in list_routine_steps(tx):
+        if (step.routine, step.subject_id) == (routine, subject_id):
+            at = _find_due_time(tx, step)
+            return at is not None and at <= tx.now
     return False
 
 
-def _open(due: DueTimer) -> None:
-    vote = lock_vote(due.tx, due.subject_id)
-    if _is_due(due, Routine.OPEN):
-        open_as_planned(due.tx, vote, due.seals)
+def open_at_item(tx: Transaction, item: Item, seals: Seals) -> None:
+    """Opens the motion of an item that has just begun, so that the room does not wait for the timer."""
+    if item.source and item.source.kind is SourceKind.VOTE:
+        _open(tx, item.source.id, seals)
+
+
+def _open(tx: Transaction, vote_id: int, seals: Seals) -> None:
+    vote = lock_vote(tx, vote_id)
+    if _is_due(tx, Routine.OPEN, vote_id):
+        open_as_planned(tx, vote, seals)
 
 
 def _make_final(due: DueTimer) -> None:
     vote = lock_vote(due.tx, due.subject_id)
-    if _is_due(due, Routine.FINAL):
+    if _is_due(due.tx, Routine.FINAL, due.subject_id):
         due.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
         make_final(due.tx, vote, due.seals, due.after, None)
 
 
 def _draft(due: DueTimer) -> None:
-    if _is_due(due, Routine.DRAFT):
+    if _is_due(due.tx, Routine.DRAFT, due.subject_id):
         draft_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.speeches, None)
         due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.DRAFT.value})
         ask_secretariat(due.tx, due.subject_id, "drafted")
@@ -141,14 +149,14 @@ def _draft(due: DueTimer) -> None:
 
 def _publish(due: DueTimer) -> None:
     due.tx.groups.lock(due.tx.groups.plenary.id)
-    if _is_due(due, Routine.PUBLISH):
+    if _is_due(due.tx, Routine.PUBLISH, due.subject_id):
         publish_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.speeches, None)
         due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.PUBLISH.value})
 
 
 ROUTINE_TIMERS: Steps = {
     TimerKind.ROUTINE: lambda due: plan_routine(due.tx),
-    TimerKind.ROUTINE_OPEN: _open,
+    TimerKind.ROUTINE_OPEN: lambda due: _open(due.tx, due.subject_id, due.seals),
     TimerKind.ROUTINE_FINAL: _make_final,
     TimerKind.ROUTINE_DRAFT: _draft,
     TimerKind.ROUTINE_PUBLISH: _publish,

@@ -34,7 +34,8 @@ from bot.ports.votes import Seals
 from bot.ports.webhooks import Caller
 from bot.prompts.cards.mail_buttons import describe_press
 from bot.reading.readings import Reading, Understood
-from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, decode_reply, split_command
+from bot.reply_json import decode_reply
+from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, split_command
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.asking import add_other_readings
 from bot.service.chat_messages import is_under_update, read_deletion, read_edit, read_overheard

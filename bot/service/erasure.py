@@ -15,7 +15,8 @@ from bot.ports import Store, Transaction
 from bot.ports.outgoing import Message
 from bot.ports.people import Mention
 from bot.prompts import kinds
-from bot.requests import Reply, encode_reply
+from bot.reply_json import encode_reply
+from bot.requests import Reply
 from bot.service.live_cards import render_notice
 from bot.service.numbering import number_record
 from bot.views import Card

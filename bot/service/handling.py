@@ -15,7 +15,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
-from bot.requests import Reply, decode_reply, encode_reply
+from bot.reply_json import decode_reply, encode_reply
+from bot.requests import Reply
 from bot.service.asking import ask_first, find_proposal
 from bot.service.command_values import ask_about_unused, complete_reply, fill_values, show_refused_form
 from bot.service.last_questions import is_private_message

@@ -22,6 +22,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.endorsements import Subject, SubjectKind, is_under_way
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import list_agenda_items
 from bot.facts.endorsements import (
     find_endorsement,
     find_mandates_in_force,
@@ -29,6 +30,7 @@ from bot.facts.endorsements import (
     select_offered,
 )
 from bot.facts.groups import uses_mandates
+from bot.facts.routine import find_vote_item
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -48,24 +50,30 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
             "This draft does not say what it is about.",
             remedy="Prepare the vote again and name the output or the mandate.",
         )
-    for other in tx.votes.about_subject(rule.subject):
-        if other.id != but and _is_pending(other):
+    if refusal := _find_moot(tx, Subject.parse(rule.subject), withdraws=rule.withdraws, but=but):
+        raise refusal
+
+
+def _find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int = 0) -> Refusal | None:
+    for other in tx.votes.about_subject(str(subject)):
+        if other.id != but and (other.state is VoteState.SCHEDULED or is_under_way(other)):
             refusal = Refusal(
                 "Vote {number} is already about the endorsement of this version.",
                 number=other.id,
                 remedy="Another can follow once that one is final or cancelled.",
             )
-            raise _offer_vote(refusal, other)
-    endorsement = find_endorsement(tx, Subject.parse(rule.subject))
-    if rule.withdraws and not endorsement.is_endorsed:
-        raise Refusal("This version is not endorsed, so there is nothing to withdraw.")
-    if endorsement.is_endorsed and endorsement.vote and not (rule.withdraws or endorsement.vote.rule.expires):
+            return _offer_vote(refusal, other)
+    endorsement = find_endorsement(tx, subject)
+    if withdraws and not endorsement.is_endorsed:
+        return Refusal("This version is not endorsed, so there is nothing to withdraw.")
+    if endorsement.is_endorsed and endorsement.vote and not (withdraws or endorsement.vote.rule.expires):
         refusal = Refusal(
             "This version is endorsed already, by vote {number}.",
             number=endorsement.vote.id,
             remedy="To end that, prepare the vote with “withdrawing”.",
         )
-        raise _offer_vote(refusal, endorsement.vote)
+        return _offer_vote(refusal, endorsement.vote)
+    return None
 
 
 def _offer_vote(refusal: Refusal, vote: Vote) -> Refusal:
@@ -290,19 +298,14 @@ def build_endorsement_buttons(
     plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
-    if not _is_worth_asking(tx, subject):
+    if _find_moot(tx, subject, withdraws=False) or _is_handed_in(tx, subject):
         return ()
     question = write_endorsement_question(tx, subject, speech)
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
 
 
-def _is_worth_asking(tx: Transaction, subject: Subject) -> bool:
-    """Not while a vote is about it, nor if it is endorsed for good."""
-    if any(_is_pending(vote) for vote in tx.votes.about_subject(str(subject))):
-        return False
-    endorsement = find_endorsement(tx, subject)
-    return not (endorsement.is_endorsed and endorsement.vote and not endorsement.vote.rule.expires)
-
-
-def _is_pending(vote: Vote) -> bool:
-    return vote.state is VoteState.SCHEDULED or is_under_way(vote)
+def _is_handed_in(tx: Transaction, subject: Subject) -> bool:
+    """Whether a draft about it waits for a meeting that is still to end."""
+    drafts = [vote for vote in tx.votes.about_subject(str(subject)) if vote.state is VoteState.DRAFT]
+    agendas = (list_agenda_items(tx, meeting) for meeting in tx.meetings.upcoming()) if drafts else ()
+    return any(find_vote_item(items, draft) for items in agendas for draft in drafts)

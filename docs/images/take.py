@@ -15,11 +15,11 @@ VOTE = "Write a common letter to the donors?"
 HALF_YEAR = (
     # presses of the tour before it, caption, program, words of its messages
     (1, "1 · Join a group", "teams", "Welcome to Training"),
-    (2, "2 · Post an update", "slack", "· Training"),
-    (3, "3 · Get reminded", "slack", "report is due"),
-    (7, "4 · Read the briefing", "teams", "Briefing for"),
-    (9, "5 · Vote", "slack", "has not voted"),
-    (12, "6 · Hear what was decided", "teams", "meeting decided"),
+    (2, "2 · Post an update", "slack", "Goma"),
+    (5, "3 · Get reminded", "slack", "report is due"),
+    (9, "4 · Read the briefing", "teams", "Briefing for"),
+    (11, "5 · Vote", "slack", "has not voted"),
+    (14, "6 · Hear what was decided", "teams", "meeting decided"),
 )
 GATHER = """panels => {
   document.body.innerHTML = `<main>${panels.join("")}</main>`;

@@ -20,7 +20,8 @@ from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run
-from bot.requests import Args, ConversationKey, Reply, Request, Written, encode_reply, split_command
+from bot.reply_json import encode_reply
+from bot.requests import Args, ConversationKey, Reply, Request, Written, split_command
 from bot.views import Card
 from tests.rigs.office import HOME, REGISTRY, WORDS, Office, as_card, as_form, find_group, read_untouched
 from tests.rigs.room import words

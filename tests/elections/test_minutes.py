@@ -6,7 +6,8 @@ import pytest
 
 from bot.domain.meetings.minutes import Part
 from bot.meetings.cards import minutes_parts, minutes_persons
-from bot.requests import Reply, encode_reply
+from bot.reply_json import encode_reply
+from bot.requests import Reply
 from bot.views import Card, Element
 from tests.elections.electing import Founded, Harbour
 from tests.meetings.noting import read

@@ -6,7 +6,8 @@ from dataclasses import replace
 
 from bot.people import founding
 from bot.ports import Transaction
-from bot.requests import Args, Reply, decode_reply, split_command
+from bot.reply_json import decode_reply
+from bot.requests import Args, Reply, split_command
 from bot.views import Card, Form
 from tests.rigs.communities import described, read_by_hand
 from tests.rigs.office import Office, as_form, read_untouched

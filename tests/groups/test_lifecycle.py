@@ -234,7 +234,7 @@ def test_a_review_is_asked_for_once_it_is_due_until_it_has_begun(started: Timely
     assert asked(started, "review-due", "lead") == "''"
     started.later(weeks=26)
     assert "Start the review" in asked(started, "review-due", "lead")
-    assert "Its review is late, since" in started.reads("member", "show training")
+    assert "Its review was due" in started.reads("member", "show training")
     started.confirms("lead", "review training")
     assert asked(started, "review-due", "lead") == "''"
     started.confirms("lead", "review training Fine.")

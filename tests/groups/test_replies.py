@@ -14,7 +14,8 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.people.retention import COOLING, PERIODS, YEAR
 from bot.domain.prose import Run, read_plain
 from bot.ports import Address, Spoilt
-from bot.requests import Args, ConversationKey, Hints, Reply, Request, Written, encode_reply, split_command
+from bot.reply_json import encode_reply
+from bot.requests import Args, ConversationKey, Hints, Reply, Request, Written, split_command
 from bot.service.dispatch import NeedsProfile, NotForUs
 from bot.views import Card
 from tests.rigs.club import Club

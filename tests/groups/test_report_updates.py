@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.expecting import expect
+from bot.domain.groups import reports
 from bot.domain.groups.updates import Update
 from bot.facts.reports import list_attached, list_reports
 from bot.meetings.cards.briefing import collect_briefing, render_document
@@ -144,6 +145,36 @@ def test_the_briefing_has_the_attached_updates_with_their_dates_after_everything
     assert [update.text for update in briefing.reports[0].updates] == ["One."]
     day = WORDS("en").day(room.office.now.date())
     assert words(document.body)[-3:] == ["Training", f"{day} · ana, Blue Ridge Relief", "One."]
+
+
+@pytest.mark.parametrize(
+    ("lines", "printed"), [(39, [10, 1, 2, 0]), (38, [9, 1, 2, 0]), (15, [2, 1, 2, 0]), (1, [1, 1, 1, 0])]
+)
+def test_reports_share_the_lines_of_a_file_and_each_keeps_an_update(
+    room: Room, monkeypatch: pytest.MonkeyPatch, lines: int, printed: list[int]
+) -> None:
+    room.says("ana", "update training Three lines with the author.")
+    update = expect(room.office.do(lambda tx: tx.updates.get(1)))
+    monkeypatch.setattr(reports, "PRINTED_LINES", lines)
+
+    chosen = reports.choose_printed([[update] * count for count in (10, 1, 2, 0)])
+
+    assert list(map(len, chosen)) == printed
+
+
+def test_the_briefing_in_a_chat_has_the_updates_for_which_a_file_has_no_room(
+    room: Room, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    room.says("ana", "update training One.")
+    room.says("ana", "update training Two.")
+    send(room, state="on-track", text="We met.")
+    monkeypatch.setattr(reports, "PRINTED_LINES", 3)
+
+    chat = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), ""))
+    file = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), "", is_file=True))
+
+    assert {"One.", "Two."} <= set(words(chat.body))
+    assert {"One.", "Two."} & set(words(file.body)) == {"Two."}
 
 
 def save_in_chat(room: Room, form: Form, **fields: str) -> object:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from bot.requests import Args
 from tests.rigs.office import as_card
 from tests.rigs.room import Room, words
@@ -51,6 +53,32 @@ def test_an_item_pressed_by_mistake_comes_again(room: Room) -> None:
     assert "Now: Fuel\nNext: Lunch" in room.says("chair", "item 2 now")
     room.office.now += timedelta(minutes=5)
     assert "Now: Fuel\nNext: Lunch" in room.says("chair", "item 2 now")  # pressed twice
+
+
+@pytest.mark.parametrize(
+    ("steps", "following"),
+    [
+        (((1, 0), (2, 5), (1, 0)), "Fuel"),  # the first item was left at once
+        (((1, 0), (2, 0), (1, 0)), "Fuel"),
+        (((1, 5), (2, 5), (3, 5), (1, 0)), "Lunch"),
+        (((1, 0), (2, 5), (3, 5), (1, 0)), "Lunch"),
+        (((1, 5), (2, 5), (3, 5), (2, 0), (1, 0), (2, 0)), "Lunch"),
+        (((1, 5), (3, 5), (2, 0)), "Lunch"),
+        (((3, 5), (1, 5), (2, 0)), "Visas"),  # a guest came first
+    ],
+)
+def test_after_going_back_the_item_that_was_left_comes_again(
+    room: Room, steps: tuple[tuple[int, int], ...], following: str
+) -> None:
+    for title in ("Fleet", "Fuel", "Lunch", "Visas"):
+        room.says("clerk", f"item {title}")
+    room.begins(room.first)
+
+    for place, minutes in steps:
+        room.says("chair", f"item {place} now")
+        room.office.now += timedelta(minutes=minutes, seconds=5)
+
+    assert f"Next: {following}" in room.says("ana", "agenda")
 
 
 def test_only_those_who_lead_a_meeting_under_way_take_it_on(room: Room) -> None:

@@ -6,7 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from bot.requests import Args, Reply, decode_reply, split_command
+from bot.reply_json import decode_reply
+from bot.requests import Args, Reply, split_command
 from tests.meetings.noting import HeldMeeting
 from tests.rigs.digest import digests
 from tests.rigs.office import Office, as_card, as_form, read_untouched

@@ -9,9 +9,10 @@ from bot.domain.votes.history import StepKind
 from bot.facts.minutes import Wait, find_obstacle
 from bot.meetings.cards.minutes_corrections import write_part
 from bot.meetings.cards.minutes_versions import read_content
-from bot.requests import decode_reply
+from bot.reply_json import decode_reply
 from bot.views import Button, Card, Paragraph, Style
 from tests.meetings.noting import HeldMeeting, read
+from tests.rigs.finding import find_in
 from tests.rigs.office import as_form
 
 pytestmark = pytest.mark.slow
@@ -44,12 +45,15 @@ def test_a_result_that_becomes_final_is_published_as_final_after_one_round(held:
     assert find_wait(held) is Wait.AGREEMENT
     held.passes(days=10)
     assert find_wait(held) is Wait.FINALITY
+    assert "This text is from" not in read(held.edition())
     held.office.confirms("clerk", "make final 1")
     assert find_wait(held) is None
+    assert "Final since then: Vote 1." in read(held.edition())
 
     held.office.confirms("clerk", "note 1 publish")
 
     assert len(held.note().calls) == 1
+    assert "This text is from" not in read(held.edition())
     for minutes in read_editions(held):
         assert not any(words in minutes.lower() for words in ("not final", "pas encore", "aún no"))
 
@@ -86,6 +90,7 @@ def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held:
     held.office.fills("clerk", "correct-decision", {"entry": "1.1", "text": "We meet in Dakar."})
 
     assert "A decision or a note has changed" in held.says("clerk", "note 1 publish")
+    assert "a decision or a note has changed since then" in read(held.edition())
     held.says("clerk", "note 1 draft")
 
     assert find_wait(held) is Wait.AGREEMENT
@@ -129,6 +134,33 @@ def test_new_words_are_carried_over_and_can_then_be_translated(minuted: HeldMeet
     assert "It says the same as before in: English, Spanish." in answer
     assert "Fuel was discussed." in read(minuted.edition())
     assert "On a parlé du carburant." in read(minuted.edition(language="fr"))
+
+
+def test_a_corrected_date_is_asked_for_until_every_language_has_it(minuted: HeldMeeting) -> None:
+    def add_day(language: str, word: str, **more: str) -> str:
+        text = write_part(read_content(minuted.note().latest.content).part(Part.MEETING, language))
+        day = find_in(text, r"(\d+)")
+        return reword(minuted, Part.MEETING, text, text.replace(day, f"{day} {word} 31", 1), language, **more)
+
+    missing = "“The meeting” still needs your correction in: "
+    assert f"{missing}Spanish, French." in add_day("en", "and")
+    minuted.says("clerk", "note 1 draft")
+    question = minuted.office.chats_form("clerk", Button("", "note", ("1", "circulate")))
+    assert isinstance(question, Card)
+    assert missing in read(question)
+    assert "Check the public edition" in read(question)
+    form = as_form(minuted.office.chats_form("clerk", Button("", "correct", ("1", "meeting", "fr"))))
+    assert "and 31" in str(form.intro)
+    assert [field.value for field in form.inputs if field.name == "translation"] == ["yes"]
+
+    assert f"{missing}Spanish." in add_day("fr", "et", translation="yes")
+    assert missing not in add_day("es", "y")
+
+
+def test_an_undone_correction_needs_no_translation(minuted: HeldMeeting) -> None:
+    assert "still needs" in minuted.says("clerk", "correct 1 actions en One action was agreed.")
+
+    assert "still needs" not in minuted.says("clerk", "correct 1 actions en -")
 
 
 def test_a_translation_leaves_the_other_languages_alone(minuted: HeldMeeting) -> None:

@@ -8,6 +8,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.meetings.sessions import Sitting
 from bot.facts.agenda import list_agenda_items
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.ports import Transaction
@@ -85,3 +86,23 @@ def test_the_items_keep_their_numbers_when_the_meeting_ends_early(hall: HeldMeet
     assert planned[0] != first
     assert hall.office.do(lambda tx: tx.meetings.get(hall.first.id)).adjourned_at
     assert list_ids() == planned
+
+
+@pytest.mark.parametrize("has_worked", [True, False])
+def test_a_session_counts_as_held_if_the_room_has_worked_during_its_check_in(
+    hall: HeldMeeting, has_worked: bool
+) -> None:
+    starts_at = hall.first.ends_at + timedelta(hours=20)
+    sitting = Sitting(starts_at, starts_at + timedelta(hours=2), hall.first.zone)
+    hall.office.do(lambda tx: tx.sessions.add(hall.first.id, sitting))
+    begin(hall, "Fleet")
+    hall.office.now = starts_at - timedelta(minutes=20)
+    if has_worked:
+        begin(hall, "Fuel")
+
+    hall.office.confirms("chair", f"end-meeting {hall.first.id}")
+
+    sessions = hall.office.do(lambda tx: tx.sessions.of_meeting(hall.first.id))
+    ends = [hall.first.ends_at, hall.office.now] if has_worked else [hall.first.ends_at]
+    assert [session.ends_at for session in sessions] == ends
+    assert all(session.starts_at < session.ends_at for session in sessions)

@@ -11,13 +11,18 @@ from adapters import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.votes.votes import VoteState
+from bot.facts.meetings import read_meeting
+from bot.meetings.cards.minutes_steps import find_next_step
+from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.meetings.prompts import MINUTES_STEP
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.upcoming import forecast_steps
+from bot.views import Button
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office
+from tests.rigs.outgoing import deliver
 
 
 def switch(held: HeldMeeting, answer: str) -> None:
@@ -72,6 +77,15 @@ def test_an_accepted_endorsement_opens_with_the_meeting(running: HeldMeeting) ->
     prepare(running, "“Endorse it?” as endorsement on training")
     running.office.now = running.first.starts_at
     running.passes()
+    assert read_state(running) is VoteState.OPEN
+
+
+def test_a_motion_is_open_as_soon_as_its_item_has_begun(running: HeldMeeting) -> None:
+    item = prepare(running)
+    running.begins(running.first)
+
+    running.office.fills("chair", "item-step", {"item": str(item), "step": "now"})
+
     assert read_state(running) is VoteState.OPEN
 
 
@@ -140,6 +154,22 @@ def test_minutes_are_drafted_and_published_but_not_sent_round(closed: HeldMeetin
 
 def read_tasks(held: HeldMeeting) -> str:
     return held.says("clerk", "secretariat")
+
+
+def read_step(held: HeldMeeting) -> str:
+    """The title of the next step, as the page of the minutes shows it."""
+    speech = WORDS("en")
+    return expect(held.office.do(lambda tx: find_next_step(tx, read_meeting(tx, 1), speech))).title
+
+
+def test_the_minutes_do_not_ask_for_a_result_that_plenary_makes_final(closed: HeldMeeting) -> None:
+    closed.passes(days=1)
+    assert read_state(closed) is VoteState.CLOSED, "the notice has not gone out"
+    assert read_step(closed) == "Send the minutes round"
+
+    closed.office.does("clerk", "hold-step final 1")
+
+    assert read_step(closed) == "Make vote 1 final"
 
 
 def test_a_kept_result_becomes_a_task_and_a_secretary_makes_it_final(closed: HeldMeeting) -> None:
@@ -218,8 +248,10 @@ def agreed(closed: HeldMeeting) -> HeldMeeting:
 
 def test_kept_minutes_become_a_task_and_a_secretary_publishes_them(agreed: HeldMeeting) -> None:
     assert "Publish" not in read_tasks(agreed)
+    assert read_step(agreed) == "I publish the minutes"
     agreed.office.does("clerk", "hold-step publish 1")
     agreed.passes(days=2)
+    assert read_step(agreed) == "Publish the minutes"
     assert "Publish" in read_tasks(agreed)
     agreed.office.confirms("clerk", "note 1 publish")
     assert agreed.note().number is not None
@@ -240,6 +272,15 @@ def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(
     assert agreed.note().number is not None
 
 
+def test_the_notice_is_taken_back_at_once_if_a_decision_is_added(agreed: HeldMeeting) -> None:
+    agreed.office.fills("clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi."})
+
+    agreed.passes(minutes=1)
+
+    assert not agreed.office.do(lambda tx: tx.routine.list_notices())
+    assert "A decision or a note has changed" in str(agreed.office.do(deliver))
+
+
 def test_agreed_minutes_cannot_be_reworded_during_the_notice(agreed: HeldMeeting) -> None:
     agreed.passes(hours=23)
     assert "It is agreed as it is" in agreed.says("clerk", "correct 1 agenda en Other words.")
@@ -252,3 +293,49 @@ def test_the_secretary_is_asked_to_send_the_minutes_round_once_a_result_is_final
     assert closed.told("routine-final")
     closed.passes(days=1)
     assert "Send it round" in repr(closed.messages(MINUTES_STEP.name)["clerk"])
+
+
+def test_a_proposed_endorsement_is_one_task(running: HeldMeeting) -> None:
+    prepare(running, "“Endorse it?” as endorsement on training", is_accepted=False)
+
+    tasks = read_tasks(running)
+
+    assert "proposes “Endorse it?”" in tasks
+    assert "vote to open" not in tasks
+
+
+def test_the_draft_of_a_motion_for_a_meeting_says_that_its_close_follows_its_opening(
+    running: HeldMeeting,
+) -> None:
+    prepare(running)
+
+    assert " after it opens; " in running.office.says("clerk", "drafts 1 everything")
+
+
+def test_a_member_who_is_named_as_chair_is_offered_the_office(running: HeldMeeting) -> None:
+    running.office.fills("clerk", "change-meeting", {"meeting": "1", "chair": "Alba"})
+    running.office.now = running.first.starts_at - timedelta(days=2)
+
+    def list_buttons(tx: Transaction) -> list[Button]:
+        tasks = list_meeting_tasks(tx, read_meeting(tx, 1), WORDS("en"))
+        return [task.buttons[0] for task in tasks if task.title.startswith("Alba chairs")]
+
+    (button,) = running.office.do(list_buttons)
+    running.office.does("clerk", " ".join((button.command, *button.args)))
+
+    assert running.office.do(list_buttons) == []
+    running.begins(running.first)
+    assert "Now: " in running.says("Alba", "item 1 now")
+
+
+def test_an_objection_to_the_minutes_is_a_task_until_it_is_withdrawn(closed: HeldMeeting) -> None:
+    closed.circulate()
+    call = closed.note().calls[-1]
+    assert "objects" not in read_tasks(closed)
+
+    closed.says("Dede", f"object {call} We were online.")
+    assert "Somebody objects to the minutes" in read_tasks(closed)
+    assert "We were online." in read_tasks(closed)
+
+    closed.office.does("Dede", f"retract {call}")
+    assert "objects" not in read_tasks(closed)

@@ -82,6 +82,32 @@ def test_an_order_made_by_hand_stays(planned: Room) -> None:
     assert list(read(planned)) == [*before[:-1], "Lunch", OTHER]
 
 
+@pytest.mark.parametrize(
+    ("change", "stays"),
+    [("item {} accept", False), ("item {} lasts 30", True), ("background item {} Two courses.", True)],
+)
+def test_a_changed_item_stays_when_its_group_has_nothing_to_report(
+    planned: Room, change: str, stays: bool
+) -> None:
+    planned.says("clerk", change.format(place(planned, TRAINING)))
+
+    planned.office.does("lead", "report training nothing")
+
+    assert (TRAINING in read(planned)) is stays
+
+
+def test_a_renamed_item_stays_when_the_last_open_action_is_done(planned: Room) -> None:
+    planned.says("clerk", "action “Find a buyer” ana in 5d")
+    item = read(planned)["Still open from earlier meetings"]
+    planned.office.fills("clerk", "time-item", {"item": str(item.id), "name": "Leftovers"})
+
+    assert planned.office.do(lambda tx: tx.actions.mark_done(1, 1))
+
+    assert "Leftovers" in planned.says("ana", "agenda")
+    planned.says("clerk", f"item {place(planned, 'Leftovers')} drop")
+    assert "Leftovers" not in read(planned)
+
+
 def test_next_skips_what_members_have_proposed_and_nobody_has_accepted(planned: Room) -> None:
     planned.says("ana", "item Weather")
     planned.says("lead", "motion plenary “Adopt the plan?”")

@@ -13,20 +13,24 @@ import pytest
 from adapters.web import session
 from bot.domain.community import Charter
 from bot.domain.expecting import expect
+from bot.domain.meetings.minutes import Minutes, Part
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.meetings import is_signed_up
 from bot.facts.missing import find_missing
 from bot.facts.organisations import has_organisations
 from bot.home.listed_commands import is_listed
 from bot.meetings.cards.minutes_persons import mark_persons
+from bot.meetings.cards.minutes_typed_names import hide_typed_names
+from bot.meetings.cards.minutes_versions import Content
+from bot.ports import Transaction
 from bot.requests import Args, split_command
-from bot.views import Person, Text
+from bot.views import Element, Person, Text
 from tests.people.club_life import list_lines, list_page_lines
 from tests.people.foreign_words import OF_MANDATES
 from tests.rights.web_client import Request, WebClient
 from tests.rights.web_world import Credentials
 from tests.rigs.club import Club
-from tests.rigs.office import REGISTRY, as_form, find_group
+from tests.rigs.office import REGISTRY, WORDS, as_form, find_group
 
 
 @pytest.fixture
@@ -133,6 +137,18 @@ def test_the_page_of_people_lists_each_once_and_finds_them(club: Club) -> None:
     assert found.text.count(">Correct<") == 1
     assert "I find nobody called “zed”." in nobody.text
     assert own.statuses == (404,)
+
+
+def test_public_minutes_hide_a_typed_name_although_it_is_also_that_of_a_membership(club: Club) -> None:
+    club.member("Bo Lind")
+    speech = WORDS("en")
+
+    def hide(tx: Transaction) -> list[Element]:
+        note = speech.paragraph("Bo Lind brings the saw.")
+        content = Content({Part.AGENDA: [speech.card("", note)]}, {})
+        return hide_typed_names(tx, Minutes(1, ()), content, [note], speech)
+
+    assert club.do(hide) == [speech.paragraph("[name] brings the saw.")]
 
 
 def test_the_minutes_find_a_short_name_only_as_a_whole_word() -> None:

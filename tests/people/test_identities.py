@@ -16,7 +16,8 @@ from bot.people.prompts import SAME_PERSON
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
-from bot.requests import Hints, Reply, encode_reply
+from bot.reply_json import encode_reply
+from bot.requests import Hints, Reply
 from bot.views import Card
 from tests.rigs.finding import code_in
 from tests.rigs.office import WORDS, Office

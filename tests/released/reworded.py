@@ -7,28 +7,22 @@ from functools import cache
 from pathlib import Path
 
 
-def shows(answer: str, passage: str) -> bool:
+def shows(answer: str, passage: str, reader: str = "") -> bool:
     """Whether an answer contains an old text in its old or current version."""
-    return any(words in answer for words in (passage, *today(passage)))
+    return any(words in answer for words in (passage, *today(passage, reader)))
 
 
-def today(passage: str) -> tuple[str, ...]:
+def today(passage: str, reader: str = "") -> tuple[str, ...]:
     """The possible current versions. The first matching line counts."""
-    for then, now in _lines():
-        if then.search(passage):
+    for then, now, only_for in _lines():
+        if then.search(passage) and reader.startswith(only_for):
             return tuple(then.sub(now, passage).split(" | "))
     return ()
 
 
-def replaced(title: str, about: str) -> tuple[str, ...]:
-    """Words of today's answer to a button whose old answer was redesigned. Its line reads `TITLE › ABOUT`."""
-    card = f"{title} › {about}"
-    matches = ((then.fullmatch(card), now) for then, now in _lines() if " › " in then.pattern)
-    return next((tuple(match.expand(now).split(" | ")) for match, now in matches if match), ())
-
-
 @cache
-def _lines() -> list[tuple[re.Pattern[str], str]]:
-    """Regular expressions and their current texts."""
+def _lines() -> list[tuple[re.Pattern[str], str, str]]:
+    """Regular expressions, their current texts, and the only reader for whom a line holds."""
     lines = Path(__file__).with_suffix(".tsv").read_text("utf-8").splitlines()
-    return [(re.compile(then), now) for then, now in (line.split("\t") for line in lines)]
+    cells = (line.split("\t") for line in lines)
+    return [(re.compile(then), now, "".join(reader)) for then, now, *reader in cells]

@@ -14,7 +14,8 @@ import vobject
 from tests.released.acts import Json, again, carried, heading, in_dialog, name_command
 from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened
-from tests.released.reworded import replaced, shows
+from tests.released.redesigned import find_redesign
+from tests.released.reworded import shows
 from tests.scenarios.people import Person, sure
 
 
@@ -62,7 +63,7 @@ def test_every_old_link_leads_to_its_page(community: Opened, version: Path) -> N
     reader = community.people["Rosa"]
     assert isinstance(reader, Mailed)
     for row in rows(version, "links"):
-        assert not lacks(reader.opens(row["link"]).html, [row["says"]]), row
+        assert shows(reader.opens(row["link"]).html, row["says"], f"{version.name} Rosa"), row
 
 
 def test_a_subscribed_calendar_keeps_its_events_and_their_instants(community: Opened, version: Path) -> None:
@@ -98,22 +99,25 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
     community: Opened, version: Path
 ) -> None:
     wrong = []
-    for row in rows(version, "buttons"):
+    for line, row in enumerate(rows(version, "buttons"), 1):
         person = community.people[row["who"]]
+        reader = f"{version.name} {row['who']} {line}"
         answer = again(person, row["act"])
-        if not is_same_card(person, row, answer):
+        if not is_same_card(person, row, answer, reader):
             answer = agree(person, row["act"], answer)
-        if not is_same_card(person, row, answer):
+        if not is_same_card(person, row, answer, reader):
             wrong.append(f"{row}\n{heading(person)}\n{answer}")
     assert not wrong, "\n\n".join(wrong)
 
 
-def is_same_card(person: Person, row: Json, answer: str) -> bool:
+def is_same_card(person: Person, row: Json, answer: str, reader: str) -> bool:
     """Whether an answer has the title, the subject and the values that the released version's had."""
     title, about = row["says"]
-    if any(words in answer for words in replaced(title, about)):
-        return True
-    titled = shows(heading(person), title) or (about and about in heading(person))
+    redesign = find_redesign(title, about)
+    if redesign and redesign.is_in(answer):
+        values = redesign.select_kept(row["carries"])
+        return not lacks(answer, redesign.select_kept([about])) and carried(person, values) == values
+    titled = shows(heading(person), title, reader) or (about and about in heading(person))
     if not titled or lacks(answer, [about]):
         return False
     # A refusal only names its subject in the title. A confirmation does not repeat the buttons.

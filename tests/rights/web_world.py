@@ -19,7 +19,8 @@ from bot.domain.votes.votes import VoteState
 from bot.meetings.minutes import draft_minutes
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
-from bot.requests import Hints, Reply, encode_reply, split_command
+from bot.reply_json import encode_reply
+from bot.requests import Hints, Reply, split_command
 from tests.rights import contents
 from tests.rigs.finding import find_in
 from tests.rigs.office import WORDS, Office, add_delegate, add_person, find_group

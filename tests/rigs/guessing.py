@@ -5,7 +5,8 @@ from __future__ import annotations
 import secrets
 
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import Args, ConversationKey, Reply, Request, decode_reply
+from bot.reply_json import decode_reply
+from bot.requests import Args, ConversationKey, Reply, Request
 from bot.views import Form
 from tests.rigs.office import Office, read_untouched
 

@@ -15,7 +15,8 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
-from bot.requests import ConversationKey, Hints, Reply, Request, encode_reply, split_command
+from bot.reply_json import encode_reply
+from bot.requests import ConversationKey, Hints, Reply, Request, split_command
 from bot.service.dispatch import Dispatcher
 from store.last_questions import LastQuestions
 from store.log import Log

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.home.cards.guesses import ENDING, OFFERS, TELLING
+from bot.home.cards.offers import ENDING, OFFERS, TELLING
 from bot.requests import Args
 from bot.views import Card, Prose
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched

@@ -10,7 +10,8 @@ import pytest
 
 from bot.domain.people.people import Platform
 from bot.ports.messenger import BY_MAIL
-from bot.requests import Args, encode_reply, split_command
+from bot.reply_json import encode_reply
+from bot.requests import Args, split_command
 from bot.views import Card
 from tests.prompts.prompted import Coming, Prompted
 from tests.rigs.office import Office, find_group

@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.requests import Args, Reply, encode_reply
+from bot.reply_json import encode_reply
+from bot.requests import Args, Reply
 from bot.views import Card, Element, Form, Text, plain
 from tests.rigs.office import REGISTRY, read_untouched
 from tests.typed.stage import Stage

@@ -125,6 +125,14 @@ def test_the_question_is_written_for_the_lead(world: Endorsing, title: str) -> N
     assert "Put it on the agenda" in buttons(draft)
 
 
+def test_an_endorsement_is_asked_for_once(world: Endorsing) -> None:
+    shared = world.presses("lead", "output", "training", "Tents", "https://example.org/tents")
+    ask = buttons(shared)["Ask for endorsement"]
+    hand_in = buttons(world.presses("lead", *ask))["Put it on the agenda"]
+
+    assert buttons(world.presses("lead", *ask))["Put it on the agenda"] == hand_in
+
+
 def test_the_form_offers_outputs_and_mandates(world: Endorsing) -> None:
     released_button = ("motion", "global-meeting", "as", "endorsement", "on", "output:1:1")
     form = as_form(world.presses("lead", *released_button).view)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from adapters import community
-from bot.requests import decode_reply
+from bot.reply_json import decode_reply
 from bot.views import Actions, Card, Choice, Text, plain
 from manifest import list_communities
 from tests.rigs.office import Office, as_form

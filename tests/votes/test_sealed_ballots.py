@@ -14,7 +14,8 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
-from bot.requests import Args, encode_reply
+from bot.reply_json import encode_reply
+from bot.requests import Args
 from bot.service.diagnosis import Problem, find_problems
 from tests.rigs.communities import described
 from tests.rigs.evidence import Evidence, seized, wal_file

@@ -24,10 +24,11 @@ from bot.ports import CommitUnknown, Overloaded
 from bot.requests import Args
 
 _OF_PAGE = ("token", "once", "back", "press", "go")
+_PAGE = "/meetings/{number}?view=agenda"
 
 
 def routes(site: Site) -> list[Route]:
-    return [Route("/meetings/{number:int}/agenda", partial(_take_form, site), methods=["POST"])]
+    return [site.route_form("/meetings/{number:int}/agenda", partial(_take_form, site), _PAGE)]
 
 
 async def _take_form(site: Site, request: HttpRequest) -> Response:
@@ -35,13 +36,13 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     number = request.path_params["number"]
     form = await site.read_unchecked_form(request)
     fields = {name: text for name, text in form.items() if name not in _OF_PAGE}
-    here = f"/meetings/{number}?view=agenda"
+    here = _PAGE.format(number=number)
     speech = visit.speech
     if visit.session is None:
         reason = speech.words("You are signed out. Keep this page open, and sign in again.")
         return await _hold_form(site, visit, number, Unsaved(fields, reason), 401)
-    if not visit.runs:
-        raise Refused(403, "only the secretariat changes an agenda here")
+    if not visit.leads:
+        raise Refused(403, "only the chair and the secretariat change an agenda here")
     visit = replace(visit, back=here)
     try:
         session.refuse_forged(form.get("token", ""), visit.token)

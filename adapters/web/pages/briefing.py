@@ -12,7 +12,7 @@ from adapters.documents import MEDIA, Document
 from adapters.documents.workshop import Order, make_order
 from adapters.text.times import format_weekday
 from adapters.web.pages.meeting import build_own_part
-from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.site import NoSuchPage, Site, attach_file, say_missing_font
 from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
@@ -22,7 +22,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 
 ROOM, SHORTEST = 30_000, 300
-"""Characters of all texts on the page, and of one at least. The files always have the whole texts."""
+"""Characters of all texts on the page, and of one at least. The files never cut a text."""
 AROUND_UPDATE = 300
 """Characters that an update needs besides its text: its day, its author and their markup."""
 
@@ -134,8 +134,9 @@ def _order_file(
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    card = render_document(tx, meeting, zone, speech, url)
+    card = render_document(tx, meeting, zone, speech, url, is_file=True)
     author = choose_name(tx.community.names, speech.language)
     # With the day as its time, the file is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
-    return make_order(Document(card, zone, today, author, card.title), ending)
+    document = Document(card, zone, today, author, card.title, font_notice=say_missing_font(speech))
+    return make_order(document, ending)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from starlette.requests import Request as HttpRequest
@@ -17,11 +17,31 @@ from adapters.web.site import Site
 from adapters.web.submissions import carry_out
 from adapters.web.visits import Content, Visit, own_path
 from bot.domain.expecting import expect
+from bot.domain.meetings.notes import list_additions
 from bot.domain.prose import mend_paste
 from bot.domain.spelling import read_number
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.requests import Args
 from bot.views import Card, Text, plain
+
+
+@dataclass(frozen=True, slots=True)
+class Notes:
+    """The notes in the form. `base` is the text from which the writer began."""
+
+    item: str
+    base: str
+    text: str
+
+    @classmethod
+    def read(cls, form: Mapping[str, str]) -> Notes:
+        """The text area's name changes with the stored text, so that browsers restore no outdated one."""
+        text = next((text for name, text in form.items() if name.startswith("notes")), "")
+        return cls(form.get("item", ""), form.get("base", ""), text)
+
+    @property
+    def is_changed(self) -> bool:
+        return self.text.strip() != self.base.strip()
 
 
 class NotSaved(Exception):
@@ -34,7 +54,7 @@ class NotSaved(Exception):
 
 
 def routes(site: Site) -> list[Route]:
-    return [Route("/meetings/{number:int}/desk", partial(_take_form, site), methods=["POST"])]
+    return [site.route_form("/meetings/{number:int}/desk", partial(_take_form, site), "/meetings/{number}")]
 
 
 async def _take_form(site: Site, request: HttpRequest) -> Response:
@@ -42,25 +62,22 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     desk = f"/meetings/{request.path_params['number']}"
     session.refuse_foreign(request.headers, site.url)
     form = await forms.read_fields(request, forms.LARGEST_RETURNED if visit.session else forms.LARGEST)
+    notes = Notes.read(form)
     is_script = "script" in form
     try:
         _check_sender(form, visit)
-        await _save_notes(site, visit, form)
+        if notes.is_changed or is_script:
+            await _save_notes(site, visit, notes, forms.request_id(form))
     except NotSaved as failure:
         if is_script:
             return JSONResponse({"reason": failure.reason}, failure.status)
-        return await _give_back(site, visit, form, desk, failure)
+        return await _give_back(site, visit, notes, desk, failure)
     if is_script:
-        return JSONResponse(await site.store.read(partial(_describe_saved, form=form, visit=visit)))
+        return JSONResponse(await site.store.read(partial(_describe_saved, notes=notes, visit=visit)))
     if "press" not in form:
         return site.redirect(own_path(form.get("go", "")) or desk)
     asked = visit.request(forms.request_id(form), *forms.parse_button(form["press"]))
     return await carry_out(site, request, replace(visit, back=desk), asked)
-
-
-def _read_notes(form: Mapping[str, str]) -> str:
-    """The text area. Its name changes with the stored text, so that browsers restore no outdated one."""
-    return next((text for name, text in form.items() if name.startswith("notes")), "")
 
 
 def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
@@ -74,14 +91,9 @@ def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
         raise NotSaved(forged.status, reason) from None
 
 
-async def _save_notes(site: Site, visit: Visit, form: Mapping[str, str]) -> None:
-    fields = {"item": form.get("item", ""), "base": form.get("base", ""), "text": _read_notes(form)}
-    if fields["text"].strip() == fields["base"].strip() and "script" not in form:
-        return
+async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -> None:
     try:
-        reply = await site.dispatch(
-            visit.request(forms.request_id(form), "save-notes", Args.from_form(fields))
-        )
+        reply = await site.dispatch(visit.request(request_id, "save-notes", Args.from_form(asdict(notes))))
     except (Overloaded, CommitUnknown):
         raise NotSaved(503, visit.speech.words("I could not save the notes just now.")) from None
     card = reply.view
@@ -92,21 +104,16 @@ async def _save_notes(site: Site, visit: Visit, form: Mapping[str, str]) -> None
         raise NotSaved(422, " ".join((f"{card.title.rstrip('.')}.", *texts)))
 
 
-def _describe_saved(tx: Transaction, form: Mapping[str, str], visit: Visit) -> Content:
-    """The notes as they are stored now, and their lines that the writer does not have."""
-    notes = build_notes(tx, expect(tx.agenda.get(read_number(form["item"]))), visit)
-    own = {line.strip() for line in mend_paste(_read_notes(form)).splitlines()}
-    return notes | {"others": [line for line in notes["text"].splitlines() if line.strip() not in {"", *own}]}
+def _describe_saved(tx: Transaction, notes: Notes, visit: Visit) -> Content:
+    """The notes as they are stored now, and their words that the writer does not have."""
+    stored = build_notes(tx, expect(tx.agenda.get(read_number(notes.item))), visit)
+    return stored | {"others": list_additions(stored["text"], mend_paste(notes.text).strip())}
 
 
-async def _give_back(
-    site: Site, visit: Visit, form: Mapping[str, str], desk: str, failure: NotSaved
-) -> Response:
+async def _give_back(site: Site, visit: Visit, notes: Notes, desk: str, failure: NotSaved) -> Response:
     """A page with the notes, from which the writer can send them again."""
-    text = _read_notes(form)
-    base = form.get("base", "")
-    if text.strip() == base.strip():
+    if not notes.is_changed:
         return site.redirect(desk if visit.session else f"/sign-in?to={desk}")
-    page = {"desk": desk, "item": form.get("item", ""), "base": base, "text": text, "reason": failure.reason}
+    page = asdict(notes) | {"desk": desk, "reason": failure.reason}
     html = site.make_renderer(visit, forms=True)
     return await site.page(visit, "unsaved_notes.html", html, status=failure.status, page=page)

@@ -16,7 +16,15 @@ from adapters.web.parts.posts import PAGE, list_posts, read_before
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
-from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, Group, can_be_joined
+from bot.domain.groups.groups import (
+    ACTIVE_STATES,
+    ENDED_STATES,
+    IN_CHARGE,
+    LEADING,
+    Group,
+    can_be_joined,
+    can_have_outputs,
+)
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.text_limits import LIMIT
@@ -77,7 +85,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "about": [*page["about"], *lifecycle.render_gaps(tx, group, speech)],
         "is_in": bool(roles),
         "runs": runs,
-        "publishes": runs and group.state in ACTIVE_STATES,
+        "publishes": runs and can_have_outputs(group),
         "edits": visit.runs and group.state not in ENDED_STATES,
         "limit": LIMIT,
         "channels": len(tx.conversations.followers(group.id)),

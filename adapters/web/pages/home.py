@@ -47,6 +47,7 @@ from bot.votes.new_votes import list_askable_groups, may_start
 
 FRESH = timedelta(weeks=2)
 """How long a result counts as news."""
+MOST_TASKS = 3
 MOST_RESULTS = 3
 MOST_POLLS = 5
 MOST_CALLS = 2
@@ -70,6 +71,11 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
         unsent_forms.forget_form(response)
         return response
     return await site.show(visit, "home.html", lambda tx: build_home(tx, visit, mails=site.mails))
+
+
+def _count_free_rows(*, has_votes: bool, has_duties: bool) -> int:
+    """The room for the secretariat's tasks. A member's own votes and duties come first."""
+    return MOST_TASKS - (2 if has_votes else 0) - (1 if has_duties else 0)
 
 
 def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
@@ -102,6 +108,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": duties,
         "tasks": tasks,
+        "shown_tasks": tasks[: _count_free_rows(has_votes=bool(waiting), has_duties=bool(duties))],
         "now": tx.now,
         "polls": render_part(lambda: _render_polls(tx, member, speech), []) if visit.sees else (),
         "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])

@@ -14,15 +14,16 @@ from starlette.routing import Route
 from adapters.text.times import format_days, format_distance
 from adapters.web.parts.agenda_editor import Unsaved, build_editor
 from adapters.web.parts.chair_desk import build_chair_desk
-from adapters.web.parts.hall import build_hall, fingerprint_hall, list_decided
+from adapters.web.parts.hall import MOST_VOTES, build_hall, fingerprint_hall, list_decided
 from adapters.web.parts.preparation import build_preparation
+from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Progress, can_be_edited, find_progress, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
-from bot.facts.agenda import list_agenda_items, read_background
+from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_background
 from bot.facts.meetings import (
     find_own_answer,
     find_phases,
@@ -32,8 +33,10 @@ from bot.facts.meetings import (
     list_unregistered,
     number_sessions,
 )
+from bot.facts.minutes import find_meeting_at_hand
 from bot.facts.page_parts import render_part
 from bot.facts.to_do import find_open_duties
+from bot.facts.votes import list_open_votes
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards import minutes as minutes_cards
@@ -59,7 +62,7 @@ Bar = tuple[int, int]
 def routes(site: Site) -> list[Route]:
     async def current(request: HttpRequest) -> Response:
         visit = await site.visit(request)
-        latest = await site.store.read(lambda tx: tx.meetings.next() or tx.meetings.last())
+        latest = await site.store.read(find_meeting_at_hand)
         if latest:
             return site.redirect(f"/meetings/{latest.id}")
         speech = visit.speech
@@ -89,9 +92,12 @@ def build_page(
     speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
     is_coming = meeting.starts_at > tx.now and is_held
     is_closed = tx.agenda.get_freeze(meeting.id) is not None
-    is_edited = visit.runs and can_be_edited(meeting, tx.now)
+    may_edit = visit.leads and can_edit_agenda(tx, visit.find_asker(tx), meeting.id)
+    is_edited = may_edit and can_be_edited(meeting, tx.now)
     hall = build_hall(tx, meeting, visit) if sees and not is_edited else None
-    panels = (hall["vote"], *hall["votes"]) if hall else ()
+    is_over = not meeting.is_ahead(tx.now)
+    votes = _build_votes(tx, meeting, visit, hall) if hall or (sees and is_over) else None
+    panels = votes["panels"] if votes else ()
     taking_part = render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
     buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
     is_next = sees and is_next_meeting(tx, meeting.starts_at)
@@ -108,6 +114,8 @@ def build_page(
         "is_cancelled": not is_held,
         "is_closed": is_closed,
         "hall": hall,
+        "votes": votes,
+        "coming": tx.meetings.next() if is_over and not hall else None,
         "own": build_own_part(tx, meeting, visit),
         "owed": find_open_duties(tx, visit.member).updates if visit.member and is_next and is_coming else (),
         "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,
@@ -115,11 +123,11 @@ def build_page(
         "editor": render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if is_edited else None,
         "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
         "is_under_way": is_under_way(meeting, tx.now),
-        "may_propose": is_next and is_held and (visit.runs or (takes_part and not is_closed)),
+        "may_propose": is_next and is_held and (may_edit or (takes_part and not is_closed)),
         "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),
-        "to_vote": next((panel["number"] for panel in panels if panel and panel["waiting"]), 0),
+        "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
         "leads": visit.leads,
         "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
         "link": meeting.link if hall else "",
@@ -133,6 +141,15 @@ def build_page(
         "taking_part": taking_part,
         "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
     }
+
+
+def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content | None) -> Content:
+    """The first open votes of a meeting, and whether it has more."""
+    if hall:
+        return {"panels": list(filter(None, (hall["vote"], *hall["votes"]))), "has_more": hall["has_more"]}
+    votes = [vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id]
+    panels = [build_panel(tx, vote, visit) for vote in votes[:MOST_VOTES]]
+    return {"panels": panels, "has_more": len(votes) > MOST_VOTES}
 
 
 def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:

@@ -12,7 +12,7 @@ from adapters.documents import MEDIA, Document
 from adapters.documents.workshop import Order, make_order
 from adapters.text.addresses import is_local
 from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
-from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.site import NoSuchPage, Site, attach_file, say_missing_font
 from adapters.web.visits import Audience, Content
 from bot.domain.community import Logo, choose_name
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Part
@@ -44,7 +44,7 @@ def routes(site: Site) -> list[Route]:
         if content is None:
             raise NoSuchPage
         if isinstance(content, dict):
-            template = "minutes_files.html" if name else "minutes.html"
+            template = "minutes_files.html" if name == "downloads" else "minutes.html"
             return await site.page(visit, template, is_long=True, page=content)
         if isinstance(content, Logo):
             return Response(content.image, media_type=content.media)
@@ -67,6 +67,8 @@ def _read(
         return tx.community.logo
     if name == "downloads":
         return _build_downloads(tx, wanted, site, visit)
+    if name == Edition.PUBLIC:
+        return build_sheet(tx, wanted.choose_public_edition(), visit, site.url)
     return _find_file(tx, wanted, name, site, visit) if name else build_sheet(tx, wanted, visit, site.url)
 
 
@@ -149,7 +151,9 @@ def _build_document(
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
     at = minutes.published_at or (version.at if version else today)
     author = choose_name(tx.community.names, speech.language)
-    document = Document(card, wanted.meeting.zone, at, author, card.title)
+    document = Document(
+        card, wanted.meeting.zone, at, author, card.title, font_notice=say_missing_font(speech)
+    )
     if read_summary(content.find_outcomes(speech.language)) is None:
         return replace(document, annex=_find_annex(card, content, speech))
     title = cards.write_title(tx, minutes, speech, has_number=False)

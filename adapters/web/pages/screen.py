@@ -8,7 +8,13 @@ from functools import lru_cache
 from starlette.routing import Route
 
 from adapters.text.times import format_distance
-from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall
+from adapters.web.parts.hall import (
+    build_hall,
+    build_topic,
+    describe_time_left,
+    fingerprint_hall,
+    list_fresh_results,
+)
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -23,6 +29,8 @@ from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import name_outcome, render_chart, say_outcome
 
 MOST_BARS = 6
+MOST_EARLIER = 2
+"""Fresh results that fit under the item or the vote."""
 REQUEST = 200
 """Characters of a report's request that fit on the screen."""
 _TONES = {Result.PASSED: "good", Result.AGREED: "good", Result.DECIDED: "good", Result.NOT_PASSED: "wrong"}
@@ -44,6 +52,8 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     address = visit.url + (f"/votes/{vote['number']}" if vote else f"/meetings/{meeting.id}")
     is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
     topic = build_topic(tx, meeting, item, visit) if item else None
+    in_full = counted if not vote else None
+    fresh = [other for other in list_fresh_results(tx, meeting) if other != in_full]
     return {
         "number": meeting.id,
         "title": visit.speech.title(meeting),
@@ -54,7 +64,9 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,
         "request": visit.speech.prose(quote_plain(topic.request)).excerpt(REQUEST) if topic else "",
-        "result": _build_result(tx, counted, visit) if counted else None,
+        "result": _build_result(tx, in_full, visit) if in_full else None,
+        "earlier": [_build_result(tx, other, visit) for other in fresh[:MOST_EARLIER]],
+        "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
         "address": address.partition("://")[2],
         "code": _draw_code(address),
     }

@@ -80,7 +80,7 @@ def routes(site: Site) -> list[Route]:
     return [
         Route("/sign-in", ask),
         Route("/sign-in", enter, methods=["POST"]),
-        Route("/sign-out", leave, methods=["POST"]),
+        site.route_form("/sign-out", leave, "/chat"),
         *([_route_mailed_link(site)] if site.mails else []),
     ]
 
@@ -148,4 +148,4 @@ def _route_mailed_link(site: Site) -> Route:
             )
         return response
 
-    return Route("/sign-in/mail", ask, methods=["POST"])
+    return site.route_form("/sign-in/mail", ask, "/sign-in")

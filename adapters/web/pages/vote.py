@@ -10,7 +10,7 @@ from starlette.routing import Route
 
 from adapters.web.pages.new_vote import find_repeat_address, list_doors
 from adapters.web.parts.vote_panel import build_panel
-from adapters.web.public import is_for_all
+from adapters.web.public import has_public_page
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
@@ -70,9 +70,9 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
 
 
 def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """A certified result of the global meeting, without the list of voters."""
+    """A final result of the global meeting, without the list of voters."""
     vote = tx.votes.get(number)
-    if vote is None or vote.state is not VoteState.CERTIFIED or not is_for_all(tx, vote):
+    if vote is None or not has_public_page(tx, vote):
         return None
     result = channel_message.render_result(tx, vote, visit.speech, HERE)
     nameless = hide_persons(keep_voters(result.body, visit.speech))

@@ -74,7 +74,7 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
             "at": _format_hour(at, visit) if (at := starts[item]) else "",
             "title": values.get(f"t{item.id}", titles[item]),
             "minutes": values.get(f"m{item.id}", item.minutes or ""),
-            "state": _find_state(tx, meeting, item, speech),
+            "state": _find_state(tx, meeting, item, visit),
             "is_waiting": item.is_waiting,
             "papers": len(read_background(tx, item).papers),
             "is_open": is_open,
@@ -141,18 +141,20 @@ def _name_session(session: Session, visit: Visit) -> str:
     return " · ".join(filter(None, (session.sitting.title, when)))
 
 
-def _find_state(tx: Transaction, meeting: Meeting, item: Item, speech: Speech) -> State | None:
+def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> State | None:
+    speech = visit.speech
     if item.is_waiting:
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
         return State(speech.words("Proposed"), "soon", proposer)
     if item.source_kind is SourceKind.GROUP:
-        return _describe_report(tx, meeting, expect(item.source).id, speech)
+        return _describe_report(tx, meeting, expect(item.source).id, visit)
     if item.source_kind is SourceKind.VOTE:
         return _describe_vote(tx, expect(item.source).id, speech)
     return None
 
 
-def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, speech: Speech) -> State | None:
+def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Visit) -> State | None:
+    speech = visit.speech
     group = tx.groups.get(group_id)
     report = tx.updates.find_report(group_id, meeting.id)
     if report:
@@ -161,9 +163,9 @@ def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, speech: S
         return State(label, _TONES.get(report.state or "", ""), link=speech.words("Read it"), address=address)
     if group.kind is not GroupKind.WORKING:
         return None
-    has_draft = tx.report_drafts.get(group_id, meeting.id) is not None
+    has_draft = visit.runs and tx.report_drafts.get(group_id, meeting.id) is not None
     label = speech.words("Draft") if has_draft else speech.words("No report yet")
-    if not is_next_meeting(tx, meeting.starts_at):
+    if not (visit.runs and is_next_meeting(tx, meeting.starts_at)):
         return State(label)
     return State(label, link=speech.words("Enter it"), address=f"/groups/{group.slug}/report")
 

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, fingerprint_hall
+from adapters.web.parts.hall import (
+    build_hall,
+    build_topic,
+    describe_time_left,
+    fingerprint_hall,
+    list_fresh_results,
+)
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -16,8 +22,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import find_timetable
-from bot.facts.hall import find_hands_profile, is_complete
+from bot.facts.hall import find_hands_profile, is_show_of_hands
 from bot.facts.proceedings import Proceedings, read_proceedings
+from bot.facts.shows_of_hands import count_awaited, is_answered
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.actions import render_action
 from bot.meetings.cards.agenda import name_item
@@ -52,6 +59,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     place = items.index(item) if item else 0
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
     held = proceedings.votes if item else ()
+    in_room, others = _split_open_votes(tx, meeting, held)
     taking_part = render_participation(tx, expect(visit.member), meeting, visit.speech)
     return {
         "number": meeting.id,
@@ -71,14 +79,11 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "notes": build_notes(tx, item, visit) if item else None,
         "rows": _list_rows(tx, proceedings, visit),
         "draft": _find_draft(tx, item),
-        "panels": [
-            build_panel(tx, vote, visit) | {"can_close": is_complete(tx, vote)}
-            for vote in _list_open(tx, meeting, held)
-        ],
+        "panels": [_build_panel(tx, vote, visit) for vote in in_room],
+        "other_panels": [_build_panel(tx, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
         "results": [
             (vote.id, say_question(vote.rule, visit.speech), say_outcome(tx, vote, visit.speech))
-            for vote in reversed(held)
-            if vote.state in COUNTED_STATES
+            for vote in _list_results(tx, meeting, held)
         ],
         "can_ask": find_hands_profile(tx) is not None,
         "previous": (items[place - 1].id, name_item(tx, items[place - 1], visit.speech)) if place else None,
@@ -146,14 +151,31 @@ def _find_draft(tx: Transaction, item: Item | None) -> int | None:
     return vote.id if vote and vote.state is VoteState.DRAFT else None
 
 
-def _list_open(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:
-    """The open votes of the meeting: first those that are `held` under the current item, newest first."""
-    own = [vote for vote in reversed(held) if vote.state is VoteState.OPEN]
-    own_ids = {vote.id for vote in own}
-    others = [
-        vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id and vote.id not in own_ids
-    ]
-    return [*own, *others[:MOST_OTHER_VOTES]]
+def _split_open_votes(
+    tx: Transaction, meeting: Meeting, held: Sequence[Vote]
+) -> tuple[list[Vote], list[Vote]]:
+    """The open votes that are `held` under the current item or by hands, newest first, and the others."""
+    held_ids = {vote.id for vote in held}
+    votes = [vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id]
+    in_room = [vote for vote in votes if vote.id in held_ids or is_show_of_hands(tx, vote)]
+    in_room.sort(key=lambda vote: (vote.opened_at, vote.id), reverse=True)
+    return in_room, [vote for vote in votes if vote not in in_room]
+
+
+def _build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    closing = {"can_close": is_answered(tx, vote), "awaited": _count_awaited(tx, vote)}
+    return build_panel(tx, vote, visit) | closing
+
+
+def _count_awaited(tx: Transaction, vote: Vote) -> int:
+    """The ballots that are missing before the chair can close a show of hands; 0 for other votes."""
+    return count_awaited(tx, vote) if vote.state is VoteState.OPEN and is_show_of_hands(tx, vote) else 0
+
+
+def _list_results(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:
+    """The counted votes that were `held` under the current item, then fresh results of other items."""
+    own = [vote for vote in reversed(held) if vote.state in COUNTED_STATES]
+    return [*own, *(vote for vote in list_fresh_results(tx, meeting) if vote not in own)]
 
 
 def _list_today(
@@ -189,6 +211,7 @@ def fingerprint_chair_desk(tx: Transaction, meeting: Meeting) -> str:
         fingerprint_hall(tx, meeting),
         tx.decisions.of_meeting(meeting.id),
         tx.actions.of_meeting(meeting.id),
+        [_count_awaited(tx, vote) for vote in tx.votes.of_meeting(meeting.id)],
         f"{tx.now:%H:%M}",
     )
     return f"{meeting.id}.{hash_text(repr(parts))[:12]}{MARK}"

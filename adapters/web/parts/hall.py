@@ -21,8 +21,9 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
 from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.decisions import list_decisions
-from bot.facts.hall import is_complete, is_show_of_hands, list_marks_with_voters
+from bot.facts.hall import is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
+from bot.facts.shows_of_hands import is_answered
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
@@ -34,6 +35,8 @@ MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
 MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
+FRESH = timedelta(minutes=5)
+"""How long the result of a show of hands stays in sight after the meeting has gone on."""
 
 
 Decided = tuple[Spans, Spans, int]
@@ -116,6 +119,18 @@ def _is_under(vote: Vote, item: Item | None) -> bool:
     return begun is None or (vote.opened_at is not None and vote.opened_at >= begun)
 
 
+def list_fresh_results(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """The shows of hands that have just closed, under whichever item. The latest is first."""
+    fresh = (vote for vote in tx.votes.of_meeting(meeting.id) if _is_fresh(tx, vote))
+    return sorted(fresh, key=lambda vote: (vote.ended_at, vote.id), reverse=True)
+
+
+def _is_fresh(tx: Transaction, vote: Vote) -> bool:
+    if vote.state not in COUNTED_STATES or vote.closed_at is None:
+        return False
+    return vote.closed_at > tx.now - FRESH and is_show_of_hands(tx, vote)
+
+
 def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
     if item.minutes is None or item.begun_at is None:
         return ""
@@ -184,7 +199,7 @@ def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
         is_under_way(meeting, tx.now),
         [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)],
         [(item.id, item.state, item.begun_at, item.minutes) for item in tx.agenda.of_meeting(meeting.id)],
-        [(vote.id, vote.state, is_complete(tx, vote)) for vote in votes],
+        [(vote.id, vote.state, is_answered(tx, vote)) for vote in votes],
         [format_length(left, "en") for left in closes if left < HOUR],
         [(entry.id, entry.version) for entry in tx.decisions.of_meeting(meeting.id)],
         _count_present(tx, meeting) if is_under_way(meeting, tx.now) else None,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from adapters.web.visits import Audience, Content
 from bot.commands.seen_values import write_seen
@@ -15,11 +15,13 @@ from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_versions
 from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_languages import build_translation_buttons, render_uncorrected
 from bot.meetings.cards.minutes_parts import list_minuted_items, write_item_heading
 from bot.meetings.cards.minutes_public import select_edition
 from bot.meetings.cards.minutes_sheet import read_item_number
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.cards.minutes_summary import read_summary
+from bot.meetings.cards.minutes_typed_names import list_possible_names
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text, plain
@@ -47,6 +49,11 @@ class MinutesPage:
     def address(self) -> str:
         return f"/notes/{self.meeting.id}" + (f"/{self.version.number}" if self.version else "")
 
+    def choose_public_edition(self) -> MinutesPage:
+        """Before publication it follows the facts, because publishing brings the text up to date."""
+        version = self.version if self.minutes.number else None
+        return replace(self, version=version, editions=(Edition.PUBLIC,))
+
     def read_content(self, tx: Transaction, speech: Speech) -> minutes_versions.Content:
         if self.version:
             return minutes_versions.read_content(self.version.content)
@@ -59,7 +66,7 @@ class MinutesPage:
         if self.version is None:
             return False
         content = self.read_content(tx, speech)
-        if Edition.MEMBERS not in self.editions and content.has_struck_words:
+        if Edition.MEMBERS not in self.editions and content.hides_words:
             return False
         return select_edition(tx, self.meeting.id, content, self.editions[0], speech) == content
 
@@ -71,6 +78,8 @@ class Section:
     heading: Spans = ()
     badge: tuple[str, str] | None = None
     body: list[Element] = field(default_factory=list)
+    html: dict[str, str] = field(default_factory=dict)
+    """the rendered body by time zone, for the readers who share this sheet"""
 
     @property
     def item(self) -> str:
@@ -87,12 +96,13 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     is_present = wanted.version is None or (
         wanted.version is minutes.latest and wanted.state is not MinutesState.DRAFT
     )
-    edits = visit.runs and wanted.version is None
-    corrects = (
-        visit.runs and is_present and bool(minutes.versions) and can_take(MinutesStep.DRAFT, wanted.state)
-    )
+    is_preview = visit.sees and edition is Edition.PUBLIC
+    runs = visit.runs and is_present and not is_preview
+    edits = runs and wanted.version is None
+    corrects = runs and bool(minutes.versions) and can_take(MinutesStep.DRAFT, wanted.state)
     items = {str(one.number): one for one in list_minuted_items(tx, wanted.meeting)} if edits else {}
     printed = {section.item for section in sections}
+    has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
     return {
         "minutes": wanted,
@@ -115,8 +125,12 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "edits": edits,
         "write_seen": write_seen,
         "corrects": corrects,
-        "step": find_next_step(tx, wanted.meeting, speech) if visit.runs and is_present else None,
-        "call": minutes.calls[-1] if visit.sees and wanted.state is MinutesState.CIRCULATED else None,
+        "uncorrected": render_uncorrected(content, speech) if corrects else (),
+        "translations": build_translation_buttons(wanted.meeting.id, content.uncorrected, speech),
+        "step": find_next_step(tx, wanted.meeting, speech) if runs else None,
+        "is_preview": is_preview,
+        "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),
+        "call": minutes.calls[-1] if has_call else None,
         "files": f"{wanted.address}/{edition}.{_choose_language(visit)}",
     }
 

@@ -8,6 +8,7 @@ from adapters.text.times import format_days, format_weekday
 from adapters.web.visits import Content, Visit
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState
+from bot.facts.briefing import find_briefing_time
 from bot.facts.meetings import find_phases, list_votes_held
 from bot.facts.minutes import read_minutes_state
 from bot.ports import Transaction
@@ -69,7 +70,8 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
     asks = [max(rule.before) for rule in tx.community.prompts if rule.about == "registration" and rule.before]
     asked_at = meeting.starts_at - max(asks) if asks else None
     closed = tx.agenda.get_freeze(meeting.id)
-    briefed_at = closed.at if closed else phases[Phase.FREEZE]
+    soonest = min(phases[Phase.PAPERS], phases[Phase.FREEZE])  # a briefing may be overdue from the start
+    briefed_at = closed.at if closed else max(find_briefing_time(tx, meeting), soonest)
     counted_at = max([meeting.ends_at, *(vote.ended_at for vote in list_votes_held(tx, meeting))])
     counted_at = phases[Phase.VOTING] if tx.now < meeting.starts_at else counted_at
     is_published = minutes is not None and read_minutes_state(tx, minutes) is MinutesState.PUBLISHED

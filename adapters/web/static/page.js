@@ -12,6 +12,47 @@ addEventListener("submit", (event) => {
   else sent.set(event.target, Date.now());
 });
 
+// Typed text is not lost. The chair's desk has its own script for that.
+const isUnsent = ({ value, defaultValue, form }) =>
+  value !== defaultValue || (value && form.querySelector("[role=alert], [aria-invalid], textarea[autofocus]")); // refused
+const listUnsent = (within) => all("form:not(#desk) textarea, form#agenda input", within).filter(isUnsent);
+// The name begins with the reader, so that the next person in this tab does not get the text.
+const nameBox = ({ name, form }) => {
+  const keys = all("[name=form], input[name^=arg-]:not([name=arg-seen])", form).map(({ value }) => value);
+  return [document.body.dataset.reader, ...keys, name].join();
+};
+
+// Saving one box takes the others along, each with the version from which its writer began.
+const carry = (box) => {
+  if (!box.form.elements.form) return false;
+  try {
+    sessionStorage.setItem(nameBox(box), JSON.stringify([box.value, box.form.elements["arg-seen"]?.value]));
+    return true;
+  } catch {
+    return false;
+  }
+};
+try {
+  for (const box of all("form textarea")) {
+    const carried = JSON.parse(sessionStorage.getItem(nameBox(box)));
+    if (!carried) continue;
+    sessionStorage.removeItem(nameBox(box));
+    box.value = carried[0];
+    if (carried[1] && box.form.elements["arg-seen"]) box.form.elements["arg-seen"].value = carried[1];
+    box.closest("details")?.setAttribute("open", "");
+  }
+} catch {} // without storage, nothing was carried
+
+// Every other way to leave the page asks first.
+let submission;
+addEventListener("submit", (event) => (submission = event));
+addEventListener("beforeunload", (event) => {
+  const form = submission?.defaultPrevented ? null : submission?.target;
+  submission = null;
+  const others = listUnsent().filter((box) => box.form !== form);
+  if (others.length && !(form?.querySelector("textarea") && others.every(carry))) event.preventDefault();
+});
+
 // A text box takes only the words of a pasted link, so its address is added after them. Tables stay as they are.
 addEventListener("paste", (event) => {
   if (!event.target.matches?.("textarea:not([name=field-list])")) return;
@@ -66,7 +107,7 @@ const renew = async () => {
   show("#news", false);
   for (const part of live) {
     const now = page.getElementById(part.id);
-    if (!now || part.contains(document.activeElement)) show("#news", true);
+    if (!now || part.contains(document.activeElement) || listUnsent(part).length) show("#news", true);
     else if (now.textContent !== part.textContent) part.replaceChildren(...now.childNodes);
   }
 };

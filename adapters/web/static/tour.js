@@ -14,6 +14,14 @@ const reveal = () => {
   feed.scrollTop += Math.min(toEnd, marked.getBoundingClientRect().top - 12 - top);
 };
 
+// An unsent line is kept outside its window, because a form, a new message or a reload replaces the field.
+const LINE = ".say [name=text]";
+const nameDraft = (field) => `tour-${field.closest(".phone").id}`;
+const restoreDrafts = (within) => {
+  for (const field of all(LINE, within)) field.value = sessionStorage.getItem(nameDraft(field)) || field.value;
+};
+addEventListener("input", ({ target }) => target.matches(LINE) && sessionStorage.setItem(nameDraft(target), target.value));
+
 // Replaces only the parts that have changed, so that the others stay as they are.
 const draw = (page) => {
   const known = new Set(all(".feed li").map(({ id }) => id));
@@ -21,9 +29,13 @@ const draw = (page) => {
   for (const part of all("#steps, .show > *")) {
     const now = page.getElementById(part.id);
     if (describe(now) === describe(part)) continue;
-    for (const input of all(".say input[name=text]", now)) input.value = find(".say input[name=text]", part)?.value ?? "";
+    const typing = find(`${LINE}:focus`, part);
+    const selection = typing && [typing.selectionStart, typing.selectionEnd];
     for (const message of all(".feed li", now)) message.classList.toggle("new", !known.has(message.id));
     part.replaceWith(now);
+    restoreDrafts(now);
+    if (typing) find(LINE, now)?.focus({ preventScroll: true });
+    if (typing?.value) find(LINE, now)?.setSelectionRange(...selection);
     if (find("#marked", now)) reveal();
   }
 };
@@ -50,20 +62,30 @@ addEventListener("submit", async (event) => {
   if (event.defaultPrevented || address.includes("/as/") || /\bweb\b/.test(button.value)) return; // these leave the tour
   event.preventDefault();
   const body = new URLSearchParams(new FormData(form, button));
-  if (form.matches(".say")) form.reset();
-  else if (!form.closest(".phone")) scrollTo(0, 0);
+  const field = find(LINE, form);
+  const draft = field && nameDraft(field);
+  if (field) {
+    field.value = ""; // a second press has nothing to send
+    sessionStorage.removeItem(draft);
+    if (field.matches("input")) field.focus();
+  } else if (!form.closest(".phone")) scrollTo(0, 0);
+  if (field?.matches("textarea")) button.focus();
   find(".show").ariaBusy = "true";
+  let isSent = false;
   try {
     await load(address, { method: "POST", body });
+    isSent = true;
     await poll();
   } catch {
+    if (draft && !isSent) sessionStorage.setItem(draft, `${body.get("text")} ${sessionStorage.getItem(draft) ?? ""}`.trim());
     return location.reload();
   }
   find(".show").ariaBusy = null;
-  if (form.matches(".say:has(input[name=text])")) find(`#${body.get("program")} .say [name=text]`)?.focus();
-  else find("#marked")?.focus({ preventScroll: true });
+  if (find(`${LINE}:focus`)) return; // the next space would press the marked button
+  find("#marked")?.focus({ preventScroll: true });
   if (body.has("program")) find(".phone #marked")?.scrollIntoView({ block: "nearest" });
 });
 
 setInterval(() => document.hidden || poll().catch(() => {}), 1500);
+restoreDrafts(document);
 reveal();

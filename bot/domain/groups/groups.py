@@ -103,6 +103,10 @@ def can_be_joined(group: Group) -> bool:
     return group.kind in JOINABLE and group.state in ACTIVE_STATES
 
 
+def can_have_outputs(group: Group) -> bool:
+    return group.kind is not GroupKind.PLENARY and group.state in ACTIVE_STATES
+
+
 def require_active(group: Group, language: str) -> None:
     name = group.name_in(language)
     if group.state in WINDING_UP:

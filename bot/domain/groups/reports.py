@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import accumulate
 
 from bot.domain.groups.updates import ReportContent, ReportState, Update
 from bot.domain.links import check_link
@@ -24,6 +25,11 @@ SHORTEST_COPY = 20
 """Characters of the shortest line that two people do not both write by chance."""
 COPIED_WORDS = 8
 """The same for a part of a line, in words."""
+PRINTED_LINES = 3000
+"""Lines that all updates share in a briefing's file, about 55 pages. A PDF needs 1 MB of memory per page."""
+LINE_LENGTH = 90
+LINES_AROUND = 2
+"""For the day and the author of an update, and the gaps."""
 
 _WORD = re.compile(r"[^\W_]+")
 _DRAFTED_ITEM = re.compile(r"^(?:-|\d+\.) .* \(.+\)$", re.MULTILINE)
@@ -41,6 +47,26 @@ def check_links(text: str) -> tuple[str, ...]:
 def sort_by_need(reports: Iterable[Update]) -> list[Update]:
     """Reports of groups in trouble first and “nothing to report” last; otherwise the order stays."""
     return sorted(reports, key=lambda report: (report.state not in TROUBLED, report.is_nothing))
+
+
+def choose_printed(attached: Sequence[Sequence[Update]]) -> list[Sequence[Update]]:
+    """The first updates of each report that fit into `PRINTED_LINES` together.
+
+    Reports share the lines equally, and short ones leave their share to the others. Each keeps one update.
+    """
+    ends = [list(accumulate(map(_count_lines, updates))) for updates in attached]
+    printed = list(attached)
+    left = PRINTED_LINES
+    for done, at in enumerate(sorted(range(len(ends)), key=lambda at: ends[at][-1:])):
+        share = left // (len(ends) - done)
+        fitting = [end for end in ends[at] if end <= share] or ends[at][:1]
+        printed[at] = attached[at][: len(fitting)]
+        left -= max(fitting, default=0)
+    return printed
+
+
+def _count_lines(update: Update) -> int:
+    return LINES_AROUND + sum(len(line) // LINE_LENGTH + 1 for line in update.text.splitlines())
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,11 +6,10 @@ from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
-from itertools import pairwise
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import check_title
 
@@ -142,11 +141,7 @@ def check_minutes(words: str) -> int | None:
         return None
     minutes = read_number(words)
     if not 1 <= minutes <= LONGEST_ITEM:
-        raise Refusal(
-            "“{words}” is not a number of minutes.",
-            words=words,
-            remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST_ITEM),
-        )
+        raise Refusal("An item takes 1 to {limit} minutes, not “{words}”.", limit=LONGEST_ITEM, words=words)
     return minutes
 
 
@@ -263,9 +258,14 @@ def find_progress(items: Sequence[Item]) -> Progress:
     return Progress(items[place] if begun else None, next(ahead, None), done)
 
 
-def is_going_back(items: Sequence[Item], left: Item, begun: Item) -> bool:
-    """Whether the meeting returns to the item just before. The item that it leaves then comes again."""
-    return begun.begun_at is not None and (begun.id, left.id) in pairwise(item.id for item in items)
+def is_going_back(items: Sequence[Item], left: Item, begun: Item, *, was_visited: bool) -> bool:
+    """Whether the meeting goes to the item just before, or returns to an earlier one that it has visited.
+
+    It does not go back if it takes up an item that it has jumped over, further up on the agenda.
+    """
+    order = [item.id for item in items]
+    earlier = order[: order.index(left.id)]
+    return begun.id in (earlier if was_visited else earlier[-1:])
 
 
 def is_slip(item: Item, now: datetime) -> bool:

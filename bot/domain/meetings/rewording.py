@@ -71,6 +71,12 @@ def strikes_words(change: Change) -> bool:
     return bool(_count_words(change.drafted) - _count_words(change.own))
 
 
+def _adds_ordinary_words(change: Change) -> bool:
+    """Numbers and names read the same in every language, and other words need a translation."""
+    added = set(_WORD.findall(change.own)) - set(_WORD.findall(change.drafted))
+    return any(word.islower() for word in added)
+
+
 def _merge_words(change: Change, other: str) -> tuple[str, bool]:
     """`other` with the same change, and whether all of it had a place. Struck words go in any case."""
     base, own, tokens = map(_split_tokens, (change.drafted, change.own, other))
@@ -211,8 +217,12 @@ class _Carrier:
             return
         merged, fits = _merge_words(change, self.lines[place])
         is_translated = self.lines[place] not in self.foreign
-        if change.own in self.translations or (fits and is_translated):
-            self.lines[place] = self.translations.get(change.own, merged)
+        if change.own in self.translations:
+            self.lines[place] = self.translations[change.own]
+        elif fits and is_translated:
+            if merged != change.own and _adds_ordinary_words(change):
+                self.is_whole = False
+            self.lines[place] = merged
         elif strikes_words(change) or not is_translated:
             self.lines[place] = change.own
             self.foreign.append(change.own)

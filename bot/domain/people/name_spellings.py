@@ -18,7 +18,7 @@ from urllib.parse import unquote
 
 from bot.domain.meetings.search import fold_letters
 
-_SEAM = "\0"
+SEAM = "\0"
 """Joins the runs of a stored text, because a name may be bold only in part."""
 _ESCAPES = (
     r"\\{1,8}u(?:(?i:d[89ab][0-9a-f]{2})\\{1,8}u)?(?i:[0-9a-f]{4})|\\{1,8}[nrt]"
@@ -83,9 +83,9 @@ class Spellings:
             value if _CODE.fullmatch(value) and value not in self._addresses else self.replace(value, label)
             for value in before
         ]
-        runs = [at for at, string in enumerate(strings) if string[1] and _SEAM not in after[at]]
-        joined = self._replace_in_words(_SEAM.join(after[at] for at in runs), label)
-        for at, value in zip(runs, joined.split(_SEAM), strict=False):
+        runs = [at for at, string in enumerate(strings) if string[1] and SEAM not in after[at]]
+        joined = self._replace_in_words(SEAM.join(after[at] for at in runs), label)
+        for at, value in zip(runs, joined.split(SEAM), strict=False):
             after[at] = value
         for string, was, value in reversed(list(zip(strings, before, after, strict=True))):
             if value != was:
@@ -122,6 +122,35 @@ class Spellings:
             namesakes = (span for pattern in self._namesakes for span in outline.find_words(pattern))
             if not any(first < end and start < last for first, last in namesakes):
                 yield start, end
+
+
+class NameList:
+    """The full names of many people. The names of `others` stay, also if they contain one of these."""
+
+    def __init__(self, names: Iterable[str], others: Iterable[str]) -> None:
+        longest_first = sorted(filter(_is_full_name, names), key=lambda name: (-len(name), name))
+        words = {name: _list_words(_BRACKETS.sub("", name)) for name in longest_first}
+        self._clues = {name: max(own, key=len) for name, own in words.items() if own}
+        self._others = {name: _outline(name) for name in others}
+        self._spellings: dict[str, Spellings] = {}
+
+    def find(self, text: str) -> list[str]:
+        return [name for name in self._list_likely(text) if self._spell(name).is_in(text)]
+
+    def replace(self, text: str, label: str) -> str:
+        for name in self._list_likely(text):
+            text = self._spell(name).replace(text, label)
+        return text
+
+    def _list_likely(self, text: str) -> list[str]:
+        letters = _outline(text).replace("*", "").replace(SEAM, "")
+        return [name for name, clue in self._clues.items() if clue in letters] if letters else []
+
+    def _spell(self, name: str) -> Spellings:
+        if name not in self._spellings:
+            others = [other for other, outline in self._others.items() if self._clues[name] in outline]
+            self._spellings[name] = Spellings((name,), (), others)
+        return self._spellings[name]
 
 
 @dataclass(frozen=True, slots=True)
@@ -271,11 +300,11 @@ def _is_json(text: str) -> bool:
 def _write_label(label: str, spelt: str) -> str:
     """The label with the marks and breaks that were inside the name: “**Former** member”."""
     if "@" in spelt:
-        return label + _SEAM * spelt.count(_SEAM)
+        return label + SEAM * spelt.count(SEAM)
     kept: list[str] = []
     for unit in _UNIT.findall(spelt):
         outline = _outline(unit)
-        if unit in (_SEAM, "|", "\t"):
+        if unit in (SEAM, "|", "\t"):
             kept.append(unit)
         elif outline == " " and not (kept and _outline(kept[-1]) == " "):
             kept.append(" " if unit.isspace() and unit != "\n" else unit)
@@ -283,5 +312,5 @@ def _write_label(label: str, spelt: str) -> str:
             kept = kept[:-1] if kept[-1:] == [unit] else [*kept, unit]
     gap = "".join(kept)
     if gap != "_" and " " not in _outline(gap):
-        gap += "-" if "-" in spelt and _SEAM not in spelt else " "
+        gap += "-" if "-" in spelt and SEAM not in spelt else " "
     return label.replace(" ", gap, 1) if " " in label else label + gap.strip(" -")

@@ -49,7 +49,7 @@ def _list_mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iter
     elif life.is_to_be_renewed(tx.now):
         yield speech.say("Its mandate ends on {day}: it is time to renew it.", day=charter.end)
     if since := life.unreviewed_since(tx.now):
-        yield speech.say("Its review is late, since {at}.", at=since)
+        yield speech.say("Its review was due {at}.", at=since)
     if late := len(sort_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
         yield speech.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
     units = tx.memberships.count_represented(life.group.id)

@@ -72,7 +72,7 @@ def render_review_request(
         return None
     title = speech.words("A review is due: {group}", group=group)
     headline = speech.text(
-        "The review is late, since {at}. What is done, what is left, is the mandate still right?", at=due
+        "It is time to review the mandate. What is done, what is left, and is it still right?"
     )
     start = speech.button("Start the review", "review", group.slug, style=Style.PRIMARY)
     show = speech.button("Show the mandate", "mandate", group.slug)

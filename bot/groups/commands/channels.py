@@ -68,9 +68,8 @@ def follow(ctx: Context) -> Reply:
     reply = ctx.done(
         "This channel now follows a group",
         ctx.speech.text(
-            "Votes, results and updates of {group} appear here, in: {languages}.",
+            "This channel now gets {group}’s news, calls and votes.",
             group=Strong(group.name_in(ctx.language)),
-            languages=", ".join(languages),
         ),
         ctx.button("Stop showing it", "unfollow", group.slug),
     )

@@ -9,17 +9,8 @@ from functools import cached_property
 from bot.commands.params import list_own_groups
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import Action, can_be_allowed
-from bot.home.cards.guesses import (
-    ENDING,
-    OFFERS,
-    TELLING,
-    Offer,
-    ask_what_is_meant,
-    build_button,
-    list_lost,
-    list_offers,
-    offer_secretariat,
-)
+from bot.home.cards.guesses import ask_what_is_meant, build_button, list_lost, offer_secretariat
+from bot.home.cards.offers import ENDING, OFFERS, TELLING, Offer, list_offers
 from bot.home.listed_commands import is_in_use
 from bot.home.reading.particulars import Particulars
 from bot.reading.line import LONGEST_READ, Line

@@ -10,7 +10,7 @@ from bot.domain.backgrounds import About, Background, Paper
 from bot.domain.community import choose_name
 from bot.domain.elections.elections import Election
 from bot.domain.groups.groups import Group
-from bot.domain.groups.reports import TROUBLED
+from bot.domain.groups.reports import TROUBLED, choose_printed
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import ItemState, SourceKind
@@ -230,8 +230,13 @@ def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topi
     )
 
 
-def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str) -> Card:
-    """The briefing as a document. It may be sent on, so it has no link to take part."""
+def render_document(
+    tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str, *, is_file: bool = False
+) -> Card:
+    """The briefing as a document. It may be sent on, so it has no link to take part.
+
+    A file has the latest updates, and links to the others. A chat has all, because it may have no pages.
+    """
     briefing = collect_briefing(tx, meeting, speech, url)
     place = name_place(tx, meeting, speech)
     dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
@@ -249,18 +254,29 @@ def render_document(tx: Transaction, meeting: Meeting, zone: str, speech: Speech
         day = speech.day(to_local(at, zone).date())
         body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
         body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
-    body += _render_updates(tx, briefing.reports, speech)
+    body += _render_updates(tx, briefing.reports, speech, url, is_file=is_file)
     return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)
 
 
-def _render_updates(tx: Transaction, reports: Sequence[Topic], speech: Speech) -> Iterator[Element]:
+def _render_updates(
+    tx: Transaction, reports: Sequence[Topic], speech: Speech, url: str, *, is_file: bool
+) -> Iterator[Element]:
     """A document cannot fold them, so they come last."""
-    if any(report.updates for report in reports):
+    reports = [report for report in reports if report.updates]
+    attached = [report.updates for report in reports]
+    if reports:
         yield speech.text("Updates attached to the reports", Style.HEADING)
-    for report in reports:
-        if report.updates:
-            yield speech.paragraph(report.title, style=Style.SUBHEADING)
-            yield from render_attached(tx, report.updates, speech)
+    for report, printed in zip(reports, choose_printed(attached) if is_file else attached, strict=True):
+        yield speech.paragraph(report.title, style=Style.SUBHEADING)
+        if len(printed) < len(report.updates):
+            yield speech.text(
+                "This file has room for {shown} of {all} updates, newest first. {link}",
+                Style.MUTED,
+                shown=len(printed),
+                all=len(report.updates),
+                link=Link(speech.words("Read all"), url + report.path),
+            )
+        yield from render_attached(tx, printed, speech)
 
 
 def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Iterator[Element]:

@@ -10,9 +10,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
-from bot.domain.spelling import fold_text
 from bot.facts.decisions import list_discussion
 from bot.facts.hall import find_minuted_presences, list_marks_with_voters
+from bot.facts.meetings import find_named_chair
 from bot.meetings.cards.minutes_persons import keep_for_members, list_names
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
@@ -66,10 +66,8 @@ def _keep_chair(tx: Transaction, meeting: Meeting) -> Spans:
     """A member is stored by id, so that visitors can have the bytes that are hashed. A guest has no id."""
     if not meeting.chair:
         return ()
-    found = tx.people.find_by_name(meeting.chair)
-    named = [member for member in found if fold_text(member.name) == fold_text(meeting.chair)]
-    if len(named) == 1:
-        return (keep_for_members(named[0].id),)
+    if member := find_named_chair(tx, meeting):
+        return (keep_for_members(member.id),)
     return () if "@" in meeting.chair else (Person(meeting.chair),)
 
 

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.rewording import Wording, carry_correction
 from bot.meetings.cards.minutes_corrections import digest_text, list_lines
+from bot.meetings.cards.minutes_parts import TITLES
 from bot.meetings.cards.minutes_versions import Content
-from bot.views import Language
+from bot.phrases import Speech
+from bot.views import Button, Language, Style, Text
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +37,8 @@ def correct_part(
     marks = set(content.untranslated)
     untranslated = set(done.untranslated)
     left_out = set(done.left_out)
+    uncorrected = set(content.uncorrected) - {(part, language)}
+    catches_up = bool(foreign) or (part, language) in content.uncorrected
     for other in (card.language for card in content.parts[part] if card.language != language):
         if is_translation:
             left_out.add(other)
@@ -47,13 +51,61 @@ def correct_part(
             untranslated.add(other)
         if not carried.is_whole:
             left_out.add(other)
+        if text is None and (part, other) not in corrected.corrections:
+            uncorrected.discard((part, other))
+        elif not carried.is_whole and not catches_up:
+            uncorrected.add((part, other))
     present = {
         (code, digest_text(line))
         for (_, code), own in corrected.corrections.items()
         for line in own.splitlines()
     }
-    corrected = replace(corrected, untranslated=frozenset(marks & present))
+    corrected = replace(
+        corrected, untranslated=frozenset(marks & present), uncorrected=frozenset(uncorrected)
+    )
     return Corrected(corrected, frozenset(untranslated), frozenset(left_out))
+
+
+def render_uncorrected(content: Content, speech: Speech) -> list[Text]:
+    """One line for each part that still needs a correction in some languages."""
+    lines = []
+    for part in sorted({part for part, _ in content.uncorrected}):
+        codes = sorted(code for which, code in content.uncorrected if which is part)
+        line = speech.text(
+            "“{part}” still needs your correction in: {languages}.",
+            Style.NOTICE,
+            part=speech.words(TITLES[part]),
+            languages=", ".join(speech.name("language", code) for code in codes),
+        )
+        lines.append(line)
+    return lines
+
+
+def build_translation_buttons(
+    meeting_id: int, parts: Iterable[tuple[Part, Language]], speech: Speech
+) -> list[Button]:
+    """One button for each language, which opens the first of these parts in it."""
+    first = {code: part for part, code in sorted(parts, reverse=True)}
+    return [
+        speech.button(
+            "Correct: {name}",
+            "correct",
+            str(meeting_id),
+            part.value,
+            code,
+            name=speech.name("language", code),
+        )
+        for code, part in reversed(first.items())
+    ]
+
+
+def list_corrected_lines(content: Content, part: Part) -> list[str]:
+    """The new wording that the other languages lack."""
+    done = (code for which, code in content.corrections if which is part)
+    wordings = [
+        _read_wording(content, part, code) for code in done if (part, code) not in content.uncorrected
+    ]
+    return [line for wording in wordings[:1] for line in wording.present if line not in wording.drafted]
 
 
 def _read_wording(content: Content, part: Part, language: Language) -> Wording:

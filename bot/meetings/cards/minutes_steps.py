@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
+from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import Vote
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import list_minutes_calls, read_minutes_state
-from bot.facts.votes import is_ready_to_certify
+from bot.facts.routine import waits_for_certifier, will_plenary_take
+from bot.facts.votes import find_call
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Button, Card, Spans, Style
+from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
 
 
@@ -26,22 +29,22 @@ class NextStep:
     title: str
     text: Spans
     button: Button | None = None
+    is_routine: bool = False
+    """Plenary takes the step; the button is for somebody who does not want to wait"""
+    fails_at: datetime | None = None
+    """when the minutes are not agreed, if an objection is still left"""
 
 
 def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
     """None before the meeting, and once its minutes are published."""
     minutes = tx.minutes.get(meeting.id)
-    number = str(meeting.id)
     if tx.now < meeting.starts_at or meeting.dropped_at or (minutes and minutes.number):
         return None
     if minutes is None:
-        draft = speech.button("Write the draft", "note", number, MinutesStep.DRAFT.value)
-        return NextStep(speech.words("Write the minutes"), speech.say("I draft them from the facts."), draft)
+        return _build_drafting_step(tx, meeting, speech)
     obstacle = facts.find_obstacle(tx, minutes)
     if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
-        publish = speech.button("Publish", "note", number, MinutesStep.PUBLISH.value)
-        advice = speech.say("They are agreed. Once published, they can no longer change.")
-        return NextStep(speech.words("Publish the minutes"), advice, publish)
+        return _build_publishing_step(tx, meeting, speech)
     if obstacle.vote:
         return _find_step_of_vote(tx, obstacle.vote, speech)
     if obstacle.wait is facts.Wait.NEW_VERSION:
@@ -50,13 +53,42 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
             if facts.has_changed_result(tx, minutes)
             else speech.words("A decision or a note has changed")
         )
-        again = speech.button("Draft it again", "note", number, MinutesStep.DRAFT.value)
+        again = speech.button("Draft it again", "note", str(meeting.id), MinutesStep.DRAFT.value)
         return NextStep(title, speech.say("The minutes need a new version."), again)
     if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
         return _find_step_of_draft(tx, meeting, speech)
-    call = list_minutes_calls(tx, minutes)[-1]
-    ends = consensus.say_call_end(tx, call, speech) if call.id in minutes.calls else ()
-    return NextStep(speech.words("The minutes are sent round"), ends or (questions.name_vote(call, speech),))
+    return _find_step_of_call(tx, minutes, speech)
+
+
+def _find_step_of_call(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
+    vote = list_minutes_calls(tx, minutes)[-1]
+    title = speech.words("The minutes are sent round")
+    if vote.id not in minutes.calls:
+        return NextStep(title, (questions.name_vote(vote, speech),))
+    call = find_call(tx, vote)
+    if not call.objections:
+        return NextStep(
+            title, speech.say("They are agreed unless somebody objects by {at}.", at=call.ends_at)
+        )
+    texts = (*consensus.render_objections(tx, vote, speech), consensus.render_stopped_clock(call, speech))
+    about = join_sentences(*(text.spans for text in texts))
+    return NextStep(speech.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
+
+
+def _build_drafting_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+    draft = speech.button("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+    advice = speech.say("I draft them from the facts.")
+    is_routine = will_plenary_take(tx, Routine.DRAFT, meeting.id)
+    return NextStep(speech.words("Write the minutes"), advice, draft, is_routine)
+
+
+def _build_publishing_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+    publish = speech.button("Publish", "note", str(meeting.id), MinutesStep.PUBLISH.value)
+    if will_plenary_take(tx, Routine.PUBLISH, meeting.id):
+        advice = speech.say("They are agreed. I publish them after a day’s notice, or you can do it now.")
+        return NextStep(speech.words("I publish the minutes"), advice, publish, is_routine=True)
+    advice = speech.say("They are agreed. Once published, they can no longer change.")
+    return NextStep(speech.words("Publish the minutes"), advice, publish)
 
 
 def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
@@ -66,7 +98,7 @@ def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
         )
         return NextStep(speech.words("A vote is still open"), closes)
     waits = speech.say("The minutes wait until vote {number} is final.", number=vote.id)
-    if is_ready_to_certify(tx, vote):
+    if waits_for_certifier(tx, vote):
         certify = speech.button("Make it final", "certify", str(vote.id))
         return NextStep(speech.words("Make vote {number} final", number=vote.id), waits, certify)
     return NextStep(speech.words("A result is not final yet"), waits)
@@ -74,7 +106,7 @@ def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
 
 def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
     for vote in facts.list_minuted_votes(tx, meeting):
-        if is_ready_to_certify(tx, vote):
+        if waits_for_certifier(tx, vote):
             then = speech.say("Then you can send the minutes round.")
             return NextStep(
                 speech.words("Make vote {number} final", number=vote.id),
@@ -96,7 +128,7 @@ def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> lis
     if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
         buttons.append(speech.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
     if step and step.button:
-        buttons.append(replace(step.button, style=Style.PRIMARY))
+        buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
     elif state is MinutesState.CIRCULATED:
         buttons.append(speech.button("Draft it again", "note", meeting, MinutesStep.DRAFT.value))
     return buttons

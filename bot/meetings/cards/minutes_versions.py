@@ -6,7 +6,6 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot import requests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.meetings.rewording import Change, follow_facts, list_displaced, strikes_words
@@ -17,6 +16,7 @@ from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import render_outcomes
 from bot.phrases import Speech
 from bot.ports import Transaction
+from bot.reply_json import from_json, to_json
 from bot.views import Card, Language, Text
 
 Corrections = Mapping[tuple[Part, Language], str]
@@ -38,19 +38,27 @@ class Content:
     entries: Sequence[str] | None = None
     untranslated: frozenset[tuple[Language, str]] = frozenset()
     """the digests of lines that a correction in another language has put here"""
+    uncorrected: frozenset[tuple[Part, Language]] = frozenset()
+    """the parts that lack a correction, because it was made in another language and needs a translation"""
+    typed_names: Sequence[str] | None = None
+    """the names that the public edition hides. None if it hides no name and no mail address"""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
-            "parts": {part: requests.to_json(tuple(cards)) for part, cards in self.parts.items()},
+            "parts": {part: to_json(tuple(cards)) for part, cards in self.parts.items()},
             "corrections": [[*key, text] for key, text in sorted(self.corrections.items())],
         }
         if self.outcomes:
-            outcomes = {card.language: requests.to_json(card) for card in self.outcomes}
+            outcomes = {card.language: to_json(card) for card in self.outcomes}
             stored |= {"outcomes": outcomes, "results": self.results}
         if self.entries is not None:
             stored["entries"] = self.entries
         if self.untranslated:
             stored["untranslated"] = sorted(map(list, self.untranslated))
+        if self.uncorrected:
+            stored["uncorrected"] = sorted(map(list, self.uncorrected))
+        if self.typed_names is not None:
+            stored["typed_names"] = self.typed_names
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -64,9 +72,9 @@ class Content:
         return [(which, card) for which, card in parts if card.body]
 
     @property
-    def has_struck_words(self) -> bool:
-        """Whether the drafted text has words that a correction has taken out."""
-        return any(
+    def hides_words(self) -> bool:
+        """Whether the stored text has typed names, or words that a correction has taken out."""
+        return self.typed_names is not None or any(
             strikes_words(Change(write_part(self.find_drafted(*key)), text))
             for key, text in self.corrections.items()
         )
@@ -94,13 +102,15 @@ def _choose_card(cards: Sequence[Card], language: Language) -> Card:
 def read_content(content: str) -> Content:
     stored = json.loads(content)
     return Content(
-        {Part(part): requests.from_json(cards) for part, cards in stored["parts"].items()},
+        {Part(part): from_json(cards) for part, cards in stored["parts"].items()},
         {(Part(part), language): text for part, language, text in stored["corrections"]},
-        tuple(map(requests.from_json, stored.get("outcomes", {}).values())),
+        tuple(map(from_json, stored.get("outcomes", {}).values())),
         stored.get("results"),
         stored.get("overturns"),
         stored.get("entries"),
         frozenset((language, digest) for language, digest in stored.get("untranslated", ())),
+        frozenset((Part(part), language) for part, language in stored.get("uncorrected", ())),
+        stored.get("typed_names"),
     )
 
 
@@ -123,7 +133,14 @@ def draft_content(
         corrections |= _follow_facts(before, content, language)
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
     overturns = minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else before.overturns
-    return replace(content, corrections=corrections, overturns=overturns, untranslated=before.untranslated)
+    return replace(
+        content,
+        corrections=corrections,
+        overturns=overturns,
+        untranslated=before.untranslated,
+        uncorrected=before.uncorrected,
+        typed_names=before.typed_names,
+    )
 
 
 def _follow_facts(before: Content, drafted: Content, language: Language) -> Corrections:

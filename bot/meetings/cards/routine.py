@@ -10,6 +10,7 @@ from bot.domain.votes.votes import Result, Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import is_announced
 from bot.facts.votes import read_vote
+from bot.meetings.cards.minutes import link_public_edition
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Text
@@ -68,7 +69,7 @@ def render_results_over(
 
 
 def render_publish_notice(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, url: str
 ) -> Card | None:
     if not is_announced(tx, Routine.PUBLISH, prompt.subject_id):
         return None
@@ -78,6 +79,7 @@ def render_publish_notice(
             "Tomorrow I publish the minutes: {meeting}", meeting=read_meeting(tx, prompt.subject_id)
         ),
         speech.text("They are agreed. Once published, they can no longer change."),
+        link_public_edition(prompt.subject_id, speech, url),
         speech.button("Wait for me", "hold-step", Routine.PUBLISH.value, number),
         speech.button("Read the minutes", "note", number),
     )

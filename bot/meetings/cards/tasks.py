@@ -9,14 +9,20 @@ from datetime import datetime
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
-from bot.domain.meetings.minutes import MinutesStep
 from bot.domain.meetings.routine import Routine
 from bot.domain.prompts.desk import AGENDA_CHECK, MANDATE_NOTICE, NEAR, Need
+from bot.domain.votes.votes import Vote
 from bot.facts.agenda import list_agenda_items, waits_for_meeting
-from bot.facts.meetings import find_phases, find_report_deadline, is_asked_for, is_next_meeting
+from bot.facts.meetings import (
+    find_named_chair,
+    find_phases,
+    find_report_deadline,
+    is_asked_for,
+    is_next_meeting,
+)
 from bot.facts.missing import Missing, find_missing
 from bot.facts.people import name_own_organisation
-from bot.facts.routine import will_plenary_take
+from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.tasks import Task, join_names
 from bot.meetings.cards import agenda
 from bot.meetings.cards.minutes import name_minutes
@@ -28,7 +34,6 @@ from bot.votes.cards.questions import say_numbered_question
 
 MOST_PROPOSALS = 5
 """Proposals that are tasks of their own. The others share one."""
-_ROUTINES = {MinutesStep.DRAFT.value: Routine.DRAFT, MinutesStep.PUBLISH.value: Routine.PUBLISH}
 
 
 def list_meeting_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
@@ -145,7 +150,7 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, speech:
 def _list_votes_to_open(
     tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech
 ) -> Iterator[Task]:
-    by_hand = (vote for vote in missing.motions if not will_plenary_take(tx, Routine.OPEN, vote.id))
+    by_hand = (vote for vote in missing.motions if _needs_opener(tx, vote, meeting))
     due = [vote for vote in by_hand if not waits_for_meeting(tx, vote, meeting)]
     if not due:
         return
@@ -153,6 +158,14 @@ def _list_votes_to_open(
     questions = join_names([plain(say_numbered_question(vote, speech)) for vote in due], speech, 2)
     see = speech.button("See the vote", "drafts", str(due[0].id))
     yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
+
+
+def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
+    """Where Plenary opens accepted votes, a proposed one only needs to be accepted."""
+    item = find_vote_item(list_agenda_items(tx, meeting), vote)
+    if tx.community.runs_itself and item and item.is_waiting:
+        return False
+    return not will_plenary_take(tx, Routine.OPEN, vote.id)
 
 
 def _list_ending_mandates(
@@ -181,6 +194,11 @@ def _list_arrangements(tx: Transaction, meeting: Meeting, speech: Speech) -> Ite
         title = speech.words("There is no link to take part online")
         add = speech.button("Add the link", "meeting", number, "link")
         yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
+    chair = find_named_chair(tx, meeting) if meeting.starts_at - NEAR <= tx.now else None
+    if chair and chair.is_in_community and not chair.community_roles:
+        title = speech.words("{person} chairs the meeting, but cannot lead it here yet", person=chair.name)
+        appoint = speech.button("Give the office", "office", f"#{chair.id}", "as", "chair")
+        yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(appoint,))
     if closes_at - AGENDA_CHECK < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
         preview = speech.button("Preview the briefing", "web", f"meetings/{number}/briefing")
         close = speech.button("Close the agenda", "freeze", number)
@@ -205,12 +223,14 @@ def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
     """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
     step = find_next_step(tx, meeting, speech)
-    if step is None or step.button is None or step.button.command == "certify":
-        return
-    routine = _ROUTINES.get(step.button.args[-1])
-    if routine and will_plenary_take(tx, routine, meeting.id):
+    if step is None or step.is_routine:
         return
     name = speech.words("{note}: {meeting}", note=name_minutes(tx, speech), meeting=meeting)
+    about = (name, ". ", *step.text)
     read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
-    buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
-    yield Task(Need.MINUTES, step.title, (name, ". ", *step.text), buttons=buttons)
+    if step.fails_at:
+        correct = speech.button("Correct it", "correct", str(meeting.id))
+        yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
+    elif step.button and step.button.command != "certify":
+        buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
+        yield Task(Need.MINUTES, step.title, about, buttons=buttons)

@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import list_agenda_items
+from bot.facts.agenda import choose_editing_right, list_agenda_items
 from bot.meetings.agenda import keep_in_sessions, place_items
 from bot.meetings.agenda_edits import NewItem, Row, read_edits, read_rows
 from bot.meetings.commands.item_form import rename_item
@@ -29,6 +29,7 @@ MOST_ITEMS = 200
 @router.command(
     "save-agenda",
     Action.ADMINISTER,
+    Action.DECIDE,
     hidden=True,
     summary="Save the agenda",
     example="save-agenda 1",
@@ -37,6 +38,7 @@ MOST_ITEMS = 200
 def save_agenda(ctx: Context) -> Reply:
     """Saves the inputs that were touched, adds the new rows, and then moves an item if that was asked for."""
     meeting = find_meeting(ctx)
+    ctx.authorise(choose_editing_right(meeting, ctx.now))
     fields = ctx.request.args.fields
     if not can_be_edited(meeting, ctx.now):
         raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")

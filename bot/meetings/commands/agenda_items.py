@@ -14,16 +14,18 @@ from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import can_handle, list_agenda_items, settle_item
+from bot.facts.agenda import can_edit_agenda, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.routine import wake_routine
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
+from bot.meetings.routine import open_at_item
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Text
@@ -115,7 +117,7 @@ def add_item(
         if (item.title, item.member_id, item.group_id) == fields:
             return item
     item = ctx.tx.agenda.propose(meeting.id, title, kind, *fields[1:], minutes)
-    if ctx.may_run(item.group_id):
+    if ctx.may_run(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         item = ctx.tx.agenda.change(item.id, state=rules.ItemState.ACCEPTED.value)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     slug = group.slug if group else ""
@@ -137,7 +139,7 @@ def _find_meeting(ctx: Context) -> Meeting:
     meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.next())
     if not meeting.is_ahead(ctx.now):
         raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
-    if not ctx.is_allowed(Action.ADMINISTER):
+    if not can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         refuse_closed(ctx, meeting)
     return meeting
 
@@ -258,12 +260,13 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
     items = list_agenda_items(ctx.tx, meeting)
     before = rules.find_progress(items).now
     if before is None or before.id != item.id:
-        if before and (rules.is_slip(before, ctx.now) or rules.is_going_back(items, before, item)):
+        if before and _comes_again(ctx, meeting, items, before, item):
             ctx.tx.agenda.change(before.id, begun_at=None)
         ctx.tx.agenda.change(item.id, begun_at=ctx.now)
         wake_routine(ctx.tx)
         ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
         ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
+        open_at_item(ctx.tx, item, ctx.seals)
     return ctx.done(
         "Now in the room",
         *cards.render_progress(ctx.tx, meeting, ctx.speech),
@@ -271,6 +274,18 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
         ctx.button("Record a decision", "decide", str(meeting.id)),
         ctx.button("See agenda", "agenda", str(meeting.id)),
     )
+
+
+def _comes_again(
+    ctx: Context, meeting: Meeting, items: Sequence[rules.Item], left: rules.Item, begun: rules.Item
+) -> bool:
+    """Whether the item that the meeting leaves is not finished."""
+    if rules.is_slip(left, ctx.now):
+        return True
+    # Only the log remembers an item that was left within a minute.
+    starts = ctx.tx.log.list_since("item-begun", meeting.starts_at - EARLY)
+    was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
+    return rules.is_going_back(items, left, begun, was_visited=was_visited)
 
 
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
@@ -282,8 +297,10 @@ def confirm_change(ctx: Context, item: rules.Item) -> Reply:
 def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
     """An item that the reader may change, with its meeting."""
     item, meeting = _find_with_meeting(ctx, number, None)
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
-    if not can_handle(ctx.tx, ctx.actor, item):
+    if can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
+        ctx.authorise(Action.DECIDE)
+    else:
+        ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
         refuse_closed(ctx, meeting)
     return item, meeting
 

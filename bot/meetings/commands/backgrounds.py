@@ -18,7 +18,7 @@ from bot.domain.refusal import NotAllowed, Refusal, name_parameter
 from bot.domain.spelling import read_number
 from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
-from bot.facts.agenda import can_describe, list_agenda_items, locate_background
+from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.meetings.cards import agenda
@@ -33,7 +33,14 @@ from bot.votes.lookup import authorise_vote, find_visible_vote
 
 router = Router()
 
-ACTIONS = (Action.TAKE_PART, Action.RUN_GROUP, Action.ADMINISTER, *MAY_DRAFT.values(), *MAY_OPEN.values())
+ACTIONS = (
+    Action.TAKE_PART,
+    Action.RUN_GROUP,
+    Action.ADMINISTER,
+    Action.DECIDE,
+    *MAY_DRAFT.values(),
+    *MAY_OPEN.values(),
+)
 SAVE = "save"
 """The field of the form that replaces text and papers, also with nothing."""
 
@@ -142,11 +149,14 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
     about, subject_id = locate_background(item)
     if about is About.VOTE:
         return _check_vote(ctx, read_vote(ctx.tx, subject_id))
-    if item.member_id == ctx.member.id and not ctx.is_allowed(Action.ADMINISTER):
+    is_editor = can_edit_agenda(ctx.tx, ctx.actor, item.meeting_id)
+    if is_editor:
+        ctx.authorise(Action.DECIDE)
+    elif item.member_id == ctx.member.id:
         ctx.authorise(Action.TAKE_PART)
     else:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
-    if not ctx.is_allowed(Action.ADMINISTER):
+    if not is_editor:
         refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
     return about, subject_id, agenda.name_item(ctx.tx, item, ctx.speech)
 

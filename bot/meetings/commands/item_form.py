@@ -53,6 +53,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "time-item",
     Action.SEE,
     Action.RUN_GROUP,
+    Action.DECIDE,
     hidden=True,
     summary="Change an item",
     example="time-item 1 lasts 20",

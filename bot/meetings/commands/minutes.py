@@ -33,6 +33,7 @@ from bot.facts.minutes import (
 )
 from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards import minutes as cards
+from bot.meetings.cards.minutes_languages import render_uncorrected
 from bot.meetings.cards.minutes_steps import build_step_buttons, find_next_step
 from bot.meetings.cards.minutes_versions import draft_content, read_content
 from bot.meetings.meeting_choice import find_meeting
@@ -273,13 +274,16 @@ def _circulate(ctx: Context) -> Reply:
             "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
             length=profile.window,
         ),
+        *render_uncorrected(read_content(draft.latest.content), ctx.speech),
+        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
         yes=ctx.speech.words("Send them round"),
     )
     return _show_minutes(
         ctx,
         replace(draft, calls=(*draft.calls, call.id)),
         ctx.speech.text(
-            "Sent round: agreed {at} unless somebody objects. I have told all voters.", at=opened.closes_at
+            "Sent round to all voters. The minutes are agreed unless somebody objects by {at}.",
+            at=opened.closes_at,
         ),
     )
 
@@ -326,6 +330,7 @@ def _publish(ctx: Context) -> Reply:
             )
             for vote in pending
         ),
+        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
         yes=ctx.speech.words("Publish the minutes"),
     )
     return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))

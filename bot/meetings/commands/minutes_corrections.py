@@ -28,7 +28,13 @@ from bot.meetings.cards.minutes_corrections import (
     tidy_lines,
     write_part,
 )
-from bot.meetings.cards.minutes_languages import Corrected, correct_part
+from bot.meetings.cards.minutes_languages import (
+    Corrected,
+    build_translation_buttons,
+    correct_part,
+    list_corrected_lines,
+    render_uncorrected,
+)
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
 from bot.meetings.jobs import open_job_form
@@ -154,14 +160,21 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         Paragraph(name, card.title, values[name], optional=True, limit=_find_limit(write_part(card)))
         for name, card in cards.items()
     )
-    return _build_boxes_form(ctx, minutes, {**values, "language": language}, boxes)
+    shown = {**values, "language": language}
+    part = _read_part(ctx)
+    if part is None or (part, language) not in content.uncorrected:
+        return _build_boxes_form(ctx, minutes, shown, boxes)
+    form = _build_boxes_form(ctx, minutes, {_ONLY.name: _YES, **shown}, boxes)
+    wording = ctx.speech.excerpt(" ".join(list_corrected_lines(content, part)), GROWTH)
+    model = [ctx.speech.text("The correction to translate: {text}", text=wording)] if wording else []
+    return replace(form, intro=(*model, *form.intro))
 
 
 def _build_boxes_form(
     ctx: Context, minutes: Minutes, values: Mapping[str, str], boxes: Sequence[Paragraph]
 ) -> Form:
     intro: list[Element] = [
-        ctx.muted("Tables stay. Name organisations, not people. “-” restores the draft."),
+        ctx.muted("This changes the text, not the tables. To undo your corrections, write only “-”."),
         link_minutes(minutes.meeting_id, ctx.speech, ctx.url),
     ]
     if read_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
@@ -306,6 +319,7 @@ def _save_corrections(
             *minutes_persons.name_persons(ctx.tx, card.body),
         ]
     others = {code: name for code, name in list_languages(ctx) if code != language}
+    touched = ((min(changes), code) for code in done.untranslated | done.left_out)
     number = str(minutes.meeting_id)
     return ctx.done(
         "Corrected",
@@ -313,12 +327,9 @@ def _save_corrections(
         *new_text,
         _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
         *_say_other_languages(ctx, before, done, others),
+        *render_uncorrected(content, ctx.speech),
         ctx.button("Read it", "note", number),
-        *(
-            ctx.button("Correct: {name}", "correct", number, min(changes).value, code, name=name)
-            for code, name in others.items()
-            if code in done.untranslated | done.left_out
-        ),
+        *build_translation_buttons(minutes.meeting_id, {*touched, *content.uncorrected}, ctx.speech),
     )
 
 

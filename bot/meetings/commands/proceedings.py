@@ -24,11 +24,13 @@ from bot.domain.text_limits import check_text
 from bot.facts.agenda import list_agenda_items
 from bot.facts.hall import find_hands_profile
 from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.proceedings import list_times_of_work
 from bot.meetings.cards.agenda import name_item
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
 from bot.meetings.commands.agenda_items import find_item
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting
+from bot.meetings.minutes import follow_changed_entry
 from bot.meetings.rescheduling import announce_changes, follow_sessions
 from bot.requests import Reply
 from bot.views import Form, Strong
@@ -93,6 +95,7 @@ def _store_notes(ctx: Context, item: Item, notes: Entry | None, text: str) -> No
         ctx.tx.decisions.correct(notes.id, text, ctx.member.id)
         ctx.log("discussion-corrected", Key.DECISION.of(notes.id), number=notes.reference)
     ctx.tx.decisions.save_notes(notes.id, text)
+    follow_changed_entry(ctx.tx, item.meeting_id)
 
 
 @router.command(
@@ -107,7 +110,8 @@ def _store_notes(ctx: Context, item: Item, notes: Entry | None, text: str) -> No
 )
 def record_item_decision(ctx: Context) -> Reply:
     item = _find_item(ctx)
-    return decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
+    shown = decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
+    return shown if ctx.in_chat else ctx.done("The decision is recorded")  # the desk shows its text
 
 
 @router.command(
@@ -193,8 +197,10 @@ def end_meeting(ctx: Context) -> Reply:
 def _adjourn(ctx: Context, meeting: Meeting) -> None:
     if ctx.now <= meeting.starts_at:
         raise Refusal("{meeting} has not begun yet.", meeting=meeting)
+    items = list_agenda_items(ctx.tx, meeting)
+    _note_early_start(ctx, meeting)
     sessions = ctx.tx.sessions.of_meeting(meeting.id)
-    _fix_order(ctx, meeting, [session.id for session in sessions if session.starts_at < ctx.now])
+    _fix_order(ctx, items, [session.id for session in sessions if session.starts_at < ctx.now])
     later = [(number, session) for number, session in enumerate(sessions, 1) if session.starts_at >= ctx.now]
     for session in sessions:
         if session.starts_at < ctx.now < session.ends_at:
@@ -215,9 +221,21 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     )
 
 
-def _fix_order(ctx: Context, meeting: Meeting, held: Sequence[int]) -> None:
+def _note_early_start(ctx: Context, meeting: Meeting) -> None:
+    """A session in whose check-in the room has already worked counts as held, from then on."""
+    sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    coming = next((session for session in sessions if session.starts_at >= ctx.now), None)
+    if coming is None:
+        return
+    free_from = max(session.ends_at for session in sessions if session.starts_at < ctx.now)
+    times = [at for at in list_times_of_work(ctx.tx, meeting) if coming.admits(at) and at > free_from]
+    if times:
+        starts_at = min(*times, ctx.now - timedelta(minutes=1))  # a session cannot be empty
+        ctx.tx.sessions.change(coming, replace(coming.sitting, starts_at=starts_at))
+
+
+def _fix_order(ctx: Context, items: Sequence[Item], held: Sequence[int]) -> None:
     """Keeps each item's number. The items of cancelled sessions end the last session that was `held`."""
-    items = list_agenda_items(ctx.tx, meeting)
     ctx.tx.agenda.set_order([item.id for item in items])
     for item in items:
         ctx.tx.agenda.change(item.id, session_id=item.session_id if item.session_id in held else held[-1])

@@ -7,7 +7,6 @@ from functools import partial
 
 from bot.domain.groups.mandates import EXPIRES_SOON
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member, Unreachable
 from bot.domain.prompts.desk import CLOSING_SOON, LONG, NEAR, Need, rank_need
 from bot.domain.tools.tokens import SHOWN
@@ -18,10 +17,9 @@ from bot.facts.groups import list_outdated_groups
 from bot.facts.meetings import read_meeting
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_member
-from bot.facts.routine import will_plenary_take
+from bot.facts.routine import waits_for_certifier
 from bot.facts.tasks import Task, join_names
 from bot.facts.to_do import has_owner
-from bot.facts.votes import is_ready_to_certify
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, unreachable, workspaces
 from bot.people.unreachable import list_unreached
@@ -178,8 +176,7 @@ def _build_inviting_task(tx: Transaction, absent: Sequence[Member], speech: Spee
 def _list_results(tx: Transaction, speech: Speech) -> Iterator[Task]:
     """Results that can no longer be challenged, and that Plenary does not make final itself."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
-    certifiable = (vote for vote in closed if is_ready_to_certify(tx, vote))
-    ready = [vote for vote in certifiable if not will_plenary_take(tx, Routine.FINAL, vote.id)]
+    ready = [vote for vote in reversed(closed) if waits_for_certifier(tx, vote)]
     for meeting_id, votes in _group_by_meeting(ready).items():
         line = speech.count_words("{count} result to make final", "{count} results to make final", len(votes))
         certify = speech.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)

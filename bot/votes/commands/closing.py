@@ -14,8 +14,9 @@ from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_a
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import LIVE_STATES, OPEN_AT_LEAST, Vote, VoteState, may_close_early
 from bot.facts.agenda import suggest_items
-from bot.facts.hall import count_silent, is_complete, is_show_of_hands
+from bot.facts.hall import is_show_of_hands
 from bot.facts.prompts import renew_requests
+from bot.facts.shows_of_hands import count_awaited, is_answered
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -45,17 +46,17 @@ REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can 
     submit="Close the vote",
 )
 def close(ctx: Context) -> Reply:
-    """Closes a vote early. This needs all ballots and, except for a show of hands, 72 hours."""
+    """Closes a vote early. A show of hands needs the room's ballots; other votes need all, and 72 hours."""
     vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
     if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
         raise Refusal("Vote {number} is not open.", number=vote.id)
     delegated, voted = _list_delegated_units(ctx.tx, vote)
     if is_show_of_hands(ctx.tx, vote):
-        if not is_complete(ctx.tx, vote):
+        if not is_answered(ctx.tx, vote):
             raise Refusal(
-                "Vote {number} can close once everybody has voted. Missing: {count}.",
+                "Vote {number} can close once the room has voted. Missing: {count}.",
                 number=vote.id,
-                count=count_silent(ctx.tx, vote),
+                count=count_awaited(ctx.tx, vote),
             )
     elif not may_close_early(vote, delegated, voted, ctx.now):
         raise _build_too_early_refusal(vote, len(delegated - voted))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from html import unescape
 from pathlib import Path
 
@@ -23,11 +24,13 @@ def press(page: Page, button: Locator) -> None:
 
 
 @pytest.mark.parametrize(
-    ("width", "language", "has_scripts", "news", "endorsed"),
+    ("width", "language", "has_scripts", "news", "reply", "endorsed"),
     [
-        pytest.param(1280, "en", True, "a course in Goma", "Endorsed", marks=pytest.mark.lab),
-        (360, "fr", True, "un cours à Goma", "Approuvé"),
-        pytest.param(360, "es", False, "un curso en Goma", "Respaldado", marks=pytest.mark.lab),
+        pytest.param(1280, "en", True, "a course in Goma", "two trainers", "Endorsed", marks=pytest.mark.lab),
+        (360, "fr", True, "un cours à Goma", "deux formateurs", "Approuvé"),
+        pytest.param(
+            360, "es", False, "un curso en Goma", "dos formadores", "Respaldado", marks=pytest.mark.lab
+        ),
     ],
 )
 @pytest.mark.timeout(600)
@@ -39,6 +42,7 @@ def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
     language: str,
     has_scripts: bool,
     news: str,
+    reply: str,
     endorsed: str,
 ) -> None:
     size = {"width": width, "height": 800}
@@ -54,9 +58,12 @@ def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
             assert all(tops[pane] == min(tops.values()) for pane in tops if pane.locator("#marked").count())
             press(page, marked)
             presses += 1
-            assert presses <= 12
+            assert presses <= 14
             if presses == 2:
                 expect(slack).to_contain_text(news)
+            if presses == 4:
+                expect(teams).to_contain_text(reply)
+                expect(page.locator("#step h2")).to_contain_text(re.compile("Slack.+Teams"))
             if "/briefing" in page.url:
                 assert not (has_scripts and loads[1:-1]), "the page has reloaded"
                 expect(page.locator("main")).to_contain_text(news)
@@ -64,6 +71,7 @@ def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
                 page.wait_for_selector(".show")
 
         page.screenshot(path=tmp_path / "end.png")
+        expect(page.locator("#step")).to_contain_text("plenary setup")
         assert demo.run(lambda tx: tx.ballots.turnout(3)).cast == 9
         for pane in (slack, teams):
             expect(pane.locator("li").last).to_contain_text(endorsed)
@@ -84,6 +92,52 @@ def test_an_open_page_shows_what_somebody_else_does(demo: Website, chromium: Bro
 
         expect(page.locator("#teams")).to_contain_text("The French course is ready.")
         expect(page.locator("#teams .say [name=text]")).to_have_value("half a sentence")
+        page.keyboard.type(" and the rest")
+        expect(page.locator("#teams .say [name=text]")).to_have_value("half a sentence and the rest")
+
+
+def test_a_line_that_the_server_refuses_stays_in_its_field(demo: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as visitor:
+        page = visitor.new_page()
+        page.goto(demo.url)
+        line = page.locator("#slack .say [name=text]")
+        page.route("**/demo/press", lambda route: route.fulfill(status=503))
+        line.fill("groups")
+
+        with page.expect_event("load"):
+            line.press("Enter")
+
+        expect(line).to_have_value("groups")
+
+
+def test_a_line_that_is_sent_during_a_step_appears_once(demo: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as visitor:
+        page = visitor.new_page()
+        page.goto(demo.url)
+        page.locator("#steps button").first.click()
+        page.locator("#slack .say [name=text]").fill("/wg groups")
+
+        page.keyboard.press("Enter")
+        page.keyboard.press("Enter")
+
+        expect(page.locator("#slack li").last).to_contain_text("Procurement")
+        expect(page.locator("#slack .typed")).to_have_count(1)
+
+
+@pytest.mark.parametrize(
+    ("number", "program", "prefix"), [("3", "slack", "/wg"), ("10", "teams", "@Plenary")]
+)
+def test_a_line_may_begin_as_in_the_real_program(
+    demo: Website, number: str, program: str, prefix: str
+) -> None:
+    browser = demo.visitor()
+    fields = {**browser.get("/").form("text").fields, "as": number, "program": program}
+
+    browser.post("/demo/press", {**fields, "text": f"{prefix} join procurement"})
+
+    group = demo.run(lambda tx: tx.groups.find_by_slug("procurement"))
+    assert group
+    assert group.id in demo.run(lambda tx: tx.memberships.list_group_ids(int(number)))
 
 
 @pytest.mark.lab

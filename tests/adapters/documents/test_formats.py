@@ -44,6 +44,15 @@ def test_the_letters_that_no_font_has_are_found() -> None:
     assert not pdf.can_write("a\U0010fffdж")
 
 
+@pytest.mark.parametrize(("text", "has_notice"), [("aéж", False), ("a\U0010fffdж", True)])
+def test_a_pdf_says_that_it_lacks_a_font_only_if_it_does(text: str, *, has_notice: bool) -> None:
+    silent = Document(Card("Minutes", (Text((text,), "en"),), "en"), "UTC", AT, "Club", "Minutes")
+
+    noticed = replace(silent, font_notice="Some characters are missing.")
+
+    assert (pdf.write(noticed) != pdf.write(silent)) is has_notice
+
+
 AT = datetime(2027, 4, 20, 12, 0, 7, 123456, tzinfo=UTC)
 HOSTILE = [
     '#import "x": * \\ $x$ @ref <label> `raw` // /* ~ --- = + - / [ ] { }',

@@ -19,6 +19,7 @@ from tests.rigs.office import WORDS
 
 OPENING, OTHER = "Opening and adoption of the agenda", "Any other business"
 DELEGATE = "Lucia Ferrante"
+CHAIR = "Helena Brandt"
 
 
 @dataclass
@@ -151,6 +152,23 @@ def test_a_refusal_keeps_everything_that_was_typed(editor: Editor) -> None:
     assert editor.read() == before
 
 
+def test_the_address_of_a_refused_form_leads_to_the_agenda(editor: Editor) -> None:
+    page = editor.open()
+
+    refused = editor.send(page, {f"m{editor.item(OPENING).id}": "0"})
+
+    assert "An item takes 1 to 480 minutes" in refused.text
+    assert "Save the agenda" in editor.browser.get(page.form("rows").action).text
+
+
+@pytest.mark.parametrize("path", ["/meetings/2/desk", "/language", "/sign-out"])
+def test_the_addresses_of_other_forms_lead_to_a_page_and_change_nothing(
+    secretary: Browser, path: str
+) -> None:
+    assert secretary.get(path).status == 200
+    assert "Sign out" in secretary.get("/chat").text
+
+
 def test_a_form_survives_the_end_of_its_session(editor: Editor) -> None:
     page = editor.open()
     editor.browser = editor.site.visitor()
@@ -197,6 +215,32 @@ def test_eighty_items_fit_on_the_page_and_can_be_changed_during_the_meeting(edit
     assert len(page.body) < 50_000
     assert editor.titles(1)[-1] == "Ports"
     assert "Back to the meeting" in saved.text
+
+
+def test_the_chair_changes_the_agenda_only_while_the_meeting_runs(editor: Editor) -> None:
+    form = editor.open().form("rows")
+    editor.browser = editor.site.member(CHAIR)
+    before = editor.open()
+    assert "Save the agenda" not in before.text
+    editor.browser.post(form.action, form.fields | before.form("token").fields | editor.new(2, "Early"))
+    meeting = expect(editor.site.run(lambda tx: tx.meetings.get(editor.number)))
+    editor.site.clock.step(meeting.starts_at + timedelta(minutes=5))
+    editor.site.wait(editor.site.duties.tick())
+    chair = editor.browser = editor.site.member(CHAIR)
+
+    page = chair.press(editor.open(), "Change the agenda")
+    editor.send(page, editor.new(2, "Fuel"))
+    assert editor.titles(2) == ["Fuel", OTHER]
+    more = editor.send(page, {"do": f"more-{editor.item('Fuel').id}"})
+    assert "Save the background" in chair.press(more, "Add background").text
+    chair.press(more, "Take off")
+    chair.says("item “Roads”")
+
+    assert "Fuel" not in editor.titles(2)
+    assert not editor.item("Roads").is_waiting
+    assert [
+        words for words in ("Change the session", "Add a session", "Enter it") if words in page.text
+    ] == []
 
 
 def test_the_keyboard_is_enough_without_scripts(editor: Editor, chromium: Chromium) -> None:

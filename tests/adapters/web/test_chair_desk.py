@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+import json
 from datetime import timedelta
 
 import pytest
 from sqlalchemy import func, select
 
+from adapters import community
 from bot.domain.expecting import expect
+from bot.domain.meetings.agenda import Source, SourceKind
 from bot.domain.meetings.notes import LONGEST_NOTES
+from bot.people.founding import load_community
 from store.schema.record import events
-from tests.adapters.web.rig import NUMBER, PAGE, Browser, Page, Website
+from tests.adapters.web.rig import NUMBER, PAGE, Browser, Page, Website, begins
+from tests.rigs.communities import described
 
 CHAIR, SECRETARY = "Helena Brandt", "Ingrid Solberg"
 FIRST, SECOND = "Opening and adoption of the agenda", "Report of Strategic Advisory Group"
@@ -103,6 +108,7 @@ def test_notes_and_decisions_stay_with_their_item_when_somebody_else_goes_on(
     form = write(clerk, page, "Late.", "Record a decision")
     second = clerk.fills(form, "text", text="We write a letter.")
 
+    assert "The decision is recorded" in second.text
     assert (read_area(second), "We write a letter." in second.text) == ("", False)
     first = clerk.press(second, f"← {FIRST}")
     assert read_area(first) == "Late."
@@ -119,6 +125,19 @@ def test_two_writers_both_keep_their_text_also_if_a_form_comes_twice(hall: Websi
     write(chair, own, "By Helena.")
 
     assert list_notes(hall) == ["By Helena.\nBy Ingrid."]
+
+
+def test_two_writers_in_one_paragraph_read_only_the_words_of_the_other(hall: Website, chair: Browser) -> None:
+    clerk = hall.member(SECRETARY)
+    own = write(chair, chair.get(PAGE), "Base line.")
+    form = clerk.get(PAGE).form("base")
+    write(chair, own, "Base line. Helena adds two.")
+    fields = {name: form.fields[name] for name in ("token", "once", "item", "base")}
+
+    answer = clerk.post(form.action, {**fields, "script": "", "notes": "Base line. Ingrid adds one."})
+
+    assert json.loads(answer.html)["others"] == ["Helena adds two."]
+    assert list_notes(hall) == ["Base line. Ingrid adds one. Helena adds two."]
 
 
 def test_notes_that_are_too_long_come_back_and_the_meeting_stays(hall: Website, chair: Browser) -> None:
@@ -201,7 +220,41 @@ def test_the_room_is_asked_and_the_result_appears_under_the_item(hall: Website, 
     hall.wait(hall.duties.tick())
 
     assert "Take a break? Too few votes" in chair.get(PAGE).text
-    assert "Take a break?" not in chair.press(chair.get(PAGE), NEXT).text
+    assert "Take a break? Too few votes" in chair.press(chair.get(PAGE), NEXT).text
+    wait(hall, minutes=5)
+    assert "Take a break?" not in chair.get(PAGE).text
+
+
+def test_a_prepared_motion_is_open_when_the_desk_arrives_at_its_item(site: Website) -> None:
+    shipped = community.find("logistics")[0]
+    site.run(lambda tx: load_community(tx, described(shipped), shipped))
+    site.member(CHAIR).says("motion plenary “Adopt the budget?”")
+    number = site.run(lambda tx: tx.votes.of_meeting(int(NUMBER)))[-1].id
+    site.member(CHAIR).says(f"hand in {number}")
+    source = Source(SourceKind.VOTE, number)
+    (item,) = site.run(lambda tx: [one for one in tx.agenda.of_meeting(int(NUMBER)) if one.source == source])
+    begins(site)
+    chair = site.member(CHAIR)
+    form = chair.press(chair.get(PAGE), "Next item").form("base")
+
+    page = chair.post(form.action, {**form.fields, "press": json.dumps(["item", str(item.id), "now"])})
+
+    assert "Nobody has voted yet Adopt the budget?" in page.text
+    assert "Open the vote" not in page.text
+
+
+def test_the_vote_of_another_item_does_not_look_like_a_part_of_this_one(chair: Browser) -> None:
+    own, _, others = chair.get(PAGE).text.partition("Other open votes")
+
+    assert "Nobody has voted yet" not in own
+    assert "Nobody has voted yet Does the global meeting endorse" in others
+
+
+def test_the_desk_warns_that_notes_become_public(chair: Browser) -> None:
+    page = chair.get(PAGE)
+
+    assert "The public minutes show these notes" in page.text
+    assert 'aria-describedby="saved audience"' in page.html
 
 
 def test_the_meeting_ends_after_its_last_item(hall: Website, chair: Browser) -> None:
@@ -215,5 +268,6 @@ def test_the_meeting_ends_after_its_last_item(hall: Website, chair: Browser) -> 
 
     assert "The meeting has ended" in ended.text
     assert "Notes for the minutes" not in ended.text
+    assert "The meeting has ended" in chair.get(f"{PAGE}/screen").text
     assert list_notes(hall) == ["Thanks to the host."]
     assert expect(hall.run(lambda tx: tx.meetings.get(int(NUMBER)))).ends_at <= hall.clock.now()

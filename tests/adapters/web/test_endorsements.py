@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from html import unescape
 from pathlib import Path
 
 import pytest
@@ -12,6 +13,7 @@ from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from tests.adapters.web.rig import Page, Website, website
 from tests.adapters.web.story import CAST, ORGANISATIONS
+from tests.rigs.finding import find_in
 
 BADGE = "Endorsed by the global meeting: vote 1 of 26 Apr 2026"
 SHARED = "Shared, not endorsed."
@@ -129,3 +131,28 @@ def test_a_members_pages_show_the_badge(site: Website) -> None:
     ):
         assert BADGE in page.text
         assert any(link.endswith("/votes/1") for link in links(page))
+
+
+def test_a_groups_page_offers_to_ask_until_the_question_is_on_the_agenda(site: Website) -> None:
+    lead = site.member("Omar Haddad")
+    assert "Ask for endorsement" not in lead.get("/groups/service-provision").text, "it is endorsed"
+    lead.press(lead.says("output service-provision Tents https://example.org/tents"), "Publish the output")
+
+    draft = lead.press(lead.get("/groups/service-provision"), "Ask for endorsement")
+    assert "Ask for endorsement" in lead.get("/groups/service-provision").text
+    lead.press(draft, "Put it on the agenda")
+
+    assert "Ask for endorsement" not in lead.get("/groups/service-provision").text
+
+
+def test_a_groups_page_leads_to_the_outputs_that_it_does_not_show(site: Website) -> None:
+    lead = site.member("Omar Haddad")
+    assert "All outputs" not in lead.get("/groups/service-provision").text
+    for title in ("Tents", "Fuel", "Roads", "Ports", "Cranes"):
+        lead.press(
+            lead.says(f"output service-provision {title} https://example.org/{title}"), "Publish the output"
+        )
+
+    link = find_in(lead.get("/groups/service-provision").html, r'href="([^"]+)">All outputs')
+
+    assert "Standard portfolio" in lead.get(unescape(link)).text

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import Browser
 
+from bot.domain.expecting import expect
+from bot.domain.meetings.meetings import Meeting
+from bot.facts.minutes import find_meeting_at_hand
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import NUMBER, PAGE, Website
 from tests.adapters.web.story import CAST
@@ -146,3 +150,40 @@ def test_the_screen_fits_its_wall_and_renews_itself_without_scripts(hall: Websit
             page.evaluate("document.documentElement.scrollHeight") == 720
         )  # the screen on the wall cannot scroll
         assert "30" in (page.locator("meta[http-equiv=refresh]").get_attribute("content") or "")
+
+
+def end_with_open_vote(hall: Website) -> Meeting:
+    """Returns the next meeting."""
+    chair = hall.member("Helena Brandt")
+    chair.press(chair.says("motion plenary “Adopt the budget?”"), "Open the vote")
+    chair.press(chair.says(f"end-meeting {NUMBER}"), "End the meeting")
+    hall.clock.step(hall.clock.now() + timedelta(minutes=1))
+    return expect(hall.run(lambda tx: tx.meetings.next()))
+
+
+def test_the_tab_stays_with_an_ended_meeting_and_shows_its_open_votes(hall: Website) -> None:
+    coming = end_with_open_vote(hall)
+
+    page = hall.member("Omar Haddad").get("/meetings")
+
+    assert "Adopt the budget?" in page.text.partition("Agenda")[0]
+    assert "Vote now" in page.text
+    assert f'href="/meetings/{coming.id}">Next meeting: ' in page.html
+    assert "Adopt the budget?" not in hall.visitor().get("/meetings").text
+
+
+@pytest.mark.parametrize(
+    ("days", "is_published", "stays"),
+    [(1, True, True), (20, False, True), (20, True, False), (120, False, False)],
+)
+def test_the_tab_goes_on_once_the_minutes_are_published_or_the_next_meeting_is_nearer(
+    hall: Website, days: int, is_published: bool, stays: bool
+) -> None:
+    coming = end_with_open_vote(hall)
+    hall.clock.step(hall.clock.now() + timedelta(days=days))
+    hall.wait(hall.duties.tick())
+    if is_published:
+        hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")
+        hall.run(lambda tx: tx.minutes.publish(int(NUMBER), 2026))
+
+    assert expect(hall.run(find_meeting_at_hand)).id == (int(NUMBER) if stays else coming.id)

@@ -109,7 +109,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     assert "Have organisations train together" in page.text
     assert not any(persona.name in page.text or persona.organisation in page.text for persona in CAST)
     assert "72 hours" not in page.text
-    assert "Its review is late" not in page.text
+    assert "Its review was due" not in page.text
 
     assert page.elements.of("a")[-1]["href"] == "/sign-in?to=/groups/training"
 
@@ -119,7 +119,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
         "72 hours",
         "4 of 9 have voted",
         "Aïssa Moussa Lead · Sahel Supply Union",
-        "Its review is late",
+        "Its review was due",
         "9 organisations",
     ):
         assert words in shown
@@ -131,3 +131,14 @@ def test_where_the_board_is_not_public_no_group_is(story: Path) -> None:
     with website(story, board="members") as site:
         assert site.visitor().get("/groups/training").form("code")
         assert "Have organisations train together" in site.member("Ana Reyes").get("/groups/training").text
+
+
+def test_the_secretariats_tasks_get_the_rows_that_votes_and_duties_leave(site: Website) -> None:
+    ingrid = site.member("Ingrid Solberg")
+    assert ingrid.get("/chat").html.count('id="task-') == 3
+
+    ingrid.says("office Ana Reyes as secretary")
+    page = site.member("Ana Reyes").get("/chat")
+
+    assert 'id="task-' not in page.html
+    assert find_in(page.html, r'href="/desk">(\d+) things for the secretariat<') == "4"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import re
 import sys
 from dataclasses import dataclass, field
@@ -13,12 +14,18 @@ import pytest
 
 from adapters.documents import Document, workshop, write_document
 from adapters.documents.workshop import NotReady, Order, Workshop, make_order
+from adapters.web.parts.minutes_sheet import MinutesPage
+from adapters.web.render import Keys, Reader, Renderer
 from adapters.web.slow_lane import SlowLane
+from adapters.web.templating import make_environment
 from bot.domain.expecting import expect
 from bot.domain.meetings.decisions import EntryKind
+from bot.meetings.cards.briefing import Briefing
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
+from bot.views import Actions, Button
 from tests.adapters.web.rig import SECRETARY, WORDS, Website
+from tests.rigs.waiting import until
 
 
 @dataclass
@@ -167,6 +174,42 @@ def test_a_process_that_fails_or_hangs_leads_to_a_page_that_says_so(site: Websit
     assert page.status == 500
     assert "I could not write this file." in page.text
     assert b"Lima" in secretary.get(address).body
+
+
+def test_a_page_leaves_the_memory_without_a_garbage_collection(site: Website) -> None:
+    def list_kept() -> list[object]:
+        return [one for one in gc.get_objects() if type(one) in (Briefing, MinutesPage)]
+
+    address, _, _ = add_draft(site)
+    secretary = site.member(SECRETARY)
+    gc.collect()
+    before = list_kept()
+    gc.disable()
+    try:
+        assert "Lima" in secretary.get(address.rpartition("/")[0]).text
+        assert "To decide" in secretary.get("/meetings/2/briefing").text
+        until(lambda: len(list_kept()) == len(before))
+    finally:
+        gc.enable()
+
+
+def test_readers_share_a_text_only_within_their_time_zone_and_without_buttons() -> None:
+    speech = WORDS("en")
+    text = speech.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
+    body = (text, Actions((Button("Publish", "note", ()),)))
+    by_zone: dict[str, str] = {}
+
+    def share(zone: str, token: str) -> str:
+        return Renderer(make_environment(), Reader(speech, zone), Keys(token, "n"), "").share(
+            body, 2, by_zone
+        )
+
+    first = share("Asia/Bangkok", "first-token")
+
+    assert share("Asia/Bangkok", "second-token") is first
+    assert "17:00" in first
+    assert "first-token" not in first
+    assert "05:00" in share("America/Panama", "third-token")
 
 
 @dataclass

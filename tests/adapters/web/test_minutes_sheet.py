@@ -101,6 +101,22 @@ def test_the_text_of_an_action_is_corrected_on_the_page(site: Website, is_done: 
     assert "555 0100" not in french
 
 
+def test_the_page_leads_to_the_languages_that_lack_a_correction(site: Website) -> None:
+    address = f"/notes/{draft(site)}"
+    ingrid = site.member(SECRETARY)
+    box = ingrid.get(address).form("field-text-meeting")
+    text = ingrid.get(f"{address}/members.en.md").html
+    (line,) = re.findall(r"^.*in Thiès\.", text, re.MULTILINE)
+
+    ingrid.post(box.action, box.fields | {"field-text-meeting": line.replace(", in", " at noon, in")})
+
+    page = ingrid.get(address).text
+    assert "“The meeting” still needs your correction in" in page
+    assert "Correct: French" in page
+    assert "Correct: Spanish" in page
+    assert "still needs" not in site.member("Ana Reyes").get(address).text
+
+
 def test_a_mail_address_names_no_chair_and_no_candidate(site: Website) -> None:
     meeting = draft(site, "guest@example.org")
 

@@ -6,6 +6,7 @@ import re
 from datetime import timedelta
 
 from bot.domain.expecting import expect
+from bot.domain.groups.reports import PRINTED_LINES
 from bot.facts.groups import list_reporting_groups
 from bot.ports import Transaction
 from tests.adapters.web.rig import Website
@@ -131,16 +132,36 @@ def test_a_lead_chooses_whom_to_ask_from_the_page(site: Website) -> None:
     assert re.search(r"I ask \d+ (person|people) for news", asked.text)
 
 
-def test_the_briefing_stays_small_with_many_long_updates(site: Website) -> None:
+def post_many_long_updates(site: Website) -> None:
     def post(tx: Transaction) -> None:
         (ana,) = tx.people.find_by_name("Ana Reyes")
         author = (ana.id, expect(ana.organisation_id))
         for group in list_reporting_groups(tx):
-            for _ in range(40):
-                tx.updates.add(group.id, *author, "- We delivered the course in twelve offices.\n" * 50, 2)
+            for number in range(40):
+                text = f"Week {number}.\n" + "- We delivered the course in twelve offices.\n" * 50
+                tx.updates.add(group.id, *author, text, 2)
             add_report(tx, group.id, *author, 2)
 
     site.run(post)
+
+
+def test_a_briefings_file_has_the_latest_updates_and_links_to_the_others(site: Website) -> None:
+    post_many_long_updates(site)
+    ana = site.member("Ana Reyes")
+    ana.says("language en")
+
+    file = ana.get("/meetings/2/briefing.md").body.decode()
+
+    notes = re.findall(r"room for (\d+) of (\d+) updates.*\[Read all\]\(.*(/updates/\d+)", file)
+    assert len(notes) == file.count("Week 39.") == len(site.run(lambda tx: tx.updates.list_reports(2)))
+    assert sum(int(shown) for shown, _, _ in notes) == file.count("Week ")
+    assert PRINTED_LINES * 0.9 < file.count("twelve offices") < PRINTED_LINES
+    for _, count, address in notes:
+        assert f"{count} updates" in ana.get(address).text
+
+
+def test_the_briefing_stays_small_with_many_long_updates(site: Website) -> None:
+    post_many_long_updates(site)
 
     page = site.member("Ana Reyes").get("/meetings/2/briefing")
 

@@ -8,6 +8,8 @@ from datetime import timedelta
 import segno
 
 from bot.domain.meetings.agenda import Source, SourceKind
+from bot.domain.meetings.attendance import Presence
+from bot.domain.people.delegations import read_unit_id
 from bot.domain.profiles import Secrecy
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
@@ -52,6 +54,51 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
 
     assert hall.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1].state) is not VoteState.OPEN
     assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
+
+
+def test_the_desk_offers_to_close_once_those_who_are_there_have_voted(hall: Website) -> None:
+    chair = hall.member("Helena Brandt")
+    number, voters = ask_room(hall)
+
+    def mark_five(tx: Transaction) -> None:
+        session = tx.sessions.of_meeting(NUMBER)[0]
+        for unit in tx.rolls.of_vote(number)[:5]:
+            tx.attendance.mark(session.id, read_unit_id(unit.id), Presence.IN, 1)
+
+    hall.run(mark_five)
+    for name in voters[:4]:
+        hall.member(name).says(f"vote {number} yes")
+    hall.clock.step(hall.clock.now() + timedelta(minutes=1))
+    assert "can close once the room has voted. Missing: 1." in chair.get(PAGE).text
+
+    hall.member(voters[4]).says(f"vote {number} no")
+    desk = chair.press(chair.press(chair.get(PAGE), "Close the vote"), "Close the vote")
+
+    assert "Meet in Nairobi? Passed" in desk.text
+    assert chair.get(SCREEN).text.count("Passed") == 1
+
+
+def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: Website) -> None:
+    chair = hall.member("Helena Brandt")
+    chair.says("item 1 now")
+    number, voters = ask_room(hall)
+    for name in voters[:4]:
+        hall.member(name).says(f"vote {number} yes")
+    hall.clock.step(hall.clock.now() + timedelta(minutes=2))
+    chair.says("item 2 now")
+    assert "Now: Report of Strategic Advisory Group" in chair.get(SCREEN).text
+    assert f"/votes/{number}" in chair.get(SCREEN).text
+
+    hall.clock.step(hall.clock.now() + timedelta(minutes=9))
+    hall.wait(hall.duties.tick())
+
+    screen = chair.get(SCREEN).text
+    assert "Report of Strategic Advisory Group" in screen
+    assert "Meet in Nairobi? Passed Yes 4 · No 0 · Abstain 0" in screen.replace("\xa0", " ")
+    assert "The meeting has ended" not in screen
+    assert "Meet in Nairobi? Passed" in chair.get(PAGE).text
+    hall.clock.step(hall.clock.now() + timedelta(minutes=5))
+    assert "Meet in Nairobi?" not in chair.get(SCREEN).text
 
 
 def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> None:
@@ -112,3 +159,17 @@ def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: W
     hall.wait(hall.duties.tick())
 
     assert "Meet in Nairobi? Passed Vote and read along" in chair.get(SCREEN).text
+
+
+def test_a_visitor_can_check_a_show_of_hands_once_it_has_closed(hall: Website) -> None:
+    number, voters = ask_room(hall)
+    for name in voters[:4]:
+        hall.member(name).says(f"vote {number} yes")
+    assert "Nairobi" not in hall.visitor().get(f"/votes/{number}").text
+
+    hall.clock.step(hall.clock.now() + timedelta(minutes=11))
+    hall.wait(hall.duties.tick())
+
+    page = hall.visitor().get(f"/votes/{number}").text
+    assert "Meet in Nairobi?" in page
+    assert not any(name in page for name in voters)

@@ -301,3 +301,7 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
     mail_site.run(invite)
     subjects = {mail["Subject"] for mail in list_mails()[2:]}
     assert subjects == {invitation["Subject"], "Are you coming to the global meeting?"}
+
+
+def test_the_address_of_the_form_leads_to_its_page(mail_site: Website) -> None:
+    assert 'name="mail"' in mail_site.visitor().get("/sign-in/mail").html

@@ -56,6 +56,7 @@ FULL = (
     "/votes/9",
     "/votes/11",
     "/notes/1",
+    "/notes/1/public",
     "/notes/1/downloads",
     "/desk",
 )

@@ -70,9 +70,7 @@ def test_minutes_are_a_number_or_left_out() -> None:
     ]  # fmt: skip
     for words in ("0", "-5", "1.5", "an hour", "²", str(LONGEST_ITEM + 1), "9" * 5000):
         refusal = refusal_of(check_minutes, words)
-        assert refusal.phrase.values == {"words": words}
-        assert refusal.remedy is not None
-        assert refusal.remedy.values == {"limit": LONGEST_ITEM}
+        assert refusal.phrase.values == {"words": words, "limit": LONGEST_ITEM}
 
 
 @given(st.builds(Source, st.sampled_from(SourceKind), st.integers(0, 10**6)))
