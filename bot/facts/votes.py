@@ -252,11 +252,11 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                 return int(event.payload["present"])
     return len(
-        find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
+        _find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
     )
 
 
-def find_units(organisations: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
+def _find_units(organisations: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
     return frozenset(as_unit(find_top_organisation(organisation, by_id)).id for organisation in organisations)
 
 
@@ -268,7 +268,7 @@ def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) ->
     )
     quorums = (p.quorum for p in tx.community.profiles if p.body is Body.PLENARY)
     needed = count_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
-    return Gathering(len(find_units(list_present(marks), organisations) & roll), len(roll), needed)
+    return Gathering(len(_find_units(list_present(marks), organisations) & roll), len(roll), needed)
 
 
 def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:

@@ -1,11 +1,11 @@
-"""A show of hands can close as soon as the room has voted."""
+"""A show of hands can close as soon as everybody has voted."""
 
 from __future__ import annotations
 
 import pytest
 
 from bot.domain.expecting import expect
-from bot.domain.votes.votes import Result, VoteState
+from bot.domain.votes.votes import VoteState
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.office import Office
 
@@ -42,34 +42,11 @@ def test_the_chair_can_close_it_from_the_agenda_after_the_last_ballot(hall: Held
     assert "Close vote 1" not in hall.says("chair", "agenda")
 
 
-def test_after_its_shortest_time_it_does_not_wait_for_those_who_are_not_there(hall: HeldMeeting) -> None:
-    hall.passes(seconds=59)
-    assert "Close vote 1" not in hall.says("chair", "agenda")
-    hall.passes(seconds=1)
-
-    hall.office.confirms("chair", "close 1 The room has voted.")
-
-    assert expect(hall.office.do(lambda tx: tx.votes.get(1))).result is Result.PASSED
-
-
-def test_it_waits_for_somebody_who_has_walked_in(hall: HeldMeeting) -> None:
-    hall.passes(minutes=1)
-    hall.says("clerk", "attendance 1 Dede Aid in")
+def test_it_also_waits_for_an_organisation_that_is_not_checked_in(hall: HeldMeeting) -> None:
+    hall.says("clerk", "attendance 1 Dede Aid absent")
+    hall.passes(minutes=2)
 
     assert "Missing: 1." in hall.says("chair", "close 1 Time is short.")
-
-
-def test_it_waits_for_its_quorum_and_for_everybody_if_nobody_is_marked(office: Office) -> None:
-    hall = HeldMeeting(office)
-    hall.begins(hall.first)
-    office.open_motion("chair", "plenary “Meet in Nairobi?” as show-of-hands")
-    hall.says("Alba", "vote 1 yes")
-    hall.passes(minutes=1)
-
-    hall.says("clerk", "attendance 1 Beni Aid, Cora Aid absent")
-    assert "Missing: 2." in hall.says("chair", "close 1 Time is short.")
-    hall.says("clerk", "attendance 1 Alba Aid absent")
-    assert "Missing: 3." in hall.says("chair", "close 1 Time is short.")
 
 
 def test_going_on_takes_nobodys_vote_away(hall: HeldMeeting) -> None:

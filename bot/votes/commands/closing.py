@@ -46,7 +46,7 @@ REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can 
     submit="Close the vote",
 )
 def close(ctx: Context) -> Reply:
-    """Closes a vote early. A show of hands needs the room's ballots; other votes need all, and 72 hours."""
+    """Closes a vote early. This needs all ballots and, except for a show of hands, 72 hours."""
     vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
     if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
         raise Refusal("Vote {number} is not open.", number=vote.id)
@@ -54,7 +54,7 @@ def close(ctx: Context) -> Reply:
     if is_show_of_hands(ctx.tx, vote):
         if not is_answered(ctx.tx, vote):
             raise Refusal(
-                "Vote {number} can close once the room has voted. Missing: {count}.",
+                "Vote {number} can close once everybody has voted. Missing: {count}.",
                 number=vote.id,
                 count=count_awaited(ctx.tx, vote),
             )

@@ -71,13 +71,17 @@ def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
                 page.wait_for_selector(".show")
 
         page.screenshot(path=tmp_path / "end.png")
-        expect(page.locator("#step")).to_contain_text("plenary setup")
-        assert demo.run(lambda tx: tx.ballots.turnout(3)).cast == 9
-        for pane in (slack, teams):
-            expect(pane.locator("li").last).to_contain_text(endorsed)
+        assert_ended(demo, page, endorsed)
         press(page, page.locator("#step button"))
         expect(teams.locator("#marked")).to_be_visible()
         expect(slack).not_to_contain_text(news)
+
+
+def assert_ended(demo: Website, page: Page, endorsed: str) -> None:
+    expect(page.locator("#step")).to_contain_text("plenary setup")
+    assert demo.run(lambda tx: tx.ballots.turnout(3)).cast == 9
+    for pane in ("#slack", "#teams"):
+        expect(page.locator(f"{pane} li").last).to_contain_text(endorsed)
 
 
 def test_an_open_page_shows_what_somebody_else_does(demo: Website, chromium: Browser) -> None:

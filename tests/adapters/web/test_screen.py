@@ -8,8 +8,6 @@ from datetime import timedelta
 import segno
 
 from bot.domain.meetings.agenda import Source, SourceKind
-from bot.domain.meetings.attendance import Presence
-from bot.domain.people.delegations import read_unit_id
 from bot.domain.profiles import Secrecy
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
@@ -56,22 +54,14 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
     assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
 
 
-def test_the_desk_offers_to_close_once_those_who_are_there_have_voted(hall: Website) -> None:
+def test_the_desk_offers_to_close_once_everybody_has_voted(hall: Website) -> None:
     chair = hall.member("Helena Brandt")
     number, voters = ask_room(hall)
-
-    def mark_five(tx: Transaction) -> None:
-        session = tx.sessions.of_meeting(NUMBER)[0]
-        for unit in tx.rolls.of_vote(number)[:5]:
-            tx.attendance.mark(session.id, read_unit_id(unit.id), Presence.IN, 1)
-
-    hall.run(mark_five)
-    for name in voters[:4]:
+    for name in voters[:-1]:
         hall.member(name).says(f"vote {number} yes")
-    hall.clock.step(hall.clock.now() + timedelta(minutes=1))
-    assert "can close once the room has voted. Missing: 1." in chair.get(PAGE).text
+    assert "can close once everybody has voted. Missing: 1." in chair.get(PAGE).text
 
-    hall.member(voters[4]).says(f"vote {number} no")
+    hall.member(voters[-1]).says(f"vote {number} no")
     desk = chair.press(chair.press(chair.get(PAGE), "Close the vote"), "Close the vote")
 
     assert "Meet in Nairobi? Passed" in desk.text
