@@ -98,6 +98,7 @@ HANDOVER_ORGANISATION = PromptKind(
 CONNECTION_CUT = PromptKind("connection-cut", workspaces.render_cut, right=Action.ADMINISTER)
 SECRET_EXPIRES = PromptKind("secret-expires", workspaces.render_expiring_secret, right=Action.ADMINISTER)
 WORKSPACE_WAITS = PromptKind("workspace-waits", workspaces.render_waiting_workspace, right=Action.ADMINISTER)
+ADMITTED = PromptKind("admitted", workspaces.render_admitted, right=Action.HELP)
 
 LEFT = PromptKind("left", leaving.render_left, right=Action.HELP)
 ACTION_OWNERLESS = PromptKind(

@@ -11,7 +11,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import IdentityKey, Unreachable
 from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.prompts import list_secretaries, list_secretary_ids, replan_prompts, tell
-from bot.people.prompts import CONNECTION_CUT, SECRET_EXPIRES, WORKSPACE_WAITS
+from bot.people.prompts import ADMITTED, CONNECTION_CUT, SECRET_EXPIRES, WORKSPACE_WAITS
 from bot.ports import Transaction
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation, Tenant
@@ -44,8 +44,13 @@ def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
 def admit_workspace(tx: Transaction, connection: Connection, owner_id: int | None, by: int) -> None:
     """Lets the people of a workspace or tenant take part. `owner_id` is its organisation."""
     platform, key = connection
+    has_waited = any((entry.platform, entry.key) == connection for entry in tx.tenants.list_waiting())
     tx.tenants.admit(platform, key, owner_id)
     tenant = expect(tx.tenants.get(platform, key))
+    if has_waited:
+        keys = (IdentityKey(platform, key, user) for user in tx.accounts.list_ids(platform, key))
+        waiting = {account.member_id for account in map(tx.accounts.get, keys) if account} - {by}
+        tell(tx, join_key("admitted", tenant.id), ADMITTED, tenant.id, waiting)
     tx.log.append("tenant-admitted", Key.TENANT.of(tenant.id), {"platform": platform.value, "key": key}, by)
 
 

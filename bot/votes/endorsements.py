@@ -10,7 +10,7 @@ from difflib import get_close_matches
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.parsing import write_tokens
-from bot.domain.community import choose_name
+from bot.domain.community import Names, choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import find_end_of_day
@@ -180,14 +180,28 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
         _refuse_given(ctx)
         return rule
     withdraws = bool(ctx.text("withdrawing"))
+    subject = _read_subject(ctx, withdraws=withdraws)
     endorsing = replace(
         rule,
-        subject=str(_read_subject(ctx, withdraws=withdraws)),
+        question=_translate_own_question(ctx, rule.question, subject),
+        subject=str(subject),
         withdraws=withdraws,
         expires=_read_expiry(ctx, closes_at, withdraws=withdraws),
     )
     refuse_moot(ctx.tx, endorsing)
     return endorsing
+
+
+def _translate_own_question(ctx: Context, question: Names, subject: Subject) -> Names:
+    """Adds all languages to a question that Plenary has written. Other questions stay as they are."""
+    written = {
+        language: write_endorsement_question(ctx.tx, subject, ctx.speeches(language))
+        for language in ctx.tx.community.languages
+    }
+    language, original = question[0]
+    if fold_text(written.pop(language, "")) != fold_text(original):
+        return question
+    return (question[0], *written.items())
 
 
 def _refuse_given(ctx: Context) -> None:

@@ -447,6 +447,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "connection-cut": World.cut,
     "secret-expires": World.secret,
     "workspace-waits": World.workspace,
+    "admitted": World.workspace,
     "link": lambda w: w.ana.id,
     "same-person": lambda w: (w.ana.id, str(w.ben.id)),
     "office": lambda w: w.ana.id,

@@ -51,7 +51,9 @@ _AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
 def agree(person: Person, act: Json | str, answer: str) -> str:
     """The answer after one press on its question, if this command may ask one and has not asked before."""
     may_ask = name_command(act) in _ASKS_FIRST and not _AGREES.search(json.dumps(act).replace("\\", ""))
-    return sure(person, answer) if may_ask else answer
+    if not may_ask or person.find_yes() is None:
+        return answer
+    return sure(person, answer, "" if isinstance(person, Mailed) else heading(person))
 
 
 def lacks(answer: str, says: list[str]) -> list[str]:

@@ -74,12 +74,15 @@ def is_note(answer: str) -> bool:
     return any(words in answer for words in ("I am saving this", "j’enregistre", "lo estoy guardando"))
 
 
-def sure(person: Person, answer: str) -> str:
-    """Says yes if the last answer asks before it acts, and returns the answer after that."""
+def sure(person: Person, answer: str, containing: str = "") -> str:
+    """Says yes if the last answer asks first, and returns the answer after that.
+
+    `containing` tells the question from a later notice that has a button with the same label.
+    """
     yes = person.find_yes()
     if yes is None:
         return answer
-    return person.presses(yes) if yes else person.fills()
+    return person.presses(yes, containing) if yes else person.fills()
 
 
 def confirm(person: Person, text: str) -> str:

@@ -92,7 +92,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert "Yes" in slack.presses("Yes / Oui", "Endorse the module?")
     assert counted(lead.says(f"vote {number} yes"))
     assert "Vous avez voté" in french.says(f"voter {number} oui")
-    sought = f"{SHARED} Up for endorsement: vote {number}"
+    sought = f"{SHARED} The global meeting is deciding on it: vote {number}"
     for answer in (lead.says("outputs"), slack.says("show training everything"), lead.says(f"vote {number}")):
         assert sought in answer
 
@@ -100,7 +100,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert "Passed. 3 for, 0 against, 0 abstained." in result
     assert "Not endorsed yet: the result is not final." in result
     assert sought in result
-    assert "Approbation demandée" in french.says("livrables")
+    assert "va se prononcer" in french.says("livrables")
     assert "can be challenged until" in stage.secretary.says(f"certify {number}")
     _certified(stage, number)
 
@@ -160,7 +160,7 @@ def test_an_endorsement_is_missed_declined_withdrawn_and_over(stage: Town) -> No
     assert endorsed in shown
     assert f"The global meeting said no: vote {declined}" in shown
     assert f"Mandate of Procurement, version 1. {SHARED}" in voters[1].says("show procurement everything")
-    assert f"{SHARED} Up for endorsement" not in voters[1].says("show procurement everything")
+    assert f"{SHARED} The global meeting is deciding" not in voters[1].says("show procurement everything")
     for answer in (voters[1].says("groups"), voters[1].says("updates")):
         assert endorsed in answer
     until(lambda: "The module was tested in Dakar." in _channel(stage))

@@ -68,7 +68,7 @@ def test_a_vote_whose_quorum_is_missed_by_one_is_run_again_once(company: Company
     company.cast(first, "yes yes yes")
     stage.later(days=1, hours=1)
     result = company.result(first, "Too few votes: nothing is decided.")
-    assert "3 of 6 voted. The quorum was 4: 1 more was missing." in result
+    assert "3 of 6 voted. The quorum was 4, so 1 vote was missing." in result
     told(lead, f"No result: vote {first}", question)
     assert "Only for" in company.delegates[1].says(f"rerun {first} Because")
 
@@ -82,7 +82,7 @@ def test_a_vote_whose_quorum_is_missed_by_one_is_run_again_once(company: Company
     assert f"This is vote {first}, run again" in company.delegates[2].says(f"vote {second}")
     company.cast(second, "yes yes yes")
     stage.later(days=1, hours=1)
-    company.result(second, "1 more was missing")
+    company.result(second, "1 vote was missing")
 
     assert "Run it again" not in told(lead, f"No result: vote {second}")
     assert "This vote cannot be run again" in lead.says(f"rerun {second} Again")

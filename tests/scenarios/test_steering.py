@@ -173,7 +173,7 @@ def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, add_ma
 
     result = stage.await_closing(number, days=1)
     assert f"Result of straw poll {number}" in result
-    assert "Straw poll, nothing is decided. Ahead: Spaces. 3 of 3 voted." in result
+    assert "Most chose Spaces. 3 of 3 voted." in result
 
 
 def test_people_object_for_themselves(stage: Town, add_maintainers: AddPeople) -> None:

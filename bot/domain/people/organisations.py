@@ -45,6 +45,10 @@ class Organisation:
         return self.unlisted is not None and not self.is_person
 
 
+HINTS_APART = " · "
+GUEST = "guest"
+
+
 @dataclass(frozen=True, slots=True)
 class Claim:
     """An unconfirmed claim to work for an organisation. `hints` (tenant, mail domain) prove nothing."""
@@ -54,6 +58,7 @@ class Claim:
     organisation_id: int
     made_at: datetime
     hints: str = ""
+    """the platform and, if known, the tenant, GUEST and the mail domain, joined by HINTS_APART"""
 
 
 Organisations = Mapping[int, Organisation]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from zoneinfo import ZoneInfo
 
 from bot.commands.proposals import EDIT
 from bot.domain.groups.groups import Group
@@ -56,14 +57,28 @@ def offer_asking(group: Group, speech: Speech) -> Button:
     return speech.button("Choose whom to ask", "ask for news", *args.to_button(), form=True)
 
 
-def render_request_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_request_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
     return speech.card(
         speech.words("Request for news"),
-        speech.text("Your organisation has answered, or the report no longer needs it.")
-        if tx.now < prompt.deadline
-        else speech.text("The time to answer has passed."),
+        _explain_end(tx, prompt, member, speech),
         speech.button("Write an update", "update"),
     )
+
+
+def _explain_end(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
+    since = tx.updates.since(prompt.due_at, tx.memberships.list_group_ids(member.id))
+    ours = [update for update in since if update.organisation_id == member.organisation_id]
+    answer = next((update for update in ours if update.member_id == member.id), ours[0] if ours else None)
+    if answer is None and tx.now < prompt.deadline:
+        return speech.text("You need not answer any more.")
+    if answer is None:
+        return speech.text("The time to answer has passed.")
+    group = tx.groups.get(answer.group_id).name_in(speech.language)
+    day = speech.day(answer.posted_at.astimezone(ZoneInfo(member.zone)).date())
+    if answer.member_id == member.id:
+        return speech.text("You answered {group} on {day}.", group=group, day=day)
+    person = mention(tx, answer.member_id)
+    return speech.text("{person} answered {group} on {day}.", person=person, group=group, day=day)
 
 
 def ask_for_two_lines(tx: Transaction, member: Member, speech: Speech) -> Spans:

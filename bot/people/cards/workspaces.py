@@ -104,3 +104,12 @@ def render_greeting(tx: Transaction, workspace: str, *, admitted: bool, speech: 
         )
     after = speech.text("The secretariat admits it next. Until then I answer with the help only.")
     return speech.card(speech.words("I am installed"), done, after)
+
+
+def render_admitted(tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    """Tells somebody who had to wait that their workspace is admitted."""
+    community = choose_name(tx.community.names, speech.language)
+    return speech.card(
+        speech.words("You can now take part in {community}", community=community),
+        speech.button("Start", "home", style=Style.PRIMARY),
+    )

@@ -50,7 +50,7 @@ def show_workspace(ctx: Context) -> Reply:
         ctx.speech.text("Nobody has written to me from there yet.")
         if not people
         else ctx.speech.text(
-            "Who has written to me from there: {names}.", names=ctx.speech.join_some(names, len(accounts))
+            "From there, I have heard from {names}.", names=ctx.speech.join_some(names, len(accounts))
         ),
         ctx.button("Admit", "admit", tenant.key, style=Style.PRIMARY) if tenant.admitted_at is None else None,
     )

@@ -22,7 +22,7 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Style, plain
 from bot.votes.cards import questions, votes
-from bot.votes.cards.results import name_outcome
+from bot.votes.cards.results import say_in_short
 
 T = TypeVar("T")
 Describe = Callable[[Transaction, T, Speech], Spans]
@@ -108,8 +108,10 @@ def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     return (*_name_vote(vote, speech), " — ", *votes.say_closing(tx, vote, speech))
 
 
-def _describe_closed(_: Transaction, vote: Vote, speech: Speech) -> Spans:
-    outcome = name_outcome(vote.result, speech) if vote.result else ()
+def _describe_closed(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    outcome = say_in_short(tx, vote, speech)
+    if vote.rule.straw:
+        return (_shorten(questions.name_question(vote.rule, speech), speech), " — ", *outcome)
     return (*_name_vote(vote, speech), " — ", *outcome)
 
 

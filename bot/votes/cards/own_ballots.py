@@ -91,7 +91,7 @@ def render_request(tx: Transaction, vote: Vote, words: Spans, speech: Speech, ur
     """The question with its buttons. `words` say what the reader’s organisation has done so far."""
     return speech.card(
         name_question(vote.rule, speech),
-        *render_context(tx, vote, speech, url, is_request=True),
+        *render_context(tx, vote, speech, url),
         *render_option_line(vote, speech),
         speech.paragraph(*words),
         *build_ballot_buttons(vote, speech).buttons,

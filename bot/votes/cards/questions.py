@@ -95,14 +95,10 @@ def name_vote_with_group(tx: Transaction, vote: Vote, speech: Speech) -> str:
     return speech.words("{vote}: {group}", vote=name_vote(vote, speech), group=group)
 
 
-def render_context(
-    tx: Transaction, vote: Vote, speech: Speech, url: str, *, is_request: bool = False
-) -> tuple[Element, ...]:
-    render_subject = endorsements.render_asker if is_request else endorsements.render_subject
-    subject = render_subject(tx, vote, speech, url)
+def render_context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tuple[Element, ...]:
     return (
         *render_link(choose_name(vote.rule.question, speech.language), speech),
-        *subject[:1],
+        *endorsements.render_asker(tx, vote, speech, url),
         *render_excerpt(tx, vote, speech, url),
         *endorsements.link_circulated_minutes(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),

@@ -122,7 +122,7 @@ def test_a_members_pages_show_the_badge(site: Website) -> None:
     sought = ana.says("outputs").text
     certify(site, 1)
 
-    assert "Up for endorsement: vote 1" in sought
+    assert "is deciding on it: vote 1" in sought
     for page in (
         ana.says("outputs"),
         ana.says("show service-provision"),
