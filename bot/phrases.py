@@ -189,7 +189,9 @@ class Speech:
         spans: list[views.Span] = []
         for index, piece in enumerate(pieces):
             if index % 2 == 0:
-                spans.append(piece)
+                spans.append(_shorten_possessive(spans, piece))
+            elif index == 1 and _is_sentence(pieces) and isinstance(group := values[piece], Group):
+                spans.append(group.title_in(self.language))
             else:
                 spans.extend(self._spans(values[piece]))
         return tuple(filter(None, spans))  # only a text can be empty
@@ -218,6 +220,17 @@ class Speech:
                 return (self.length(value),)
             case _:
                 return (value,)
+
+
+def _is_sentence(pieces: tuple[str, ...]) -> bool:
+    """Whether a text begins with a placeholder and ends like a sentence."""
+    return not pieces[0] and pieces[-1].endswith((".", "?"))
+
+
+def _shorten_possessive(before: list[views.Span], piece: str) -> str:
+    """“Events’ report”, not “Events’s report”."""
+    follows_s = piece.startswith("’s ") and views.plain(tuple(before)).endswith("s")
+    return piece.replace("s", "", 1) if follows_s else piece
 
 
 def _fill_cell(cell: Cell) -> views.Spans:

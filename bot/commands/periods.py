@@ -8,7 +8,8 @@ from datetime import datetime, timedelta
 
 from bot.domain.instants import LONGEST, to_local, write_moment
 
-_FROM_TO = re.compile(r"(?<![\dT:-])(\d\d?)[:h](\d\d) ?[-–] ?(\d\d?)[:h](\d\d)")
+_CLOCK = r"(\d\d?)(?:[:h](\d\d)|h\b)"
+_FROM_TO = re.compile(rf"(?<![\dT:-]){_CLOCK} ?[-–] ?{_CLOCK}")
 _HOUR = re.compile(r"(?<![\dT:+-])(\d\d?):(\d\d)")
 
 
@@ -30,9 +31,9 @@ def split_period(words: str) -> PeriodWords:
     span = _FROM_TO.search(words)
     if span is None:
         return PeriodWords(words, None)
-    hour, minute, last_hour, last_minute = map(int, span.groups())
+    hour, minute, last_hour, last_minute = map(int, span.groups("0"))
     length = timedelta(hours=last_hour - hour, minutes=last_minute - minute) % LONGEST
-    return PeriodWords(words.replace(span[0], f"{span[1]}:{span[2]}"), length)
+    return PeriodWords(words.replace(span[0], f"{span[1]}:{minute:02}"), length)
 
 
 def join_period(start: str, length: timedelta | None) -> str:

@@ -106,11 +106,13 @@ def _list_groups_on_agenda(tx: Transaction, meeting: Meeting, *, is_usual: bool)
 
 
 def _is_expected(tx: Transaction, group: Group, meeting: Meeting) -> bool:
-    """Whether a group is expected to report. If it ends after the meeting, it keeps its item."""
+    """Whether a group is expected to report. If it ends or rests after the meeting, it keeps its item."""
     if group.kind is not GroupKind.WORKING or group.state is GroupState.PROPOSED:
         return False
-    steps = tx.groups.steps(group.id) if group.state in ENDED_STATES else ()
-    return not any(step.state in ENDED_STATES and step.at < meeting.starts_at for step in steps)
+    silent = ENDED_STATES | {GroupState.DORMANT}
+    steps = tx.groups.steps(group.id) if group.state in silent else ()
+    earlier = [step for step in steps if step.at < meeting.starts_at]
+    return not earlier or earlier[-1].state not in silent
 
 
 def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:

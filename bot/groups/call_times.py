@@ -216,13 +216,16 @@ def _ask_about_last_words(ctx: Context) -> None:
     length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
     if length is None:
         return
+    small = ctx.speech.vocabulary.words("small")
+    while length > 1 and words[length - 1] in small:  # “19:30 in the back room”
+        length -= 1
     topic = " ".join(words[length:])
     split = replace(ctx, words={**ctx.words, "date": " ".join(words[:length]), "topic": topic})
     if not ctx.text("repeat"):
         _ask_whether_repeated(split, topic)
     refusal = Refusal("Is “{words}” the topic?", words=topic, remedy="Put a topic in quotation marks.")
     refusal.offer("Use it as the topic", ctx.command.name, *Args.from_names(split.words).to_button())
-    raise refusal.offer("Plan a call", "call")
+    raise refusal.offer("Plan a call", "call", *Args.from_names({**split.words, EDIT: "yes"}).to_button())
 
 
 def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:

@@ -182,18 +182,17 @@ class Dispatcher:
         return understood
 
     def _interpret(self, tx: Transaction, request: Request) -> Understood:
-        """What plain words mean. If a newcomer's first words are no command, they get the start page."""
+        """What plain words mean. If a newcomer's first words ask for nothing, they get the start page."""
         is_new = not tx.is_snapshot and tx.accounts.get(request.identity) is None
         ctx = self._build_context(tx, request)
         if request.args.line and not request.is_edit and (answer := tx.requests.get_answer(ctx.request_key)):
             return decode_reply(answer)  # sent again, the same words would answer the next question
         ctx.question = self._questions.recall(ctx)
         line = request.args.line or " ".join((request.command, *request.args.tokens))
-        understood: Understood
         try:
             understood = (read_edit if request.is_edit else read_line)(line, ctx, self.registry)
         except Refusal as refusal:
-            understood = answer_refusal(refusal, ctx.speech)
+            return add_introduction(ctx, note_left_out(ctx, answer_refusal(refusal, ctx.speech)))
         if isinstance(understood, Reply):
             return (
                 Reading("home", Args()) if is_new else add_introduction(ctx, note_left_out(ctx, understood))

@@ -141,7 +141,7 @@ def _may_fit_by_chance(line: Line, exact: Attempt, guess: Guess) -> bool:
         return first.isdecimal() and guess.certain in ("edit", "withdraw", "hide update")
     is_loose = (
         not _may_run(line, exact)
-        or command.name in ("find", "mail")
+        or command.name in ("find", "mail", "propose")
         or set(command.required) - set(exact.given)
     )
     return bool(is_loose) and (not first.isdecimal() or exact.given[0].takes in FREE)

@@ -116,7 +116,7 @@ def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
 
 
 _ON_THE_ROLL = {
-    Body.PLENARY: phrase("Sign up for the meeting to be in the next vote."),
+    Body.PLENARY: phrase("Only those who had signed up for the meeting by then can vote."),
     Body.GROUP: phrase("It had not been in the group for long enough, or was inactive there."),
     Body.SEATS: phrase("Only those who hold a voting seat can vote."),
     Body.PERSONS: phrase(

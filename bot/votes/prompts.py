@@ -272,15 +272,19 @@ def send_result(tx: Transaction, vote: Vote) -> None:
 
 
 def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
-    """In a chat, a request to vote turns into the result, and a group's results are in the week's news."""
+    """In a chat, a request to vote turns into the result, and a group's results are in the week's news.
+
+    Somebody who has voted before their request was sent has no such message.
+    """
     people = list_people_in(tx, vote.group_id)
     by_mail = {*tx.mailboxes.list_readers()}
     readers = people & by_mail
     if vote.rule.body != Body.PLENARY:
         readers |= {reader for reader in by_mail if tx.voters.find_unit_of(vote, reader)}
+    concerned = {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
-        readers |= people - {*tx.messages.list_readers(VOTE.names, vote.id)}
-    return readers
+        concerned |= people
+    return readers | (concerned - {*tx.messages.list_readers(VOTE.names, vote.id)})
 
 
 def _is_news_to(tx: Transaction, vote: Vote, opener_id: int) -> bool:

@@ -96,10 +96,17 @@ def open_report(ctx: Context) -> Reply:
         return show_posted(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
     state, rest = _split_state(ctx, text)
     if not (state and rest):
-        return Reply(open_report_form(ctx, group, rest, state))
+        return Reply(open_report_form(ctx, group, rest if state else _keep_subject(ctx, text), state))
     saved = report_drafts.find_saved(ctx.tx, group, meeting)
     content = replace(saved.content if saved else ReportContent(), text=rest, state=state)
     return show_sent(ctx, publishing.send_report(ctx, group, meeting, drop_nothing(ctx, content)))
+
+
+def _keep_subject(ctx: Context, text: str) -> str:
+    """The text with the group's name, if that begins its sentence: “Training is late”."""
+    name = ctx.words.get("group", "")
+    runs_on = name[:1].isupper() and name[-1:].isalnum() and text[:1].islower()
+    return f"{name} {text}" if runs_on and ctx.request.args.line else text
 
 
 def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:

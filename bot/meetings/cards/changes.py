@@ -129,6 +129,8 @@ def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, speech: S
     has_new_place = Fact.PLACE in changed and bool(meeting.place)
     if has_new_place or "" in earlier.values():
         sites = Strong(", ".join(places))
+        if not (gone or changed.get(Fact.PLACE)) and has_new_place:
+            title = speech.words("The meeting has a place")
         yield (
             title if gone or has_new_place else speech.words("The meeting has a new site"),
             speech.text("{meeting} now takes place in {sites}.", meeting=meeting, sites=sites),

@@ -351,6 +351,8 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
     names = [ctx.tx.people.member(member).name for member in _list_voters(ctx, organisation)]
     rename = ctx.button("Name a delegate", "delegate", organisation.name)
     able = [rename] if can_name_delegate(ctx, organisation) else []
+    if _list_voters(ctx, organisation) == [ctx.member.id]:
+        return [ctx.muted("You vote for {organisation}.", organisation=organisation.name), *able]
     if names:
         return [ctx.muted("Who votes for you: {names}.", names=", ".join(names)), *able]
     nobody = (

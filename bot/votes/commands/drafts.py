@@ -15,6 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.instants import is_by, shift, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import ItemState
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
@@ -24,13 +25,14 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import DRAFTING, MAY_DRAFT, MAY_OPEN, OPENING
 from bot.domain.votes.rule import Rule, draft_rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts.agenda import put_on_agenda, was_on_agenda
+from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
+from bot.facts.meetings import read_meeting
 from bot.facts.prompts import tell
 from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
-from bot.views import Actions, Element, Form
+from bot.views import Actions, Element, Form, Strong
 from bot.votes import new_votes
 from bot.votes.cards import questions
 from bot.votes.cards.ballots import render_options
@@ -234,7 +236,22 @@ def hand_in(ctx: Context) -> Reply:
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
         return ctx.show(name_draft(ctx.tx, vote, ctx.speech), questions.quote_question(vote, ctx.speech))
-    return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
+    return _confirm_handing_in(ctx, vote, read_meeting(ctx.tx, meeting_id))
+
+
+def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
+    """The draft, below a first line that says where it is now."""
+    reply = preview_draft(ctx, vote, read_profile(ctx.tx, vote))
+    item = find_vote_item(list_agenda_items(ctx.tx, meeting), vote)
+    news = (
+        ctx.speech.words("It is proposed for the agenda of {meeting}.", meeting=meeting)
+        if item and item.is_waiting
+        else ctx.speech.words("It is on the agenda of {meeting}.", meeting=meeting)
+    )
+    card = reply.view
+    if isinstance(card, Form):
+        return reply
+    return replace(reply, view=replace(card, body=(ctx.speech.paragraph(Strong(news)), *card.body)))
 
 
 @router.command(

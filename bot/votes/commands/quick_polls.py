@@ -177,7 +177,7 @@ def poll(ctx: Context) -> Reply:
         ctx.authorise(Action.BASICS)
         return ask_people(ctx, *read_question(ctx), group if _is_led_by_reader(ctx, group) else None)
     profile = next((p for p in list_usable_profiles(ctx, [group] if group else []) if p.straw), None)
-    if group is not None and _fits_flags(ctx, profile) and not _asks_as_member(ctx, group):
+    if group and profile and _fits_flags(ctx, profile) and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
     else:
         ctx.authorise(Action.BASICS)
@@ -187,10 +187,8 @@ def poll(ctx: Context) -> Reply:
     if not ctx.text("question"):
         return Reply(open_form(ctx, typed))
     question, options = read_question(ctx)
-    if group is None:
+    if group is None or profile is None:
         return ask_people(ctx, question, options or name_yes_no(ctx))
-    if profile is None:
-        raise Refusal("{group} has no rules for a straw poll.", group=group.name_in(ctx.language))
     refuse_unable(ctx, group, profile)
     if not options and _is_yes_no_question(question, ctx.speech.vocabulary):
         options = name_yes_no(ctx)
@@ -259,26 +257,26 @@ def name_yes_no(ctx: Context) -> tuple[str, ...]:
 
 
 def _find_group_asked_here(ctx: Context) -> Group | None:
-    """The group of this channel, if the reader may ask it. A lead's private question is for their group."""
+    """The group of this channel, if the reader may poll it. A lead's private question is for their group."""
     if ctx.request.conversation.personal:
         groups = ctx.tx.groups.all() if ctx.text("question") else ()
-        own = [
-            group
-            for group in groups
-            if ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-            and any(profile.straw for profile in list_usable_profiles(ctx, [group]))
-        ]
+        own = [group for group in groups if _may_draft_straw_poll(ctx, group)]
         return own[0] if len(own) == 1 else None
     followed = ctx.followed_group()
-    may_ask = followed and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=followed.id))
-    return followed if may_ask else None
+    return followed if followed and _may_draft_straw_poll(ctx, followed) else None
 
 
-def _fits_flags(ctx: Context, straw: Profile | None) -> bool:
-    """Whether a straw poll under these rules does what the flags ask for. A quick poll always does."""
-    if ctx.text("anonymous") and (straw is None or straw.secrecy is Secrecy.OPEN):
+def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
+    if not ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         return False
-    return not ctx.text("several") or (straw is not None and straw.kind is Kind.APPROVAL)
+    return any(profile.straw for profile in list_usable_profiles(ctx, [group]))
+
+
+def _fits_flags(ctx: Context, straw: Profile) -> bool:
+    """Whether a straw poll under these rules does what the flags ask for. A quick poll always does."""
+    if ctx.text("anonymous") and straw.secrecy is Secrecy.OPEN:
+        return False
+    return not ctx.text("several") or straw.kind is Kind.APPROVAL
 
 
 def _asks_as_member(ctx: Context, group: Group) -> bool:
