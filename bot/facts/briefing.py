@@ -29,8 +29,8 @@ NOT_RESENT_WITHIN = timedelta(days=1)
 
 
 def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes of a meeting that members may see: a draft only while it is on the agenda."""
-    on_agenda = {item.source for item in list_agenda_items(tx, meeting)}
+    """The votes of a meeting that members may see: a draft only once the agenda has accepted it."""
+    on_agenda = {item.source for item in list_agenda_items(tx, meeting) if not item.is_waiting}
     return [
         vote
         for vote in tx.votes.of_meeting(meeting.id)

@@ -14,6 +14,7 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import hash_text
 from bot.facts.addresses import find_calendar_address
 from bot.facts.groups import list_member_ids
+from bot.facts.meetings import read_meeting
 from bot.ports import Transaction
 
 SERIES_AHEAD = timedelta(weeks=3)
@@ -101,7 +102,7 @@ def list_differences(tx: Transaction, member: Member) -> list[Difference]:
     if member.wants_invitations is False or find_calendar_address(tx, member) is None:
         return []
     appointments = list_appointments(tx)
-    entries = tx.calendar_entries.list_current(appointments, member.id)
+    entries = _list_entries(tx, appointments, member.id)
     takes_new = gets_invitations(tx, member)
     return _compare_calendar(member, appointments, entries, tx.now, takes_new=takes_new)
 
@@ -111,7 +112,7 @@ def list_all_differences(tx: Transaction) -> Iterator[Difference]:
     subscribers = {*tx.mailboxes.list_readers(), *tx.calendar_entries.list_subscribers()}
     appointments = list_appointments(tx)
     calendars: dict[int, list[CalendarEntry]] = {reader: [] for reader in subscribers}
-    for entry in tx.calendar_entries.list_current(appointments):
+    for entry in _list_entries(tx, appointments):
         calendars.setdefault(entry.member_id, []).append(entry)
     tx.read_people(calendars)
     for member in map(tx.people.member, sorted(calendars)):
@@ -119,6 +120,23 @@ def list_all_differences(tx: Transaction) -> Iterator[Difference]:
         found = _compare_calendar(member, appointments, calendars[member.id], tx.now, takes_new=takes_new)
         if found and member.wants_invitations is not False and find_calendar_address(tx, member):
             yield from found
+
+
+def _list_entries(
+    tx: Transaction, appointments: Mapping[str, Appointment], member_id: int | None = None
+) -> list[CalendarEntry]:
+    """The entries that may have to change. A session that has ended early stays in the calendar."""
+    entries = tx.calendar_entries.list_current(appointments, member_id)
+    gone = {entry.uid for entry in entries if entry.group_id is None} - appointments.keys()
+    held = {uid for uid in gone if _was_held(tx, uid)}
+    return [entry for entry in entries if entry.uid not in held]
+
+
+def _was_held(tx: Transaction, uid: str) -> bool:
+    session = tx.sessions.find_by_uid(uid)
+    if session is None or session.dropped_at is not None:
+        return False
+    return read_meeting(tx, session.meeting_id).adjourned_at is not None
 
 
 def _compare_calendar(

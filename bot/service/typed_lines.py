@@ -107,7 +107,8 @@ def _read_exact(typed: str, line: Line, exact: Attempt, guess: Guess) -> Underst
 def _asks_for_something_else(line: Line, exact: Attempt, guess: Guess) -> bool:
     """Whether the examples know the line as another wish: “update my time zone”."""
     name = exact.command.name
-    if _may_fit_by_chance(line, exact, guess) and guess.contradicts(name):
+    is_unused = not exact.command.is_offered(line.ctx.tx)
+    if (is_unused or _may_fit_by_chance(line, exact, guess)) and guess.contradicts(name):
         return True
     if not exact.is_only_text or commands.has_marks(line, exact) or line.is_separated(1):
         return False

@@ -312,13 +312,13 @@ def build_endorsement_buttons(
     plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
-    if _find_moot(tx, subject, withdraws=False) or _is_handed_in(tx, subject):
+    if _find_moot(tx, subject, withdraws=False) or is_handed_in(tx, subject):
         return ()
     question = write_endorsement_question(tx, subject, speech)
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
 
 
-def _is_handed_in(tx: Transaction, subject: Subject) -> bool:
+def is_handed_in(tx: Transaction, subject: Subject) -> bool:
     """Whether a draft about it waits for a meeting that is still to end."""
     drafts = [vote for vote in tx.votes.about_subject(str(subject)) if vote.state is VoteState.DRAFT]
     agendas = (list_agenda_items(tx, meeting) for meeting in tx.meetings.upcoming()) if drafts else ()

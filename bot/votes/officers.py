@@ -6,7 +6,9 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
-from bot.domain.votes.votes import Vote
+from bot.domain.votes.history import list_open_challenges
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.routine import MOST_RESULTS
 from bot.ports import Transaction
 
 
@@ -49,3 +51,10 @@ def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
         case Body.GROUP | Body.PERSONS:
             leads = (m for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
             return [*(tx.people.member(m.member_id) for m in leads), *tx.people.list_with_role("secretary")]
+
+
+def list_challenged(tx: Transaction) -> list[Vote]:
+    """The results with a challenge that waits to be decided."""
+    closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True)
+    open_to_it = (vote for vote in closed if vote.rule.certified and vote.rule.challenge)
+    return [vote for vote in open_to_it if list_open_challenges(tx.vote_history.steps(vote.id))]

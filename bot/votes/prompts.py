@@ -9,7 +9,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Deadline, Prompt
-from bot.domain.votes.history import WITHOUT_RESULT, is_final
+from bot.domain.votes.history import WITHOUT_RESULT, is_final, list_open_challenges
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.audience import list_people_in
@@ -23,6 +23,7 @@ from bot.ports.timers import TimerKind
 from bot.views import Text
 from bot.votes.cards import consensus, mails, notices, reminders
 from bot.votes.cards import officers as officer_cards
+from bot.votes.officers import list_judges
 
 MOST = 1000
 """Maximum number of open votes to check, those that close first."""
@@ -313,6 +314,12 @@ def ask_officers(
 ) -> None:
     """Asks members to act, with buttons. Each member gets the request once per occasion."""
     tell(tx, join_key(kind.name, vote.id, *occasion), kind, vote.id, (m.id for m in members), ASKED)
+
+
+def ask_judges(tx: Transaction, vote: Vote) -> None:
+    """Asks those who now decide on the open challenges of a result, unless they were asked before."""
+    for step in list_open_challenges(tx.vote_history.steps(vote.id)):
+        ask_officers(tx, vote, CHALLENGED, list_judges(tx, vote), step.unit)
 
 
 def inform_members(

@@ -27,8 +27,9 @@ from bot.groups.cards.reports import render_text
 from bot.groups.commands import reports
 from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, read_update
 from bot.groups.commands.updates import find_update
+from bot.groups.report_drafts import list_copying_reports
 from bot.requests import IN_PLACE, Args, Reply
-from bot.views import Element, Form
+from bot.views import Element, Form, Style
 
 router = Router()
 
@@ -182,6 +183,11 @@ def withdraw_update(ctx: Context) -> Reply:
         ctx.speech.text(
             "Update {number} is withdrawn. Its text is gone, its number stays.", number=update.id
         ),
+        ctx.speech.text(
+            "The group’s report still repeats it. I have asked for it to be taken out.", Style.NOTICE
+        )
+        if list_copying_reports(ctx.tx, update)
+        else None,
         ctx.button("Write an update", "update", group.slug),
         ctx.button("Read updates", "updates", group.slug),
     )

@@ -62,6 +62,8 @@ def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, 
     def build_event(session: Session) -> Event:
         number = numbers.get(session.id)
         name = sessions.name_session(session, number, speech) if number else session.sitting.title
+        if not name and session.dropped_at and not meeting.dropped_at:  # the meeting itself takes place
+            name = speech.words("Session")
         return Event(
             session.uid,
             session.revision,

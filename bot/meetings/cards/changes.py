@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from bot.domain.keys import Key
@@ -33,10 +33,10 @@ def render_change(
     """What differs from the heard facts; None if nothing does. A channel has no `reader`."""
     if meeting.dropped_at:
         return _render_cancellation(tx, meeting, heard, reader, speech) if Fact.CANCELLED in heard else None
-    if meeting.ends_at <= tx.now:
-        return None
     changed = find_outdated(heard, collect_facts(tx, meeting))
     sessions = [*_describe_sessions(tx, meeting, changed, speech)]
+    if meeting.ends_at <= tx.now:
+        return _render_early_end(meeting, sessions, speech) if meeting.adjourned_at and sessions else None
     start = [*_describe_start(meeting, changed, speech)]
     sites = [*_describe_sites(tx, meeting, changed, speech)]
     news = [
@@ -56,6 +56,15 @@ def render_change(
         return speech.card(title, *body, _build_button(meeting, speech))
     calendar = offer_calendar(meeting, speech) if reader and sessions else None
     return speech.card(title, *body, calendar, _build_button(meeting, speech))
+
+
+def _render_early_end(meeting: Meeting, sessions: Sequence[News], speech: Speech) -> Card:
+    return speech.card(
+        speech.words("The meeting has ended"),
+        *(sentence for _, sentence in sessions[:MOST_SESSIONS]),
+        *speech.count_more(len(sessions) - MOST_SESSIONS),
+        _build_button(meeting, speech),
+    )
 
 
 def render_current(meeting: Meeting, speech: Speech) -> Card:

@@ -46,13 +46,22 @@ def _render_result(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element
     body: list[Element] = [speech.paragraph(*sentences)]
     if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
         body += consensus.render_objections(tx, vote, speech)
-    elif vote.state in COUNTED_STATES and find_shown_figures(tx, vote):
+    elif vote.state in COUNTED_STATES and (figures := find_shown_figures(tx, vote)):
         body += history.render_vetoes(tx, vote, speech)
+        if isinstance(figures, Contest) and tx.elections.of_vote(vote.id) is None:
+            body.append(_render_options(vote, figures, speech))
     if vote.rule.subject:
         subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech, has_number=False)
         body.append(speech.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
     return keep_voters((*body, *render_history(tx, vote, speech)), speech)
+
+
+def _render_options(vote: Vote, contest: Contest, speech: Speech) -> Text:
+    """All options with their numbers, because the result only names the winner."""
+    chart = results.render_chart(vote.rule, contest, speech)
+    numbers = " · ".join(f"{option} ({number})" for option, number in chart.bars)
+    return speech.text("{label}: {text}", label=chart.title, text=numbers)
 
 
 def say_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:

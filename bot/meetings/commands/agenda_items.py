@@ -272,6 +272,7 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
         *cards.render_progress(ctx.tx, meeting, ctx.speech),
         *cards.build_next_buttons(ctx.tx, meeting, ctx.speech),
         ctx.button("Record a decision", "decide", str(meeting.id)),
+        *(cards.build_desk_buttons(ctx.tx, ctx.actor, item, ctx.speech) if ctx.in_chat else ()),
         ctx.button("See agenda", "agenda", str(meeting.id)),
     )
 
@@ -313,12 +314,14 @@ def _find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tu
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
-    """Accepts or drops an item. A dropped one comes back at the end, before other business."""
+    """Accepts or drops an item. A dropped one comes back before other business; the opening comes first."""
     if item.state is state:
         return
     if item.state is rules.ItemState.DROPPED:
         order = [*list_agenda_items(ctx.tx, meeting), item]
         order.sort(key=lambda other: other.source_kind is rules.SourceKind.OTHER_BUSINESS)
+        if item.source_kind is rules.SourceKind.OPENING:
+            order.sort(key=lambda other: other is not item)
         ctx.tx.agenda.set_order([other.id for other in order])
     ctx.tx.agenda.change(item.id, state=state.value)
     wake_routine(ctx.tx)

@@ -28,8 +28,7 @@ from bot.facts.proceedings import list_times_of_work
 from bot.meetings.cards.agenda import name_item
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
-from bot.meetings.commands.agenda_items import find_item
-from bot.meetings.meeting_choice import ANY_MEETING, find_meeting
+from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, require_planned
 from bot.meetings.minutes import follow_changed_entry
 from bot.meetings.rescheduling import announce_changes, follow_sessions
 from bot.requests import Reply
@@ -48,7 +47,10 @@ MINUTES_TO_VOTE = (2, 5)
 
 
 def _find_item(ctx: Context) -> Item:
-    item = find_item(ctx, ctx.text("item"), find_current_meeting(ctx.tx) or ctx.tx.meetings.last())
+    meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.last()
+    item = decisions.find_item_meant(ctx, ctx.text("item"), meeting)
+    if item is None:
+        raise Refusal("No item has begun.").offer("Agenda", "agenda")
     ctx.exact["item"] = str(item.id)
     return item
 
@@ -151,7 +153,7 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Ask the room",
     example="ask-room 1 “Shall we take a break?”",
     params=(
-        ITEM,
+        replace(ITEM, optional=True),
         replace(QUESTION, hint="People answer yes or no on their phones."),
         Param("closes", Takes.LINE, "Time to vote", optional=True, after="closes", options=_list_lengths),
     ),
@@ -183,11 +185,13 @@ def _require_under_way(ctx: Context, meeting: Meeting) -> None:
     hidden=True,
     summary="End the meeting",
     example="end-meeting 1",
-    params=(replace(ANY_MEETING, key=True),),
+    params=(replace(ANY_MEETING, key=True, optional=True),),
 )
 def end_meeting(ctx: Context) -> Reply:
     """Ends the running session now, and cancels the later ones."""
-    meeting = find_meeting(ctx)
+    at_hand = find_current_meeting(ctx.tx) or ctx.tx.meetings.next()
+    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(at_hand)
+    ctx.exact["meeting"] = str(meeting.id)
     if meeting.adjourned_at is None:
         _require_under_way(ctx, meeting)
         _adjourn(ctx, meeting)

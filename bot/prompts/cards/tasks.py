@@ -30,6 +30,7 @@ from bot.prompts.cards.first_tasks import list_first_tasks
 from bot.tools.cards import tools
 from bot.views import Spans, plain
 from bot.votes.cards.questions import say_numbered_question
+from bot.votes.officers import list_challenged, list_judges
 
 MOST_CLAIMS = 5
 MOST_VOTES = 50
@@ -45,6 +46,7 @@ def list_tasks(tx: Transaction, speech: Speech, *, mails: bool) -> list[Task]:
         lambda: _list_cuts(tx, speech),
         lambda: _list_expiring_secrets(tx, speech),
         lambda: _list_unreached(tx, voting, speech, mails=mails),
+        lambda: _list_challenges(tx, speech),
         lambda: _list_results(tx, speech),
         lambda: _list_late_actions(tx, speech),
         lambda: _list_ownerless_actions(tx, speech),
@@ -171,6 +173,19 @@ def _build_inviting_task(tx: Transaction, absent: Sequence[Member], speech: Spee
     )
     invite = speech.button("Invite a person", "invite")
     return Task(Need.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
+
+
+def _list_challenges(tx: Transaction, speech: Speech) -> Iterator[Task]:
+    """Challenged results. They hold up the minutes, so the secretariat sees who has to decide."""
+    for vote in list_challenged(tx):
+        line = speech.words("The result of vote {number} is challenged", number=vote.id)
+        if judges := list_judges(tx, vote):
+            about = speech.say("{person} decides on it.", person=judges[0].name)
+            button = speech.button("See result", "result", str(vote.id))
+        else:
+            about = speech.say("Only a chair who has not proposed the vote can decide on it.")
+            button = speech.button("Name a chair", "office", form=True)
+        yield Task(Need.RESULTS, line, about, buttons=(button,), meeting_id=vote.meeting_id)
 
 
 def _list_results(tx: Transaction, speech: Speech) -> Iterator[Task]:

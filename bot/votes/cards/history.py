@@ -11,7 +11,7 @@ from bot.domain.counting.motion import NO
 from bot.domain.expecting import expect
 from bot.domain.votes import history
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit
+from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
@@ -50,6 +50,8 @@ def render_state(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, 
 
 def render_reruns(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
     before, after = tx.vote_history.rerun_of(vote.id), tx.vote_history.rerun_as(vote.id)
+    if after and read_vote(tx, after).state is VoteState.DRAFT:
+        after = None
     return (
         *((speech.text("This is vote {number}, run again.", Style.MUTED, number=before),) if before else ()),
         *((speech.text("Run again as vote {number}.", Style.MUTED, number=after),) if after else ()),

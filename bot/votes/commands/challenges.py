@@ -50,7 +50,7 @@ def challenge(ctx: Context) -> Reply:
     reason = history.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
-    prompts.ask_officers(ctx.tx, vote, prompts.CHALLENGED, officers.list_judges(ctx.tx, vote), unit.id)
+    prompts.ask_judges(ctx.tx, vote)
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, readers, unit.id)
     wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
@@ -59,7 +59,9 @@ def challenge(ctx: Context) -> Reply:
         ctx.speech.text(
             "{organisation} challenges the result of vote {number}.", organisation=unit.name, number=vote.id
         ),
-        ctx.speech.text("The result is not final until this is decided. I have told those who decide."),
+        ctx.speech.text("The result is not final until this is decided. I have told those who decide.")
+        if officers.list_judges(ctx.tx, vote)
+        else ctx.speech.text("The result is not final until this is decided. I have told the secretariat."),
         ctx.button("See result", "result", str(vote.id)),
     )
 

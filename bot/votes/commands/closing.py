@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
@@ -13,9 +15,10 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import LIVE_STATES, OPEN_AT_LEAST, Vote, VoteState, may_close_early
-from bot.facts.agenda import suggest_items
+from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.facts.hall import is_show_of_hands
 from bot.facts.prompts import renew_requests
+from bot.facts.routine import find_vote_item
 from bot.facts.shows_of_hands import count_awaited, is_answered
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
@@ -88,7 +91,7 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
     """Says how many have not voted but not who, which only the secretariat may see."""
     if not vote.rule.early_close:
         return Refusal(
-            "The rules of vote {number} know no early close.",
+            "Vote {number} cannot close early.",
             number=vote.id,
             remedy=phrase("It closes {at}. To stop it, cancel it with a reason.", at=vote.closes_at),
         )
@@ -175,6 +178,7 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
         vote.group_id, by, vote.rule.for_new_draft(), closes_at, opens_at, vote.meeting_id, chose_close=False
     )
     tx.vote_history.run_again(vote.id, drafted.id)
+    drafted = _keep_item(tx, vote, drafted)
     if background := tx.backgrounds.get(About.VOTE, vote.id):
         tx.backgrounds.set(About.VOTE, drafted.id, background, by)
     tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN, by, reason=reason)
@@ -184,3 +188,16 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
     details = {"as": drafted.id, "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-run-again", Key.VOTE.of(vote.id), details, by)
     return drafted
+
+
+def _keep_item(tx: Transaction, vote: Vote, repetition: Vote) -> Vote:
+    """Once the meeting is over, a repetition stays under the item of the first vote."""
+    meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
+    if meeting is None or tx.now < meeting.ends_at:
+        return repetition
+    own = find_vote_item(list_agenda_items(tx, meeting), vote)
+    item_id = own.id if own and vote.state is not VoteState.VOID else vote.item_id
+    if item_id is None:
+        return repetition
+    tx.votes.put_under(repetition.id, item_id)
+    return replace(repetition, item_id=item_id)

@@ -21,6 +21,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import find_door, keep_translations
+from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import DRAFTING, MAY_DRAFT, MAY_OPEN, OPENING
 from bot.domain.votes.rule import Rule, draft_rule
@@ -40,7 +41,7 @@ from bot.votes.choosers import choose_vote
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
 from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draft, plan_draft, preview_draft
-from bot.votes.endorsements import PARAMS
+from bot.votes.endorsements import PARAMS, is_handed_in
 from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
 from bot.votes.options import build_options, limit_to_one_answer, read_option_names, read_seats
@@ -230,6 +231,9 @@ def hand_in(ctx: Context) -> Reply:
             "Draft {number} cannot go on an agenda: it is for no meeting, or the agenda is closed.",
             number=vote.id,
         ).offer("See the draft", "drafts", str(vote.id))
+    is_second = vote.rule.subject and is_handed_in(ctx.tx, Subject.parse(vote.rule.subject))
+    if is_second and not was_on_agenda(ctx.tx, vote):
+        raise Refusal("A vote on this version is on the agenda already.").offer("Agenda", "agenda")
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     meeting_id = expect(vote.meeting_id)
     ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
