@@ -29,8 +29,8 @@ NOT_RESENT_WITHIN = timedelta(days=1)
 
 
 def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes of a meeting that members may see: a draft only once the agenda has accepted it."""
-    on_agenda = {item.source for item in list_agenda_items(tx, meeting) if not item.is_waiting}
+    """The votes of a meeting that members may see: a draft only while it is on the agenda."""
+    on_agenda = {item.source for item in list_agenda_items(tx, meeting)}
     return [
         vote
         for vote in tx.votes.of_meeting(meeting.id)
@@ -96,3 +96,10 @@ def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
     if closed is None or (closed.member_id is None and closed.at < earliest):
         return planned
     return min(planned, closed.at)
+
+
+def list_votes_to_hold(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """The votes to read, without the drafts that the agenda has not accepted yet."""
+    proposed = {item.source for item in list_agenda_items(tx, meeting) if item.is_waiting}
+    votes = list_votes_to_read(tx, meeting)
+    return [vote for vote in votes if Source(SourceKind.VOTE, vote.id) not in proposed]

@@ -38,7 +38,7 @@ def test_a_meeting_shows_who_comes_in_the_room_and_who_online(
 def test_before_the_session_it_registers_and_asks_who_votes(
     office: Office, organisations: Mapping[str, int]
 ) -> None:
-    assert "Who votes for you: delegate" in reads(office, "delegate", "attend 1 online")
+    assert "You vote for Blue Ridge Relief." in reads(office, "delegate", "attend 1 online")
 
     assert answered(office)[organisations[HOME]] is Attendance.ONLINE
     assert there(office) == {}

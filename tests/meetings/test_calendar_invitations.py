@@ -214,3 +214,17 @@ def test_a_cancellation_names_the_meeting(post: MailOffice) -> None:
 
     cancelled = [letter for letter in post.waits("mia") if letter.method == "CANCEL"]
     assert [letter.event.summary.value for letter in cancelled] == ["Autumn"] * 2
+
+
+def test_ending_the_meeting_early_cancels_only_the_later_sessions(post: MailOffice) -> None:
+    for name in ("mia", "sam"):
+        post.does(name, "attend 1 online")
+    post.waits("mia", days=30, hours=1)
+    post.confirms("lea", "end-meeting 1")
+
+    letters = post.waits("mia", hours=2)
+
+    (cancelled,) = (letter.event for letter in letters if letter.method)
+    assert cancelled.dtstart.value > post.now
+    assert cancelled.summary.value == "Autumn: Session"
+    assert any("The meeting has ended" in letter.text + letter.mail["Subject"] for letter in letters)

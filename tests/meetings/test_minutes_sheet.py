@@ -103,3 +103,15 @@ def test_an_organisation_that_was_marked_as_absent_is_listed(office: Office) -> 
     held.says("clerk", "note 1 draft")
 
     assert "\nDid not take part: Dede Aid\n" in read(held.edition())
+
+
+def test_a_choice_has_the_numbers_of_all_its_options(office: Office) -> None:
+    held = HeldMeeting(office)
+    held.begins(held.first)
+    office.open_motion("clerk", "plenary “Which logo?” “Heron” “Wave” as plenary-choice")
+    for name, choice in (("Alba", "Wave"), ("Beni", "Wave"), ("Cora", "Heron")):
+        held.says(name, f"vote 1 {choice}")
+    held.passes(days=12)
+    held.says("clerk", "note 1 draft")
+
+    assert "B. Wave (2) · A. Heron (1)" in read(held.edition())

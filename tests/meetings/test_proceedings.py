@@ -12,6 +12,7 @@ from bot.domain.meetings.sessions import Sitting
 from bot.facts.agenda import list_agenda_items
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.ports import Transaction
+from bot.views import Form
 from tests.meetings.noting import HeldMeeting
 from tests.rigs.office import Office
 
@@ -106,3 +107,60 @@ def test_a_session_counts_as_held_if_the_room_has_worked_during_its_check_in(
     ends = [hall.first.ends_at, hall.office.now] if has_worked else [hall.first.ends_at]
     assert [session.ends_at for session in sessions] == ends
     assert all(session.starts_at < session.ends_at for session in sessions)
+
+
+@pytest.mark.parametrize("text", ["3 people will carry it.", "Ana showed the quotes: £420 and £455."])
+@pytest.mark.parametrize("start", ["discussion:", "discussion :"])
+def test_a_note_after_a_colon_goes_whole_to_the_current_item(
+    hall: HeldMeeting, start: str, text: str
+) -> None:
+    fuel = begin(hall, "Fuel")
+
+    hall.says("clerk", f"{start} {text}")
+
+    (note,) = hall.office.do(lambda tx: tx.decisions.of_meeting(hall.first.id))
+    assert (note.item_id, note.text) == (fuel, text)
+
+
+def test_a_chat_offers_the_steps_of_the_desk_and_at_last_the_end(hall: HeldMeeting) -> None:
+    last = len(hall.office.do(lambda tx: list_agenda_items(tx, hall.first)))
+    card = hall.office.chats("clerk", f"item {last} now")
+
+    for label in ("Note a discussion", "Give an action", "Ask the room"):
+        assert isinstance(hall.office.presses("clerk", card, label), Form)
+    question = hall.office.presses("clerk", card, "End the meeting")
+    assert hall.office.chats("clerk", question.buttons[0]).title == "The meeting has ended"
+
+
+def test_the_labels_of_the_desk_can_be_typed(hall: HeldMeeting) -> None:
+    fuel = begin(hall, "Fuel")
+
+    hall.office.does("chair", "ask the room Take a break?")
+    hall.office.confirms("chair", "end the meeting")
+
+    assert hall.office.do(lambda tx: tx.votes.get(1)).item_id == fuel
+    assert hall.office.do(lambda tx: tx.meetings.get(hall.first.id)).adjourned_at
+
+
+def test_a_challenge_waits_on_the_desk_until_there_is_a_chair_to_ask(held: HeldMeeting) -> None:
+    held.office.now -= timedelta(days=6)
+    held.office.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("chair")[0].id))
+
+    assert "I have told the secretariat" in held.says("Alba", "challenge 1 We could not vote.")
+    assert "The result of vote 1 is challenged" in held.office.says("clerk", "secretariat")
+    held.office.does("clerk", "office bob as chair")
+
+    assert "Reject the challenge" in [button.label for button in held.messages("challenged")["bob"].buttons]
+
+
+def test_a_vote_that_is_run_again_after_the_meeting_stays_under_its_item(hall: HeldMeeting) -> None:
+    hall.office.open_motion("clerk", "plenary “Buy a truck?”")
+    hall.passes(days=7)
+    items = hall.office.do(lambda tx: list_agenda_items(tx, hall.first))
+
+    hall.says("clerk", "rerun 1 People forgot to vote.")
+    assert "Run again" not in hall.says("ana", "result 1")
+    hall.office.does("clerk", "open 2")
+
+    assert "Run again as vote 2" in hall.says("ana", "result 1")
+    assert hall.office.do(lambda tx: list_agenda_items(tx, hall.first)) == items

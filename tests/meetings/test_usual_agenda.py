@@ -8,9 +8,11 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import GroupState, GroupStep
 from bot.domain.groups.reports import ReportState
 from bot.domain.meetings.agenda import Item, ItemKind, Source, SourceKind, find_progress
 from bot.facts.agenda import list_agenda_items, suggest_items
+from bot.facts.reports import list_groups_without_report
 from bot.meetings.agenda import plan_agenda
 from bot.meetings.cards.agenda import name_item
 from bot.ports import Transaction
@@ -163,3 +165,29 @@ def test_a_meeting_is_planned_for_a_possible_number_of_days(room: Room, days: st
     fields = {"title": "Lima", "date": "2027-05-14 09:00", "days": days}
 
     assert "not a number of days" in room.office.fills("clerk", "plan-meeting", fields)
+
+
+def test_a_dormant_group_has_no_item_and_owes_no_report(room: Room) -> None:
+    def check(tx: Transaction) -> tuple[bool, bool]:
+        suggest_items(tx, room.first.id)
+        group = find_group(tx)
+        has_item = any(item.group_id == group.id for item in list_agenda_items(tx, room.first))
+        return has_item, group in list_groups_without_report(tx, room.first)
+
+    assert room.office.do(check) == (True, True)
+    room.office.do(
+        lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(GroupState.DORMANT, tx.now, None))
+    )
+
+    assert room.office.do(check) == (False, False)
+
+
+def test_the_opening_is_not_shown_as_proposed_and_comes_back_first(room: Room) -> None:
+    room.office.do(lambda tx: suggest_items(tx, room.first.id))
+    assert "proposed" not in room.says("clerk", "item 1 lasts 25")
+    opening, *_ = room.office.do(lambda tx: list_agenda_items(tx, room.first))
+
+    for step in ("drop", "accept"):
+        room.office.fills("clerk", "item-step", {"item": str(opening.id), "step": step})
+
+    assert room.office.do(lambda tx: list_agenda_items(tx, room.first))[0].id == opening.id

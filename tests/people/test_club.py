@@ -13,8 +13,10 @@ import pytest
 from adapters.web import session
 from bot.domain.community import Charter
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import Role
 from bot.domain.meetings.minutes import Minutes, Part
 from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.briefing import list_votes_to_hold
 from bot.facts.meetings import is_signed_up
 from bot.facts.missing import find_missing
 from bot.facts.organisations import has_organisations
@@ -157,3 +159,33 @@ def test_the_minutes_find_a_short_name_only_as_a_whole_word() -> None:
     assert mark_persons([Text(("All votes go to Al.",), "en")], {"Al": person}) == (
         Text(("All votes go to ", person, "."), "en"),
     )
+
+
+def test_a_lead_asks_a_quick_poll_where_there_are_no_straw_polls(club: Club) -> None:
+    club.joins("Ana", Role.LEAD, group="woodwork")
+    club.chats("Ana", "follow woodwork", "C1")
+
+    poll = club.chats("Ana", "poll Which saw? Band saw, Table saw", "C1")
+
+    assert poll.title == "Which saw?"
+    assert club.do(lambda tx: tx.quick_polls.get(1)).options == ("Band saw", "Table saw")
+
+
+def test_proposing_an_item_is_not_taken_for_proposing_a_group(club: Club) -> None:
+    assert "Propose an item" in club.says("Ana", "propose an item “Key safe code”")
+
+
+@pytest.mark.parametrize("line", ["sign up", "check in"])
+def test_the_labels_for_coming_to_a_meeting_can_be_typed(club: Club, line: str) -> None:
+    assert as_form(club.chats_form("Ana", line)).command == "attend"
+
+
+def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(club: Club) -> None:
+    club.joins("Ana", Role.LEAD, group="woodwork")
+    draft = club.chats("Ana", "motion plenary “Buy a lathe?”")
+
+    answer = "\n".join(list_lines(club.presses("Ana", draft, "Put it on the agenda")))
+
+    assert "It is proposed for the agenda of Autumn meeting." in answer
+    assert "Those who sign up for the meeting can vote." in answer
+    assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.next())) == []

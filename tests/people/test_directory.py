@@ -73,7 +73,7 @@ def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_l
     ("fields", "answer"),
     [
         ({"unlisted": "Blue Ridge"}, "Did you mean"),
-        ({"unlisted": "Atlas Aid", "organisation": HOME}, "Which organisation"),
+        ({"unlisted": "Atlas Aid", "organisation": HOME}, "Which one do you work for?"),
         ({"unlisted": "=1+1"}, "cannot show this name"),
         ({"unlisted": "x" * 1000}, "cannot show this name"),
     ],

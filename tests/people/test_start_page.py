@@ -9,14 +9,15 @@ import pytest
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import Platform
+from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.home.cards.to_do import LINES, WIDTH
 from bot.home.commands.why import REASONS
 from bot.ports import Transaction
-from bot.requests import split_command
+from bot.requests import Args, ConversationKey, Request, split_command
 from bot.views import Actions, Text, plain
 from tests.rigs.office import Office, as_card, as_form, find_group
+from tests.rigs.outgoing import deliver
 
 
 def test_the_first_words_of_somebody_new_are_answered_with_the_start_and_later_ones_are_not(
@@ -147,3 +148,33 @@ def test_a_newcomers_first_command_is_answered_with_what_plenary_is(office: Offi
 
     assert "Plenary is where" in office.writes("U1", first)
     assert "Plenary is where" not in office.writes("U1", first)
+
+
+def test_first_words_that_name_two_groups_are_answered(office: Office) -> None:
+    assert "one at a time" in office.says("newcomer", "can I join training and procurement")
+
+
+def test_those_who_have_waited_hear_that_their_workspace_is_admitted(staffed: Office) -> None:
+    staffed.writes("U9", "home", tenant="T9", name="Nia")
+
+    staffed.does("clerk", "admit T9")
+
+    assert [(kind, name) for kind, name, _ in staffed.do(deliver) if name == "Nia"] == [("admitted", "Nia")]
+
+
+def test_a_suggested_organisation_is_accepted_next_to_the_misspelt_name(staffed: Office) -> None:
+    staffed.do(lambda tx: tx.organisations.add("Harbour Aid", "ngo", votes=True))
+    staffed.chats("clerk", "home")
+    staffed.writes("U9", "home", name="Nia", mail="nia@example.org")
+    fields = {"organisation": "Harbour Aid", "unlisted": "harbor aid"}
+
+    here = ConversationKey(Platform.SLACK, "T1", "DU9", personal=True)
+    staffed.replies(
+        Request("form", IdentityKey(Platform.SLACK, "T1", "U9"), here, "organisation", Args.from_form(fields))
+    )
+
+    claims = " ".join(
+        plain(part.spans) for part in staffed.chats("clerk", "claims").body if isinstance(part, Text)
+    )
+    assert "Harbour Aid" in claims
+    assert "Writes from Slack, with an address at example.org." in claims

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
@@ -26,8 +27,10 @@ from bot.prompts.upcoming import list_sendings
 from bot.requests import Hints
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming, Prompted
 from tests.rigs.club import Club
-from tests.rigs.office import add_person
+from tests.rigs.office import Office, add_person
+from tests.rigs.outgoing import deliver
 from tests.rigs.recorder import Recorder, Sent
+from tests.rigs.room import Room
 
 pytestmark = pytest.mark.slow
 
@@ -249,3 +252,14 @@ def test_the_previews_count_exactly_those_who_get_the_message(inviting: Inviting
     expected = {find_id(inviting, name) for name in briefed - {"general"}}
     assert [one.readers for one in sendings if one.kind == "briefing"] == [expected]
     assert {one.member.id for one in forecast if one.about == "briefing"} == expected
+
+
+def test_somebody_who_votes_before_being_asked_hears_the_result(office: Office) -> None:
+    room = Room(office)
+    room.office.add_voting_lead("eva")
+    room.office.open_motion("lead", "training “Buy chairs?”")
+    room.office.chats("eva", "vote 1 yes")
+    room.office.now += timedelta(days=8)
+    room.office.fire()
+
+    assert ("result", "eva") in {(kind, name) for kind, name, _ in room.office.do(deliver)}

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
+from bot.commands.periods import PeriodWords, split_period
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
-from tests.rigs.office import HOME, Office
+from bot.domain.groups.groups import Role
+from tests.rigs.office import HOME, Office, as_form, read_untouched
 from tests.rigs.reading import reads
+from tests.rigs.room import Room
 
 
 def drafted(office: Office, line: str) -> tuple[str, ...]:
@@ -127,3 +132,24 @@ def test_the_answer_names_the_unknown_word_and_not_the_one_after_it(
     staffed: Office, typed: str, unknown: str
 ) -> None:
     assert f"I find no {unknown} called “Xyzzy”" in reads(staffed, "clerk", typed)
+
+
+@pytest.mark.parametrize("blank", [" ", "\u00a0", "\u202f"])
+def test_the_blank_before_a_french_colon_adds_nothing_to_the_text(office: Office, blank: str) -> None:
+    office.member("ana")
+    office.joins("ana", Role.REPRESENTATIVE)
+
+    office.does("ana", f"actualité{blank}: Le cours est complet")
+
+    assert expect(office.do(lambda tx: tx.updates.get(1))).text == "Le cours est complet"
+
+
+def test_a_report_keeps_the_name_of_the_group_that_begins_its_sentence(office: Office) -> None:
+    form = as_form(Room(office).office.chats_form("lead", "report: Training has two new members"))
+
+    assert read_untouched(form)["text"] == "Training has two new members"
+
+
+@pytest.mark.parametrize("hours", ["10h-11h30", "10h00–11h30", "10:00 - 11:30"])
+def test_a_period_may_have_a_full_hour(hours: str) -> None:
+    assert split_period(f"mardi {hours}") == PeriodWords("mardi 10:00", timedelta(minutes=90))

@@ -67,7 +67,7 @@ def describe_pattern(series: Series, reader: Member, speech: Speech) -> Text:
 
 def name_series(tx: Transaction, series: Series, reader: Member | None, speech: Speech) -> str:
     times = name_pattern(series.pattern, calls.list_zones(tx, series.group_id, reader), speech)
-    return speech.words("{group} has a call {times}", group=tx.groups.get(series.group_id), times=times)
+    return speech.words("{group} calls {times}", group=tx.groups.get(series.group_id), times=times)
 
 
 def list_coming(tx: Transaction, series: Series) -> list[Call]:

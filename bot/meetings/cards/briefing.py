@@ -21,7 +21,7 @@ from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import briefing as facts
 from bot.facts.agenda import find_timetable, read_background
-from bot.facts.briefing import list_nominating, list_votes_to_read
+from bot.facts.briefing import list_nominating, list_votes_to_hold
 from bot.facts.people import name_in_document
 from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
 from bot.facts.routine import will_plenary_take
@@ -296,7 +296,7 @@ def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Ite
 def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Text]:
     """What the meeting decides, and which groups need its attention."""
     questions = [
-        *(name_question(vote.rule, speech) for vote in list_votes_to_read(tx, meeting)),
+        *(name_question(vote.rule, speech) for vote in list_votes_to_hold(tx, meeting)),
         *(choose_name(election.question, speech.language) for election in list_nominating(tx, meeting)),
     ]
     if questions:
