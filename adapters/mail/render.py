@@ -67,7 +67,8 @@ class Writer:
         if self.proof:
             links.append((speech.words("Stop all mails"), self.stop_link))
         reasons = [self._write_plain(reason.spans, reason.language) for reason in envelope.reasons]
-        foot = "\n".join(("-- ", *reasons, *(f"{label}: {url}" for label, url in links)))
+        colon = speech.words(": ")
+        foot = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))
         is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
         blocks = (block for element in body for block in self._write_text(element))
         text = "\n\n".join(filter(None, ("" if is_headed else isolate_names(card.title), *blocks, foot)))
