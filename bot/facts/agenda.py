@@ -185,7 +185,9 @@ def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
 
 def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> None:
     """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
-    is_motion = vote.rule.body == Body.PLENARY and tx.minutes.find_by_call(vote.id) is None
+    minutes = tx.minutes.find_by_call(tx.vote_history.rerun_of(vote.id) or vote.id)
+    is_about_own_minutes = minutes is not None and minutes.meeting_id == vote.meeting_id
+    is_motion = vote.rule.body == Body.PLENARY and not is_about_own_minutes
     if vote.meeting_id is None or not is_motion or vote.item_id is not None:
         return
     source = Source(SourceKind.VOTE, vote.id)

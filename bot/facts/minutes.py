@@ -192,3 +192,9 @@ def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
 def _find_final_result(vote: Vote) -> Result | None:
     """The final result of a vote; None while it can change."""
     return (vote.result or Result.VOID) if is_final(vote) else None
+
+
+def is_being_written(tx: Transaction, meeting_id: int) -> bool:
+    """Whether a meeting's minutes have not been sent round, so that they may get new content unannounced."""
+    minutes = tx.minutes.get(meeting_id)
+    return minutes is None or read_minutes_state(tx, minutes) is MinutesState.DRAFT

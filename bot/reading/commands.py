@@ -91,7 +91,8 @@ def _try_mended(text: str, line: Line) -> Attempt | None:
     attempt = line.fitter.try_command(f"{near[0]} {args.source}") if is_clear else None
     if attempt and attempt.is_only_text and not attempt.command.reads:
         return attempt if _may_begin_with_group(line, attempt) else None
-    return attempt
+    is_unmarked = attempt and not (attempt.command.reads or line.is_addressed or has_marks(line, attempt))
+    return None if is_unmarked else attempt  # “hive 2 is dead” hides nothing
 
 
 def strip_courtesy(line: Line) -> str:

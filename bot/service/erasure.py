@@ -8,7 +8,7 @@ from functools import partial
 from bot.domain.people.name_spellings import Spellings
 from bot.domain.people.retention import Kept
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import build_rewriting
+from bot.facts.prompts import REWRITTEN, build_rewriting
 from bot.people import erasure
 from bot.phrases import Speeches
 from bot.ports import Store, Transaction
@@ -101,8 +101,9 @@ async def erase_due_people(store: Store, speeches: Speeches, url: str) -> None:
 
 
 def _list_messages(tx: Transaction) -> list[SentMessage]:
-    """The messages in channels, and the private ones that are still kept."""
-    return [*tx.slots.list_keys(), *tx.messages.list_since(tx.now - tx.community.keep[Kept.MESSAGES])]
+    """The messages in channels, and the private ones that are still kept. An edit is no message."""
+    since = tx.now - tx.community.keep[Kept.MESSAGES]
+    return [*tx.slots.list_keys(), *tx.messages.list_since(since, kinds.KINDS.keys() - {REWRITTEN.name})]
 
 
 def _erase_member(tx: Transaction, member_id: int, naming: Sequence[SentMessage], speeches: Speeches) -> None:

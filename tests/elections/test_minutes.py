@@ -6,6 +6,8 @@ import pytest
 
 from bot.domain.meetings.minutes import Part
 from bot.meetings.cards import minutes_parts, minutes_persons
+from bot.meetings.cards.minutes_versions import Content, draft_content
+from bot.ports import Transaction
 from bot.reply_json import encode_reply
 from bot.requests import Reply
 from bot.views import Card, Element
@@ -99,3 +101,30 @@ def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(founded: Foun
         Card("", minutes_persons.hide_persons(kept.body), "en")
     )
     assert "Shall Aline (Organisation a), who is unopposed" in named(harbour, kept.body)
+
+
+def test_a_replaced_draft_does_not_keep_the_election_open(founded: Founded) -> None:
+    harbour = founded("abcde")
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c")
+    harbour.later(days=2, minutes=1)
+    assert "Candidate in" in harbour.says("c", "left me")
+    harbour.does("c", "left me")
+    assert "discarded or replaced" in harbour.says("clerk", "open 1")
+    harbour.rank(harbour.opens(election), a="a", b="b", d="a", e="a")
+    harbour.later(days=6)
+
+    def draft(tx: Transaction) -> Content:
+        meeting = next(m for m in tx.meetings.all() if m.title == "soon")
+        return draft_content(tx, meeting, None, [WORDS("en")])
+
+    assert "Still open" not in harbour.do(draft).to_json()
+
+
+def test_the_only_election_needs_no_number_and_a_first_place_is_not_shared(founded: Founded) -> None:
+    harbour = founded("abcde")
+    renamed(harbour)
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b")
+
+    assert "is nominated" in harbour.says("a", "nominate Clara")
+    vote = harbour.opens(election)
+    assert "would not count" in harbour.says("a", f"vote {vote.id} A = B")

@@ -263,3 +263,34 @@ def test_somebody_who_votes_before_being_asked_hears_the_result(office: Office) 
     room.office.fire()
 
     assert ("result", "eva") in {(kind, name) for kind, name, _ in room.office.do(deliver)}
+
+
+def test_an_erasure_leaves_an_edited_message_that_does_not_name_them(bot: Prompted) -> None:
+    for name in ("ana", "ben"):
+        bot.person(name, name.upper(), "delegate")
+    bot.person("Fay Byrne", "F")
+    bot.opens("Buy a tap?")
+    bot.later(days=1)
+    bot.says("ana", "vote 1 yes")
+    bot.says("Fay Byrne", "forget me yes")
+    bot.later(days=6)
+    bot.outage(days=2)
+
+    bot.forget()
+    bot.later(hours=1)
+
+    assert bot.do(lambda tx: tx.people.find_by_name("Fay Byrne")) == []
+    assert "A notice" not in repr(vars(bot.platform))
+
+
+def test_a_delegate_who_is_away_reads_that_their_alternate_has_voted(bot: Prompted) -> None:
+    bot.person("ana", "A", "delegate")
+    bot.person("rosa", "A", "alternate")
+    bot.person("ben", "B", "alternate")
+    bot.opens("Buy a tap?")
+    bot.does("ana", "away until 2026-09-20")
+    bot.says("ana", "vote 1 no")
+    bot.says("rosa", "vote 1 yes")
+
+    assert "You voted" not in bot.says("ana", "vote 1")
+    assert "There is no delegate, so your vote counts." in bot.says("ben", "vote 1 yes")

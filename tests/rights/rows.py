@@ -150,7 +150,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "decisions": {"-": Row((), SEEING)},
         "find": {"-": Row(("Rome",), SEEING)},
         "discussion": {
-            "-": Row((str(world.items["Fleet"]), "Costs differ."), frozenset({"secretary"})),
+            "-": Row((str(world.items["Fleet"]), "Costs differ."), frozenset({"chair", "secretary"})),
         },
         "action": {
             "-": Row(
@@ -203,7 +203,6 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "cancel-session": ("1",),
                 "add-site": (str(world.meeting), "Lima"),
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
-                "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
                 "correct-parts": (str(world.meeting),),
                 "correct-passage": (str(world.meeting), "1"),
             }.items()
@@ -212,6 +211,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         **{
             name: {"-": Row(args, frozenset({"chair", "secretary"}))}
             for name, args in {
+                "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
                 "save-notes": (str(world.items["Fleet"]), "Costs differ."),
                 "item-decision": (str(world.items["Fleet"]), "We meet in Dakar."),
                 "item-action": (str(world.items["Fleet"]), "Count", f"#{world.members['lead']}", "in 5d"),

@@ -47,9 +47,9 @@ SENTENCES = (
     "I cannot come to the Training call",
 )
 FOR_ANYBODY = {
-    "account-ended", "calendar-invitation", "enquiry-reply", "left", "link", "mail-code", "mail-invitation",
-    "mail-sign-in", "mail-welcome", "office", "refused-claim", "reply-unconfirmed", "rewritten",
-    "to-be-forgotten",
+    "account-ended", "admitted", "calendar-invitation", "enquiry-reply", "left", "link", "mail-code",
+    "mail-invitation", "mail-sign-in", "mail-welcome", "office", "refused-claim", "reply-unconfirmed",
+    "rewritten", "to-be-forgotten",
 }  # fmt: skip
 """Messages about the reader's own account, cancellations for their calendar, and edits of other messages."""
 

@@ -249,7 +249,7 @@ def test_an_organisation_not_registered_is_told_that_it_could_have_been(stage: T
     answer = late.says(f"vote {number} yes")
 
     assert "is not in this vote" in answer
-    assert "Sign up for the meeting to be in the next vote" in answer
+    assert "Only those who had signed up for the meeting by then" in answer
     assert "You voted Yes" in registered.says(f"vote {number} yes")
 
 

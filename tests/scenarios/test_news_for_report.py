@@ -47,7 +47,7 @@ def test_a_lead_can_ask_somebody_whose_last_update_is_months_old(stage: Town) ->
 def test_a_lead_is_reminded_in_the_last_week_before_the_report_is_due(stage: Town) -> None:
     lead, _ = found(stage, "preparedness")
     stage.later(seconds=(PAPERS_DUE - timedelta(days=8) - stage.now).total_seconds())
-    told(lead, "Preparedness’s report")
+    told(lead, "Preparedness’ report")
     stage.later(hours=12)
     stage.rests()
     before = len(lead.reads())
@@ -56,7 +56,7 @@ def test_a_lead_is_reminded_in_the_last_week_before_the_report_is_due(stage: Tow
         stage.later(hours=12)
     stage.rests()
 
-    assert any("Preparedness’s report" in text for text in lead.reads()[before:])
+    assert any("Preparedness’ report" in text for text in lead.reads()[before:])
 
 
 def _post(author: Person, group: str, text: str) -> str:

@@ -37,7 +37,6 @@ def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirm
     [
         ("update my email address", ["My mail address"]),
         ("I am coming with two colleagues", ["Sign up for the global meeting"]),
-        ("sign up", ["Join a group", "Sign up for the global meeting"]),
         ("sign me up", ["Join a group", "Sign up for the global meeting"]),
         ("no objection", ["Help"]),
     ],

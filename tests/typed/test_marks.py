@@ -10,6 +10,8 @@ from bot.commands.periods import PeriodWords, split_period
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
+from bot.domain.groups.reports import strip_marks
+from bot.requests import split_command
 from tests.rigs.office import HOME, Office, as_form, read_untouched
 from tests.rigs.reading import reads
 from tests.rigs.room import Room
@@ -153,3 +155,18 @@ def test_a_report_keeps_the_name_of_the_group_that_begins_its_sentence(office: O
 @pytest.mark.parametrize("hours", ["10h-11h30", "10h00–11h30", "10:00 - 11:30"])
 def test_a_period_may_have_a_full_hour(hours: str) -> None:
     assert split_period(f"mardi {hours}") == PeriodWords("mardi 10:00", timedelta(minutes=90))
+
+
+def test_news_that_nearly_begins_with_a_command_is_offered_as_an_update(office: Office) -> None:
+    Room(office)
+
+    reply = office.asks("ana", *split_command("hive 2 is dead, probably varroa."), is_addressed=False)
+
+    assert reply.view.buttons[0].label == "Post this as an update"
+    assert "hive 2 is dead, probably varroa." in repr(reply.view)
+
+
+def test_addresses_on_one_host_are_no_copied_passage() -> None:
+    first, second = (strip_marks(f"https://docs.example.org/a/b/c/d/e/{end}") for end in ("plan", "photos"))
+
+    assert set(first.split()).isdisjoint(second.split())

@@ -167,8 +167,8 @@ def test_each_stage_says_who_was_elected_and_whose_votes_went_on() -> None:
         "Every stage of the count",
         "Stage 1: first preferences. Elected: Chocolate.",
         "Stage 2: the surplus of Chocolate, 6, is transferred.",
-        "Stage 3: Pears is excluded; 2 are transferred. Elected: Oranges.",
-        "Stage 4: Burgers is excluded; 3 are transferred. Elected: Strawberries.",
+        "Stage 3: Pears is excluded. Votes transferred: 2. Elected: Oranges.",
+        "Stage 4: Burgers is excluded. Votes transferred: 3. Elected: Strawberries.",
     ]
 
 
@@ -183,7 +183,7 @@ def test_it_says_so_in_french() -> None:
 
 def test_ties_are_said_with_what_settled_them() -> None:
     by_lot = said(Kind.IRV, "Ana Bo Cleo", {"a": 3, "b": 2, "c>b": 2})
-    assert by_lot[-2].startswith("Tie at stage 1 between Bo, Cleo: settled by lot, ")
+    assert by_lot[-2].startswith("Tie at stage 1 between Bo, Cleo: the lot excluded ")
     assert by_lot[-1].startswith("Key of the lot (RFC 3797): ")
     earlier = said(Kind.IRV, "Ana Bo Cleo Dora", {"a": 6, "b": 4, "c": 3, "d>c": 1})
     assert earlier[-1] == "Tie at stage 2 between Bo, Cleo: settled by stage 1, where they differed."

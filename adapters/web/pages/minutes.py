@@ -119,7 +119,7 @@ def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
         speech.words("Version"),
         speech.words("When"),
         speech.words("Who"),
-        speech.words("Hash (SHA-256)"),
+        speech.words("Fingerprint"),
     )
     return speech.table(header, rows)
 

@@ -14,11 +14,13 @@ from adapters.web.parts.hall import (
 )
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
+from bot.commands.access import has_right
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Progress, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import find_timetable
@@ -85,6 +87,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
             (vote.id, say_question(vote.rule, visit.speech), say_outcome(tx, vote, visit.speech))
             for vote in _list_results(tx, meeting, held)
         ],
+        "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
         "can_ask": find_hands_profile(tx) is not None,
         "previous": (items[place - 1].id, name_item(tx, items[place - 1], visit.speech)) if place else None,
         "next": progress.next,

@@ -131,9 +131,9 @@ def format_turnout(turnout: Turnout, visit: Visit) -> str:
 def _render_status(
     tx: Transaction, vote: Vote, acting: tuple[Unit, Rank] | None, visit: Visit
 ) -> tuple[Element, ...]:
-    if acting is None:
+    if acting is None or visit.member is None:
         return (visit.speech.text("You are not in this vote.", Style.MUTED),)
-    return render_own_ballot(tx, vote, *acting, visit.speech)
+    return render_own_ballot(tx, vote, *acting, visit.member, visit.speech)
 
 
 def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, ...]:

@@ -32,6 +32,7 @@ LINES_AROUND = 2
 """For the day and the author of an update, and the gaps."""
 
 _WORD = re.compile(r"[^\W_]+")
+_ADDRESS = re.compile(r"https?://\S+")
 _DRAFTED_ITEM = re.compile(r"^(?:-|\d+\.) .* \(.+\)$", re.MULTILINE)
 """How the drafts of earlier versions begin the copy of an update: “- We met. (Fraser Aid)”."""
 
@@ -87,8 +88,9 @@ def discards(before: ReportContent, after: ReportContent) -> bool:
 
 
 def strip_marks(text: str) -> str:
-    """Only the words of a text, in lower case."""
-    return " ".join(_WORD.findall(text.casefold()))
+    """Only the words of a text, in lower case. An address is one word."""
+    joined = _ADDRESS.sub(lambda address: "".join(_WORD.findall(address[0])), text)
+    return " ".join(_WORD.findall(joined.casefold()))
 
 
 def is_copied(update: Update, wordings: Sequence[str], saved: SavedReport) -> bool:

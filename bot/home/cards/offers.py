@@ -198,7 +198,11 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "decisions": (Offer(marked("See the decisions"), "decisions"), *_also(_SEARCH)),
     "decide": (Offer(marked("Record a decision"), "decide"),),
     "minutes": (_MINUTES,),
-    "correct": (Offer(marked("Correct the minutes"), "correct"), *_also(_MINUTES)),
+    "correct": (
+        Offer(marked("Correct the minutes"), "correct"),
+        Offer(marked("Object"), "object"),
+        *_also(_MINUTES),
+    ),
     "actions": (_ACTIONS,),
     "done": (Offer(marked("An action is done"), "done"), *_also(_ACTIONS)),
     "action": (Offer(marked("Give an action"), "action"),),

@@ -103,7 +103,8 @@ def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list
     presences = find_minuted_presences(tx, meeting)
     if not presences:
         return []
-    marks = list_marks_with_voters(tx, meeting)
+    is_marked = bool(tx.attendance.of_meeting(meeting.id))
+    marks = list_marks_with_voters(tx, meeting) if is_marked else ()  # voters need not have signed up
     checked_in = list_people_present(marks)
     people: dict[int, set[int]] = {}
     for mark in marks:
@@ -118,7 +119,7 @@ def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list
             rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
     header = (speech.words("Attendance"), speech.words("Organisation"), speech.words("Person"))
     table = speech.table(header, rows)
-    if tx.attendance.of_meeting(meeting.id):
+    if is_marked:
         return [table]
     return [speech.text("Nobody was marked as present. This is how organisations had signed up."), table]
 

@@ -126,6 +126,7 @@ def _sum_up_election(
 
 def _say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
     votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
+    votes = [vote for vote in votes if vote.state is not VoteState.VOID]  # such as a replaced draft
     seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
     people = join_list((keep_person(tx, c.member_id, c.organisation_id, speech),) for c in seated)
     if any(vote.result is None for vote in votes):

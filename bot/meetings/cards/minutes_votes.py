@@ -112,6 +112,8 @@ def say_check(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     """The arithmetic and the code of a vote, for readers who cannot open its page."""
     figures = find_shown_figures(tx, vote) if _has_count(vote) else None
     arithmetic = results.say_arithmetic(vote.rule, figures, speech) if figures else []
+    said = results.say_turnout(figures, speech) if figures else []  # next to the result
+    arithmetic = [sentence for sentence in arithmetic if sentence not in said]
     return join_sentences(*arithmetic, speech.say("Code of the rules: {code}", code=Code(vote.code)))
 
 

@@ -130,7 +130,7 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, speech:
     if missing.delegates and (meeting.starts_at <= tx.now or _is_time_for(tx, meeting, "registration")):
         units = sorted(organisation.name for organisation in missing.delegates)
         title = speech.count_words(
-            "Nobody votes for {count} organisation", "Nobody votes for {count} organisations", len(units)
+            "{count} organisation has no delegate", "{count} organisations have no delegate", len(units)
         )
         name = speech.button("Name a delegate", "delegate")
         until = _find_next_deadline(meeting, tx.now)

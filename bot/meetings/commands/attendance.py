@@ -38,6 +38,7 @@ MOST_IN_FORM = 100
 """Organisations in one form. More would not fit into a card of Teams, or a light page."""
 SPINE = 12
 """Characters of a name on the button for a part of the list."""
+_AROUND_NAME = ' \t\n"“”«»\u00a0'
 _PART = "part"
 """The hidden field that says which part of the list a form shows."""
 
@@ -211,7 +212,7 @@ def _read_marks(ctx: Context) -> tuple[str, Presence]:
 
 def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
     """The organisations in a list. A name may contain a comma."""
-    parts, organisations = [part.strip() for part in names.split(",")], []
+    parts, organisations = [part.strip(_AROUND_NAME) for part in names.split(",")], []
     numbered = {f"#{o.id}": o for o in ctx.tx.organisations.all()}
     while parts:
         longest = 1 if parts[0] in numbered else len(parts)

@@ -31,7 +31,7 @@ from bot.facts.minutes import (
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.votes import is_ready_to_certify
+from bot.facts.votes import find_represented_unit, is_open, is_ready_to_certify
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards.minutes_languages import render_uncorrected
 from bot.meetings.cards.minutes_steps import build_step_buttons, find_next_step
@@ -40,7 +40,8 @@ from bot.meetings.meeting_choice import find_meeting
 from bot.meetings.minutes import draft_minutes, publish_minutes
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Actions, Text
+from bot.views import Actions, Button, Text
+from bot.votes.cards.ballots import build_ballot_buttons
 from bot.votes.cards.questions import say_numbered_question
 from bot.votes.finality import make_final
 from bot.votes.opening import open_vote
@@ -80,12 +81,21 @@ def handle_minutes(ctx: Context) -> Reply:
     return _STEPS[ctx.choose("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 
+def _offer_objecting(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
+    for call in list_minutes_calls(ctx.tx, minutes)[-1:]:
+        is_called = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
+        if is_called and find_represented_unit(ctx.tx, call, ctx.member):
+            return build_ballot_buttons(call, ctx.speech).buttons
+    return ()
+
+
 def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     card = cards.render_summary(ctx.tx, minutes, ctx.speech, ctx.url)
     private = (
         ctx.muted("Names are in the members’ edition only: sign in to read it.") if ctx.has_pages else None
     )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
+    buttons = [*buttons, *_offer_objecting(ctx, minutes)]
     notes = (_explain_wait(ctx, minutes), private)
     return ctx.show(card.title, *before, *card.body, *notes, *buttons, ctx.button("Private link", "web"))
 
@@ -309,8 +319,11 @@ def _publish(ctx: Context) -> Reply:
     state = read_minutes_state(ctx.tx, agreed)
     if state is MinutesState.PUBLISHED:
         refuse_settled(ctx, agreed)
-    if state is not MinutesState.AGREED:
+    if state is MinutesState.DRAFT:
         raise Refusal("It is not agreed yet, so it cannot be published.", remedy="Send it round first.")
+    if state is not MinutesState.AGREED:
+        refusal = Refusal("It is not agreed yet, so it cannot be published.")
+        raise refusal.offer("Details", "vote", str(list_minutes_calls(ctx.tx, agreed)[-1].id))
     meeting = read_meeting(ctx.tx, agreed.meeting_id)
     for vote in list_minuted_votes(ctx.tx, meeting):
         ctx.tx.votes.lock(vote.id)

@@ -151,7 +151,7 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     never_asks=True,
     summary="Ask the room",
-    example="ask-room 1 “Shall we take a break?”",
+    example="ask the room 1 “Shall we take a break?”",
     params=(
         replace(ITEM, optional=True),
         replace(QUESTION, hint="People answer yes or no on their phones."),
@@ -184,7 +184,7 @@ def _require_under_way(ctx: Context, meeting: Meeting) -> None:
     Action.DECIDE,
     hidden=True,
     summary="End the meeting",
-    example="end-meeting 1",
+    example="end the meeting 1",
     params=(replace(ANY_MEETING, key=True, optional=True),),
 )
 def end_meeting(ctx: Context) -> Reply:

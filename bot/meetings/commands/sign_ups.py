@@ -102,6 +102,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
     buttons = (Button(ctx.speech.title(other), "attend", (str(other.id),), form=True) for other in others)
+    if any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
+        check_in = ctx.speech.words("Check in")
+        form = replace(form, title=check_in, submit=check_in)
     return replace(form, others=tuple(buttons))
 
 

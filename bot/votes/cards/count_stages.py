@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
-from bot.domain.counting.count import Count, Pairs, SettledBy, Stage, Tie, TransferReason
+from bot.domain.counting.count import Count, Pairs, SettledBy, Stage, Tie, TieOver, TransferReason
 from bot.domain.counting.figures import Contest
 from bot.domain.votes.rule import Rule
 from bot.phrases import Speech
@@ -64,7 +64,7 @@ def _describe_transfer(rule: Rule, stage: Stage, speech: Speech) -> str:
     option, votes = name_options(rule, [transfer.candidate], speech), _write_votes(transfer.votes, speech)
     if transfer.why is TransferReason.SURPLUS:
         return speech.words("the surplus of {option}, {votes}, is transferred.", option=option, votes=votes)
-    return speech.words("{option} is excluded; {votes} are transferred.", option=option, votes=votes)
+    return speech.words("{option} is excluded. Votes transferred: {votes}.", option=option, votes=votes)
 
 
 def _describe_tie(rule: Rule, tie: Tie, speech: Speech) -> str:
@@ -76,6 +76,13 @@ def _describe_tie(rule: Rule, tie: Tie, speech: Speech) -> str:
                 stage=tie.stage,
                 options=tied,
                 by=tie.by_stage or 0,
+            )
+        case SettledBy.LOT if tie.over is TieOver.EXCLUSION:
+            return speech.words(
+                "Tie at stage {stage} between {options}: the lot excluded {chosen}.",
+                stage=tie.stage,
+                options=tied,
+                chosen=name_options(rule, tie.chosen, speech),
             )
         case SettledBy.LOT:
             return speech.words(

@@ -58,7 +58,7 @@ def render_extension(
         speech.text("It now closes {at}.", at=vote.closes_at),
         speech.text("Reason: {reason}", Style.MUTED, reason=steps[-1].reason),
         *questions.render_question(tx, vote, speech, url)[1:],
-        *(own_ballots.render_own_ballot(tx, vote, *acting, speech) if acting else ()),
+        *(own_ballots.render_own_ballot(tx, vote, *acting, member, speech) if acting else ()),
         *(build_ballot_buttons(vote, speech).buttons if silent else (see,)),
     )
 

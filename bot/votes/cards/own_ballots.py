@@ -17,11 +17,13 @@ from bot.votes.cards.rule_words import say_voting_for
 
 
 def render_own_ballot(
-    tx: Transaction, vote: Vote, unit: Unit, rank: Rank, speech: Speech
+    tx: Transaction, vote: Vote, unit: Unit, rank: Rank, reader: Member, speech: Speech
 ) -> tuple[Element, ...]:
-    """The ballot of the reader's rank, also if their predecessor has cast it."""
+    """The ballot of the reader's rank, also if somebody else has cast it."""
     own = facts.find_own_ballot(tx, vote, unit, rank)
     before = facts.find_predecessor(tx, vote, own) if own else None
+    if own and not own.is_recorded and own.member_id != reader.id:  # both vote while the delegate is away
+        before = tx.people.member(own.member_id)
     if own is None or before is None:
         return render_ballot(tx, vote, unit, rank, own, speech)
     return (
@@ -72,6 +74,8 @@ def render_reserve(tx: Transaction, vote: Vote, unit: Unit, speech: Speech) -> T
         return speech.text(
             "The delegate has voted, and that vote counts. Yours is kept in reserve.", Style.NOTICE
         )
+    if all(rank is Rank.ALTERNATE for _, rank in tx.voters.of_unit(vote, unit.id)):
+        return speech.text("There is no delegate, so your vote counts.")
     return speech.text(
         "You are the alternate: your vote counts only if the delegate does not vote.", Style.NOTICE
     )

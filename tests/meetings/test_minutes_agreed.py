@@ -1,0 +1,56 @@
+"""What is published is what the meeting's own voters have agreed."""
+
+from __future__ import annotations
+
+from bot.domain.expecting import expect
+from bot.facts.agenda import list_agenda_items
+from tests.meetings.noting import HeldMeeting, read
+
+
+def list_labels(held: HeldMeeting, name: str) -> list[str]:
+    return [button.label for button in held.office.chats(name, "note 1").buttons]
+
+
+def test_an_action_that_is_given_after_they_were_sent_round_stays_out(held: HeldMeeting) -> None:
+    held.circulate()
+    assert "Send it round first" not in held.says("clerk", "note 1 publish")
+    held.passes(days=11)
+
+    held.says("clerk", "action “Pay 5000 euros” Beni 2027-06-01")
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert "Send the list" in read(held.edition())
+    assert "5000" not in read(held.edition())
+    assert "The published minutes stay as they are." in held.says("clerk", "decide 1.1 We meet in Lomé.")
+
+
+def test_only_a_voter_is_offered_to_object_and_only_an_objector_to_withdraw(held: HeldMeeting) -> None:
+    call = held.circulate()
+    assert "Object" in list_labels(held, "Alba")
+    assert "Object" not in list_labels(held, "chair")
+
+    held.says("Dede", f"object {call} We were online.")
+    held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+
+    messages = held.messages("note-corrected")
+    assert [button.label for button in messages["Dede"].buttons][1:] == ["Withdraw objection"]
+    assert [button.label for button in messages["Alba"].buttons][1:] == ["Object"]
+
+
+def test_the_voters_of_the_call_can_outvote_an_objection(held: HeldMeeting) -> None:
+    call = held.circulate()
+    items = held.office.do(lambda tx: list_agenda_items(tx, held.first))
+    held.says("Dede", f"object {call} We were online.")
+    held.says("clerk", f"move {call}")
+    motion = expect(held.office.do(lambda tx: tx.vote_history.rerun_as(call)))
+
+    held.office.does("clerk", f"open {motion}")
+    for name in ("Alba", "Beni", "Cora"):
+        held.says(name, f"vote {motion} yes")
+    held.passes(days=6)
+    held.passes(days=6)
+    held.office.does("clerk", f"certify {motion}")
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert held.note().number is not None
+    assert held.office.do(lambda tx: list_agenda_items(tx, held.first)) == items
