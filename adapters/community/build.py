@@ -14,6 +14,7 @@ from adapters.community.schema import (
     GroupShape,
     MandateShape,
     PromptShape,
+    RecordShape,
     SeatShape,
     SourceShape,
     number_seats,
@@ -71,7 +72,7 @@ def build_community(shape: CommunityShape) -> Community:
         ),
         pillar=_build_names(shape.strategy),
         standing=StandingRule(**dict(shape.standing)),
-        record=RecordRule(_build_names(shape.record.name), shape.record.series) if shape.record else None,
+        record=_build_record(shape.record) if shape.record else None,
         keep={kept: getattr(shape.keep, kept.value) for kept in PERIODS},
         members=shape.members,
         runs_itself=shape.runs_itself,
@@ -198,3 +199,7 @@ def _list_kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
 def _build_quorum(quorum: QuorumShape) -> Quorum:
     counts = quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number
     return Quorum(quorum.of, None if counts else quorum.share or values.HALF, quorum.number)
+
+
+def _build_record(shape: RecordShape) -> RecordRule:
+    return RecordRule(_build_names(shape.name) if shape.name else (), shape.series)

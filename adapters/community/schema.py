@@ -148,7 +148,7 @@ class CalendarShape(Entry):
 
 
 class RecordShape(Entry):
-    name: Name
+    name: Name | None = None
     series: Line = "NFR"
 
 

@@ -19,6 +19,7 @@ from bot.domain.community import (
     GroupEntry,
     Names,
     PromptRule,
+    RecordRule,
     SeatEntry,
     Source,
 )
@@ -50,7 +51,7 @@ def write_community(community: Community) -> str:
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
         "calendar": _write_calendar(community.calendar) if community.calendar else None,
-        "record": {"name": _write_text(record.names), "series": record.series} if record else None,
+        "record": _write_record(record) if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
         "standing": None if community.is_of_people else asdict(community.standing),
@@ -190,3 +191,8 @@ def _write_prompt(prompt: PromptRule) -> dict[str, Any]:
         "whom": prompt.whom,
         "then": prompt.then,
     }
+
+
+def _write_record(record: RecordRule) -> dict[str, object]:
+    name = {"name": _write_text(record.names)} if record.names else {}
+    return {**name, "series": record.series}

@@ -36,7 +36,7 @@ members: {members}
 
 runs_itself: yes  # Plenary opens accepted votes, makes results final, and drafts and publishes the minutes.
 
-record: {{name: Minutes, series: "No."}}  # Published minutes are called “Minutes No. 2027/1”.
+record: {{series: "No."}}  # Published minutes are called “Minutes No. 2027/1”.
 
 # The meeting of all. Its name appears in sentences. The secretary creates the other groups in Plenary.
 groups:

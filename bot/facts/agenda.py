@@ -76,13 +76,13 @@ def _has_source(tx: Transaction, item: Item, meeting: Meeting, groups: set[int])
             return bool(tx.actions.list_carried_over(meeting))
         case SourceKind.VOTE:
             vote = tx.votes.get(item.source.id)
-            return vote is not None and vote.state is not VoteState.VOID
+            return vote is not None and (vote.state is not VoteState.VOID or item.begun_at is not None)
         case SourceKind.GROUP:
             return item.source.id in groups
 
 
 def _is_changed(tx: Transaction, item: Item) -> bool:
-    """Whether somebody has changed or begun an item. A withdrawn vote takes its item along anyway."""
+    """Whether somebody has changed or begun an item. A vote that is withdrawn before it takes it along."""
     if item.source is None or item.source.kind is SourceKind.VOTE:
         return False
     has_own_length = item.minutes not in (None, USUAL_MINUTES[item.source.kind])

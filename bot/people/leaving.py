@@ -58,7 +58,8 @@ def leave_organisation(
     if not tx.people.remove_roles(person.id):
         raise _build_last_refusal()
     secretaries = set(list_secretary_ids(tx)) - {person.id}
-    readers |= secretaries if was_in_charge else set()
+    is_last = not organisation.is_person and not list_people_of(tx, organisation)
+    readers |= secretaries if was_in_charge or is_last else set()
     key = join_key("left", person.id, organisation.id, tx.now)
     tell(tx, key, LEFT, person.id, readers - {by}, organisation_unit(organisation.id))
     for action in actions:

@@ -52,8 +52,12 @@ def _is_in_message(tx: Transaction, message: Message, name: Spellings, speeches:
     """Whether the message names them now, or may have done so: a notice can have nothing left to say."""
     reader = tx.people.member(message.reader_id)
     for prompt in message.prompts:
-        card = kinds.render_prompt(tx, prompt, reader, speeches(reader.language), url)
-        if _is_in_card(card, name) if card else prompt.kind not in kinds.ASKING:
+        speech = speeches(reader.language)
+        card = kinds.render_prompt(tx, prompt, reader, speech, url)
+        if card is None and prompt.kind not in kinds.ASKING:
+            return True
+        card = card or kinds.render_afterwards(tx, prompt, reader, speech, url)
+        if card and _is_in_card(card, name):
             return True
     return False
 

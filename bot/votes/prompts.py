@@ -15,6 +15,7 @@ from bot.facts import votes as facts
 from bot.facts.audience import list_people_in
 from bot.facts.hall import is_show_of_hands
 from bot.facts.meetings import list_attendees, read_meeting
+from bot.facts.minutes import find_minutes_of
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR, build_rewriting, tell
 from bot.phrases import Speech, marked
@@ -306,6 +307,7 @@ def _is_in_outcome(tx: Transaction, vote: Vote) -> bool:
         and meeting is not None
         and meeting.starts_at <= vote.ended_at
         and vote.state is not VoteState.VOID
+        and find_minutes_of(tx, vote) is None
     )
 
 

@@ -8,6 +8,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.meetings.agenda import SourceKind
 from bot.domain.meetings.sessions import Sitting
 from bot.facts.agenda import list_agenda_items
 from bot.facts.proceedings import Proceedings, read_proceedings
@@ -164,3 +165,30 @@ def test_a_vote_that_is_run_again_after_the_meeting_stays_under_its_item(hall: H
 
     assert "Run again as vote 2" in hall.says("ana", "result 1")
     assert hall.office.do(lambda tx: list_agenda_items(tx, hall.first)) == items
+
+
+def test_a_motion_that_is_cancelled_after_its_discussion_keeps_its_item(hall: HeldMeeting) -> None:
+    hall.office.open_motion("clerk", "plenary “Buy a truck?”")
+    items = hall.office.do(lambda tx: list_agenda_items(tx, hall.first))
+    place = next(at for at, item in enumerate(items, 1) if item.source_kind is SourceKind.VOTE)
+    hall.says("chair", f"item {place} now")
+
+    hall.office.does("clerk", "void 1 The question was wrong.")
+
+    after = hall.office.do(lambda tx: list_agenda_items(tx, hall.first))
+    assert [item.id for item in after] == [item.id for item in items]
+
+
+def test_a_reason_in_a_sentence_goes_with_the_ballot_and_a_result_offers_its_challenge(
+    hall: HeldMeeting,
+) -> None:
+    hall.office.open_motion("clerk", "plenary “Meet in March?”")
+    for name in ("Beni", "Cora"):
+        hall.says(name, "vote 1 yes")
+
+    hall.office.does("Alba", "I vote no because March is too early")
+    hall.passes(days=6)
+
+    assert "March is too early" in hall.office.says("Beni", "comments 1")
+    assert "Challenge it" in hall.says("Alba", "result 1")
+    assert "Challenge it" not in hall.says("ana", "result 1")

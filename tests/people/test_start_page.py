@@ -16,7 +16,7 @@ from bot.home.commands.why import REASONS
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Request, split_command
 from bot.views import Actions, Text, plain
-from tests.rigs.office import Office, as_card, as_form, find_group
+from tests.rigs.office import Office, add_delegate, as_card, as_form, find_group
 from tests.rigs.outgoing import deliver
 
 
@@ -178,3 +178,11 @@ def test_a_suggested_organisation_is_accepted_next_to_the_misspelt_name(staffed:
     )
     assert "Harbour Aid" in claims
     assert "Writes from Slack, with an address at example.org." in claims
+
+
+def test_the_secretariat_hears_when_the_last_person_of_an_organisation_leaves(staffed: Office) -> None:
+    staffed.do(lambda tx: add_delegate(tx, "Carlos", "Cruz Andina"))
+
+    assert "Nobody else from" in staffed.does("Carlos", "left me")
+
+    assert ("left", "clerk") in {(kind, name) for kind, name, _ in staffed.do(deliver)}

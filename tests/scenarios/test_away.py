@@ -30,7 +30,7 @@ def test_while_the_delegate_is_away_the_alternate_acts_and_is_asked(stage: Town,
     until(lambda: _asked(alternate, question))
     assert set(_asked(delegate, question)) <= set(before)
     assert counted(alternate.says(f"vote {number} yes"))
-    assert counted(delegate.says(f"vote {number}"), "Yes")
+    assert f"{alternate.name} has voted: Yes" in delegate.says(f"vote {number}")
 
     assert "You are away until" in delegate.says("away")
     assert "Reminders come to you again" in delegate.presses("I am back", "You are away until")

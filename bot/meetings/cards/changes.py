@@ -36,7 +36,8 @@ def render_change(
     changed = find_outdated(heard, collect_facts(tx, meeting))
     sessions = [*_describe_sessions(tx, meeting, changed, speech)]
     if meeting.ends_at <= tx.now:
-        return _render_early_end(meeting, sessions, speech) if meeting.adjourned_at and sessions else None
+        is_about_end = meeting.adjourned_at and sessions and Fact.START not in changed
+        return _render_early_end(meeting, sessions, speech) if is_about_end else None
     start = [*_describe_start(meeting, changed, speech)]
     sites = [*_describe_sites(tx, meeting, changed, speech)]
     news = [

@@ -90,6 +90,13 @@ def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Span
     if not present:
         return ()
     everybody = {*present, *(organisation.id for organisation in tx.organisations.all())}
+    if not tx.attendance.of_meeting(meeting.id):
+        return speech.count(
+            "{count} of {all} organisations had signed up.",
+            "{count} of {all} organisations had signed up.",
+            len(present),
+            all=len(everybody),
+        )
     return speech.count(
         "{count} of {all} organisations took part.",
         "{count} of {all} organisations took part.",

@@ -82,10 +82,11 @@ def forget(ctx: Context) -> Reply:
         _confirm_erasure(ctx, person)
     due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
-        "Until then you can change your mind",
+        "The erasure is planned",
         ctx.speech.text(
             "Name, accounts and addresses of {person} are erased {at}.", person=Strong(person.name), at=due
         ),
+        ctx.speech.text("Until then you can change your mind."),
         ctx.button("Keep them", "keep", f"#{person.id}"),
     )
 

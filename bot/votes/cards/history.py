@@ -10,7 +10,7 @@ from bot.domain.counting.lots import hash_commitment
 from bot.domain.counting.motion import NO
 from bot.domain.expecting import expect
 from bot.domain.votes import history
-from bot.domain.votes.votes import Vote, VoteState
+from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -49,13 +49,20 @@ def render_state(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, 
 
 
 def render_reruns(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
-    before, after = tx.vote_history.rerun_of(vote.id), tx.vote_history.rerun_as(vote.id)
-    if after and read_vote(tx, after).state is VoteState.DRAFT:
-        after = None
-    return (
-        *((speech.text("This is vote {number}, run again.", Style.MUTED, number=before),) if before else ()),
-        *((speech.text("Run again as vote {number}.", Style.MUTED, number=after),) if after else ()),
-    )
+    origin, after = render_origin(tx, vote, speech), tx.vote_history.rerun_as(vote.id)
+    if after is None or read_vote(tx, after).state is VoteState.DRAFT:
+        return origin
+    return (*origin, speech.text("Run again as vote {number}.", Style.MUTED, number=after))
+
+
+def render_origin(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ...]:
+    """The earlier vote or consensus call that a vote follows from."""
+    before = tx.vote_history.rerun_of(vote.id)
+    if before is None:
+        return ()
+    if read_vote(tx, before).result is Result.PUT_TO_VOTE:
+        return (speech.text("Somebody objected, so it was put to this vote.", Style.MUTED),)
+    return (speech.text("This is vote {number}, run again.", Style.MUTED, number=before),)
 
 
 def _say_state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:

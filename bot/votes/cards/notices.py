@@ -96,7 +96,7 @@ def render_voided(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     if vote is None or vote.state is not VoteState.VOID:
         return None
     title = speech.words("Vote {number} is cancelled", number=vote.id)
-    hint = speech.text("Your vote does not count. If it is run again, I ask you again.")
+    hint = speech.text("No vote in it counts. If it is run again, I ask the voters again.")
     button = speech.button("See the vote", "vote", str(vote.id))
     return render_with_state(tx, vote, speech, title, hint, button)
 

@@ -6,6 +6,8 @@ from collections.abc import Sequence
 
 from bot.commands.context import Context
 from bot.domain.profiles import Secrecy
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_counting_ballot
@@ -15,7 +17,7 @@ from bot.votes.cards.ballots import build_ballot_buttons, name_choice, write_exa
 from bot.votes.cards.questions import name_question, say_question
 
 
-def propose_ballot(ctx: Context, vote: Vote, choice: str) -> Reply:
+def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> Reply:
     """Asks whether to cast or change a ballot. A secret choice that is already cast is not repeated."""
     speech = ctx.speech
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
@@ -32,20 +34,23 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str) -> Reply:
         title = speech.words("Vote {choice}?", choice=new)
     is_repeated = ctx.question.no is not None and ctx.question.vote == stamp_number(vote)
     typed = f"{speech.name('verb', 'vote')} {vote.id} {new.lower()}"
+    is_kept = bool(reason) and takes_reasons(vote.rule) and len(reason) <= LONGEST_ARGUMENT
+    args = (stamp_number(vote), choice, "because", reason) if is_kept else (stamp_number(vote), choice)
     card = speech.card(
         title,
         speech.paragraph(*say_question(vote.rule, speech)),
+        speech.text("Reason: {reason}", reason=reason) if is_kept else None,
         _explain_pressing(ctx, typed) if is_repeated else None,
-        speech.button("Vote {choice}", "vote", stamp_number(vote), choice, style=Style.PRIMARY, choice=new),
+        speech.button("Vote {choice}", "vote", *args, style=Style.PRIMARY, choice=new),
         speech.button("Not a vote", "never mind"),
     )
     return Reply(card, is_question=True)
 
 
-def propose_ballots(ctx: Context, choices: Sequence[tuple[Vote, str]]) -> Reply:
+def propose_ballots(ctx: Context, choices: Sequence[tuple[Vote, str]], reason: str = "") -> Reply:
     """The same if the words are a choice in one or several votes."""
     if len(choices) == 1:
-        return propose_ballot(ctx, *choices[0])
+        return propose_ballot(ctx, *choices[0], reason)
     speech = ctx.speech
     buttons = []
     for vote, choice in choices:

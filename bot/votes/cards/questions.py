@@ -10,7 +10,7 @@ from bot.domain.votes.votes import Vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, plain
-from bot.votes.cards import endorsements, remarks
+from bot.votes.cards import endorsements, history, remarks
 from bot.votes.cards.backgrounds import render_excerpt, render_whole
 
 
@@ -99,6 +99,7 @@ def render_context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tup
     return (
         *render_link(choose_name(vote.rule.question, speech.language), speech),
         *endorsements.render_asker(tx, vote, speech, url),
+        *history.render_origin(tx, vote, speech),
         *render_excerpt(tx, vote, speech, url),
         *endorsements.link_circulated_minutes(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),

@@ -196,7 +196,7 @@ def _keep_item(tx: Transaction, vote: Vote, repetition: Vote) -> Vote:
     if meeting is None or tx.now < meeting.ends_at:
         return repetition
     own = find_vote_item(list_agenda_items(tx, meeting), vote)
-    item_id = own.id if own and vote.state is not VoteState.VOID else vote.item_id
+    item_id = own.id if own else vote.item_id
     if item_id is None:
         return repetition
     tx.votes.put_under(repetition.id, item_id)

@@ -36,7 +36,7 @@ def is_awaited(vote: Vote | None, ctx: Context) -> bool:
     return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
 
 
-def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context) -> Understood:
+def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str = "") -> Understood:
     """Proposes the choices. Somebody who cannot vote there gets the command's explanation instead."""
     own = [
         (v, choice)
@@ -44,7 +44,7 @@ def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context) -> Understo
         if find_open_vote(ctx.tx, v.id) and ctx.tx.voters.find_unit_of(v, ctx.member.id)
     ]
     if own and not ctx.request.is_edit:
-        return propose_ballots(ctx, own)
+        return propose_ballots(ctx, own, reason)
     vote, choice = choices[0]
     # An edit can change only the ballot that its own message has cast.
     return Reading("vote", Args.from_button(stamp_number(vote), choice), is_certain=ctx.request.is_edit)
