@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
-from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
-from bot.domain.votes.history import find_challenge_deadline, list_open_challenges
+from bot.domain.votes.history import list_open_challenges
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.routine import MOST_RESULTS
 from bot.ports import Transaction
@@ -59,12 +58,3 @@ def list_challenged(tx: Transaction) -> list[Vote]:
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True)
     open_to_it = (vote for vote in closed if vote.rule.certified and vote.rule.challenge)
     return [vote for vote in open_to_it if list_open_challenges(tx.vote_history.steps(vote.id))]
-
-
-def can_challenge(tx: Transaction, vote: Vote, member_id: int) -> bool:
-    """Whether a member is a delegate in a vote whose result can be challenged now."""
-    if not (vote.rule.certified and vote.rule.challenge):
-        return False
-    until = find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
-    acting = tx.voters.find_unit_of(vote, member_id) if until and tx.now < until else None
-    return acting is not None and acting[1] is Rank.DELEGATE

@@ -12,6 +12,7 @@ from tests.scenarios.company import COMMUNITY as LIVES
 from tests.scenarios.company import Company
 from tests.scenarios.people import confirm, counted, do, find_draft, sure, told
 from tests.scenarios.town import Town
+from tests.scenarios.web_person import WebPerson
 
 pytestmark = pytest.mark.lab
 COMMUNITY = LIVES
@@ -103,6 +104,9 @@ def test_a_result_is_challenged_the_challenge_dismissed_and_the_result_certified
         assert "Only for: the secretariat" in person.says(f"certify {number}")
     for person in (company.chair, company.lead, company.president):
         assert "Only delegates in vote" in person.says(f"challenge {number} The roll was wrong.")
+    browser = next(person for person in company.delegates if isinstance(person, WebPerson))
+    browser.opens(f"/votes/{number}")
+    assert "Challenge a result" in browser.presses("Challenge it")
     for person in company.delegates[:3]:
         assert "challenges the result" in person.says(f"challenge {number} The roll was wrong.")
         assert "has challenged this result already" in person.says(f"challenge {number} Again.")

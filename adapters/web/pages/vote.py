@@ -32,6 +32,7 @@ from bot.votes.cards import (
     results,
     votes,
 )
+from bot.votes.cards.officers import offer_challenge
 from bot.votes.remarks import find_who_may_comment
 
 
@@ -61,12 +62,21 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         }
     is_counted = vote.state in COUNTED_STATES
     card = (result_sheet.render_sheet if is_counted else votes.render_vote)(tx, vote, visit.speech, HERE)
+    if is_counted and visit.member:
+        question, *rest = card.body
+        first = next((at for at, part in enumerate(rest) if _is_heading(part)), len(rest))
+        challenge = offer_challenge(tx, vote, visit.member.id, visit.speech)
+        card = replace(card, body=(question, *rest[:first], *challenge, *rest[first:]))
     if is_counted and (background := backgrounds.render_whole(tx, vote, visit.speech)):
         heading = visit.speech.text("Background and papers", Style.HEADING)
         card = replace(card, body=(*card.body, heading, *background))
     return _build_closed_page(tx, vote, card, visit) | {
         "again": find_repeat_address(tx, vote, list_doors(tx, visit))
     }
+
+
+def _is_heading(element: Element) -> bool:
+    return isinstance(element, Text) and element.style is Style.HEADING
 
 
 def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | None:

@@ -25,7 +25,6 @@ from bot.facts.people import name_own_organisation
 from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.tasks import Task, join_names
 from bot.meetings.cards import agenda
-from bot.meetings.cards.minutes import name_minutes
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -225,8 +224,7 @@ def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> It
     step = find_next_step(tx, meeting, speech)
     if step is None or step.is_routine:
         return
-    name = speech.words("{note}: {meeting}", note=name_minutes(tx, speech), meeting=meeting)
-    about = (name, ". ", *step.text)
+    about = (speech.title(meeting), ". ", *step.text)
     read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
     if step.fails_at:
         correct = speech.button("Correct it", "correct", str(meeting.id))

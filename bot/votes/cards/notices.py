@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
+from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import RULINGS, StepKind, find_last_step
 from bot.domain.votes.remarks import is_discussed
@@ -16,6 +17,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions
 from bot.votes.cards.ballots import build_ballot_buttons
+from bot.votes.cards.consensus import render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.remarks import name_author, quote_doubt
 from bot.votes.cards.results import say_outcome
@@ -140,6 +142,8 @@ def render_vote_over(tx: Transaction, prompt: Prompt, _member: Member, speech: S
         fate = speech.paragraph(*say_outcome(tx, vote, speech))
     elif vote.state is VoteState.VOID:
         fate = speech.text("Cancelled.")
+    elif vote.rule.kind is Kind.CONSENSUS and (call := facts.find_call(tx, vote)).objections:
+        fate = render_stopped_clock(call, speech)
     else:
         fate = speech.text("It needs nothing from you now, and closes {at}.", at=vote.closes_at)
     return speech.card(name_question(vote.rule, speech), fate, build_details_button(vote, speech))

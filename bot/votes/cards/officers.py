@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.counting.motion import NO, YES
+from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import ASKED, Prompt
 from bot.domain.votes.history import (
@@ -11,6 +12,7 @@ from bot.domain.votes.history import (
     StepKind,
     awaits_chair,
     awaits_lot,
+    find_challenge_deadline,
     list_open_challenges,
     may_run_again,
 )
@@ -19,7 +21,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Button, Card, Element, Style, Text
+from bot.views import Actions, Button, Card, Element, Style, Text
 from bot.votes.cards import history, votes
 from bot.votes.cards.notices import render_with_state
 from bot.votes.cards.questions import build_details_button, name_question, render_news
@@ -217,3 +219,14 @@ def render_not_opened(
         speech.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY),
         speech.button("See the draft", "drafts", str(vote.id)),
     )
+
+
+def offer_challenge(tx: Transaction, vote: Vote, member_id: int, speech: Speech) -> tuple[Actions, ...]:
+    """The button for a delegate in a vote whose result can be challenged now."""
+    if not (vote.rule.certified and vote.rule.challenge):
+        return ()
+    until = find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
+    acting = tx.voters.find_unit_of(vote, member_id) if until and tx.now < until else None
+    if acting is None or acting[1] is not Rank.DELEGATE:
+        return ()
+    return (Actions((speech.button("Challenge it", "challenge", str(vote.id), form=True),)),)
