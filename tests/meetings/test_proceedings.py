@@ -186,7 +186,8 @@ def test_a_reason_in_a_sentence_goes_with_the_ballot_and_a_result_offers_its_cha
     for name in ("Beni", "Cora"):
         hall.says(name, "vote 1 yes")
 
-    hall.office.does("Alba", "I vote no because March is too early")
+    proposal = hall.office.chats("Alba", "I vote no because March is too early")
+    hall.office.presses("Alba", proposal, "Vote with this reason")
     hall.passes(days=6)
 
     assert "March is too early" in hall.office.says("Beni", "comments 1")

@@ -35,13 +35,14 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> R
     is_repeated = ctx.question.no is not None and ctx.question.vote == stamp_number(vote)
     typed = f"{speech.name('verb', 'vote')} {vote.id} {new.lower()}"
     is_kept = bool(reason) and takes_reasons(vote.rule) and len(reason) <= LONGEST_ARGUMENT
-    args = (stamp_number(vote), choice, "because", reason) if is_kept else (stamp_number(vote), choice)
+    args = (stamp_number(vote), choice)
     card = speech.card(
         title,
         speech.paragraph(*say_question(vote.rule, speech)),
         speech.text("Reason: {reason}", reason=reason) if is_kept else None,
         _explain_pressing(ctx, typed) if is_repeated else None,
         speech.button("Vote {choice}", "vote", *args, style=Style.PRIMARY, choice=new),
+        speech.button("Vote with this reason", "vote", *args, "because", reason) if is_kept else None,
         speech.button("Not a vote", "never mind"),
     )
     return Reply(card, is_question=True)
