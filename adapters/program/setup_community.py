@@ -33,9 +33,7 @@ zone: {zone}
 
 # Who votes: people or organisations. You can change this until the first vote.
 members: {members}
-
 runs_itself: yes  # Plenary opens accepted votes, makes results final, and drafts and publishes the minutes.
-
 record: {{series: "No."}}  # Published minutes are called “Minutes No. 2027/1”.
 
 # The meeting of all. Its name appears in sentences. The secretary creates the other groups in Plenary.

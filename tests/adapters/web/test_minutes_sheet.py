@@ -60,7 +60,7 @@ def test_only_members_read_who_chaired(site: Website, chair: str, has_content: b
 
     assert f"in Thiès. Chair: {chair}." in site.member(SECRETARY).get(f"{address}/members.en.md").html
     assert "in Thiès." in public[0]
-    assert ("people’s names" in visitor.get(f"{address}/1/downloads").text) is not has_content
+    assert ("their full names" in visitor.get(f"{address}/1/downloads").text) is not has_content
     assert not any(name in text for text in public for name in (chair, SECRETARY))
     assert ("Thiès" in public[2]) is has_content
 
