@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.groups import Group, GroupState, Role
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState
 from bot.domain.meetings.meetings import Meeting
@@ -43,7 +43,7 @@ def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
     return Missing(
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),
-        updates=list_groups_without_report(tx, meeting),
+        updates=[g for g in list_groups_without_report(tx, meeting) if g.state is not GroupState.DORMANT],
         delegates=[unit for unit in units if unit.id not in represented and not unit.is_person],
         units=len(units),
         roles={group: vacant for group in groups if (vacant := list_vacant_roles(tx, group))},

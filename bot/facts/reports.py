@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.community import Deliverable
-from bot.domain.groups.groups import ACTIVE_STATES, LEADING, Group, GroupState, Role
+from bot.domain.groups.groups import ACTIVE_STATES, LEADING, Group, Role
 from bot.domain.groups.mandates import find_version_at, sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
 from bot.domain.groups.outputs import Output
@@ -36,8 +36,7 @@ def list_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
 
 
 def list_groups_without_report(tx: Transaction, meeting: Meeting) -> list[Group]:
-    awake = (group for group in list_reporting_groups(tx) if group.state is not GroupState.DORMANT)
-    return [group for group in awake if not tx.updates.find_report(group.id, meeting.id)]
+    return [group for group in list_reporting_groups(tx) if not tx.updates.find_report(group.id, meeting.id)]
 
 
 def find_previous_meeting(tx: Transaction, meeting: Meeting) -> Meeting | None:

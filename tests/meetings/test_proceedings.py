@@ -187,7 +187,7 @@ def test_a_reason_in_a_sentence_goes_with_the_ballot_and_a_result_offers_its_cha
         hall.says(name, "vote 1 yes")
 
     proposal = hall.office.chats("Alba", "I vote no because March is too early")
-    hall.office.presses("Alba", proposal, "Vote with this reason")
+    hall.office.presses("Alba", proposal, "Vote with reason")
     hall.passes(days=6)
 
     assert "March is too early" in hall.office.says("Beni", "comments 1")

@@ -12,7 +12,7 @@ from bot.domain.groups.groups import GroupState, GroupStep
 from bot.domain.groups.reports import ReportState
 from bot.domain.meetings.agenda import Item, ItemKind, Source, SourceKind, find_progress
 from bot.facts.agenda import list_agenda_items, suggest_items
-from bot.facts.reports import list_groups_without_report
+from bot.facts.missing import find_missing
 from bot.meetings.agenda import plan_agenda
 from bot.meetings.cards.agenda import name_item
 from bot.ports import Transaction
@@ -172,7 +172,7 @@ def test_a_dormant_group_has_no_item_and_owes_no_report(room: Room) -> None:
         suggest_items(tx, room.first.id)
         group = find_group(tx)
         has_item = any(item.group_id == group.id for item in list_agenda_items(tx, room.first))
-        return has_item, group in list_groups_without_report(tx, room.first)
+        return has_item, group in find_missing(tx, room.first).updates
 
     assert room.office.do(check) == (True, True)
     room.office.do(

@@ -42,7 +42,7 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> R
         speech.text("Reason: {reason}", reason=reason) if is_kept else None,
         _explain_pressing(ctx, typed) if is_repeated else None,
         speech.button("Vote {choice}", "vote", *args, style=Style.PRIMARY, choice=new),
-        speech.button("Vote with this reason", "vote", *args, "because", reason) if is_kept else None,
+        speech.button("Vote with reason", "vote", *args, "because", reason) if is_kept else None,
         speech.button("Not a vote", "never mind"),
     )
     return Reply(card, is_question=True)
