@@ -80,7 +80,8 @@ def drop_delegate(tx: Transaction, command: Command) -> Command:
 
 def _find_meeting(ctx: Context) -> Meeting:
     """The given meeting, or the next. In “attend online” the word in its place is the answer."""
-    if ctx.text("meeting") and not ctx.find_spelled("attendance", Attendance, ctx.text("meeting")):
+    words = ctx.text("meeting")
+    if words.isdecimal() or (words and not ctx.find_spelled("attendance", Attendance, words)):
         return find_coming_meeting(ctx)
     return require_planned(next(iter(ctx.tx.meetings.upcoming()), None))
 
