@@ -184,5 +184,5 @@ def test_unregistered_organisation_votes_in_the_plenary(stage: Town, platform: s
     answer = late.says(f"vote {number} yes")
 
     assert re.search(rf"is not in this vote The list of voters closed [^.]*{CLOSES_IN_BANGKOK}", answer)
-    assert "Sign up for the meeting" in answer
+    assert "had signed up for the meeting" in answer
     assert counted(registered.says(f"vote {number} yes"), "Yes")

@@ -78,8 +78,8 @@ def test_a_vote_whose_quorum_is_missed_by_one_is_run_again_once(company: Company
     second = find_draft(lead)
     assert second > first
     assert f"is run again as vote {second} already" in clerk.says(f"rerun {first} Once more")
-    assert f"Run again as vote {second}" in company.delegates[1].says(f"result {first}")
     assert "is open" in do(lead, f"open {second}")
+    assert f"Run again as vote {second}" in company.delegates[1].says(f"result {first}")
     assert f"This is vote {first}, run again" in company.delegates[2].says(f"vote {second}")
     company.cast(second, "yes yes yes")
     stage.later(days=1, hours=1)
@@ -154,7 +154,9 @@ def test_whoever_moved_a_motion_does_not_rule_on_it_and_upheld_it_is_void_and_ru
     assert "No challenge to vote" in president.says(f"ruling {number} dismissed Sorry.")
     assert "A challenge was accepted: It came too late" in challenger.says(f"vote {number}")
     clerk.says(f"rerun {number} It was void.")
-    assert f"Run again as vote {find_draft(clerk)}" in challenger.says(f"vote {number}")
+    second = find_draft(clerk)
+    assert "is open" in do(clerk, f"open {second}")
+    assert f"Run again as vote {second}" in challenger.says(f"vote {number}")
 
 
 def test_a_void_vote_tells_who_cast_and_nobody_votes_any_more(company: Company, stage: Town) -> None:
@@ -219,7 +221,7 @@ def test_a_vote_closes_early_once_every_delegate_has_voted_and_three_days_are_ov
     assert "Everybody has voted." in company.delegates[0].says(f"result {number}")
 
     other = company.opens("garden", "Not early?", among="as discreet")
-    assert "know no early close" in stage.secretary.says(f"close {other} Now.")
+    assert "cannot close early" in stage.secretary.says(f"close {other} Now.")
 
 
 def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
