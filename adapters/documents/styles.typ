@@ -3,7 +3,7 @@
 #let rail = rgb("#52615b")
 #let green = rgb("#0b5d52")
 
-#let broken(it) = it.text.clusters().join(h(0pt))
+#let broken(it) = it.text.clusters().join("\u{200b}")
 
 #let written(title: "", subtitle: none, author: "", label: "", logo: none, footer: "", font-notice: "", language: "en", at: none, body) = {
   set document(title: title, author: author, date: at)
