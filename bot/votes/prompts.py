@@ -250,10 +250,11 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
     if vote is None:
         return
     cast = tx.ballots.list_changed(vote_id, since - OVERLAP) if vote.state is VoteState.OPEN else None
+    steps = len(tx.vote_history.steps(vote_id))  # a closed vote changes again, for example after a tie
     rewritten = []
     for message in tx.messages.list_about(VOTE.names, vote_id, cast):
-        state = vote.state.value if cast is None else cast[message.prompts[0].unit]
-        rewritten.append(build_rewriting(message, state, tx.now))
+        change = steps if cast is None else cast[message.prompts[0].unit]
+        rewritten.append(build_rewriting(message, Key.VOTE.of(vote_id, change), tx.now))
     tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close
 
 

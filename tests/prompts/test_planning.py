@@ -480,3 +480,14 @@ def test_a_show_of_hands_brings_no_last_reminder_and_no_warning_about_its_quorum
     assert "Take a break?" in texts
     assert "This is the last reminder." not in texts
     assert "Quorum at half-time" not in texts
+
+
+def test_a_message_about_two_votes_follows_the_close_of_each(with_ana: Prompted) -> None:
+    with_ana.opens("First?", "2026-09-06 12:00 UTC")
+    with_ana.opens("Second?", "2026-09-06 12:40 UTC")
+    both, *_ = with_ana.until(datetime(2026, 9, 6, 12, 20, tzinfo=UTC))
+    assert "Yes" in [button.label for button in with_ana.platform.edited[both.mark].card.buttons]
+
+    with_ana.later(hours=1)
+
+    assert "Yes" not in [button.label for button in with_ana.platform.edited[both.mark].card.buttons]
