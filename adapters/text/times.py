@@ -1,4 +1,4 @@
-"""Formats times in a reader's zone and language, and knows the zones of each country."""
+"""Formats times in a reader's zone and language, and knows the zones of countries and cities."""
 
 from __future__ import annotations
 
@@ -123,13 +123,26 @@ _ALSO = {
     "burma": "MM", "holland": "NL",
 }  # fmt: skip
 """Common names of countries that Unicode's data does not contain."""
+_CONTINENTS = ("Africa/", "America/", "Asia/", "Australia/", "Europe/")
+"""Islands elsewhere have names that are also ordinary words, such as “Navidad”."""
 
 
-def list_zones(country: str, languages: Sequence[Language]) -> Sequence[str]:
-    """The IANA zones of a country; none if the country is unknown."""
-    code = _list_country_codes(tuple(languages)).get(fold_text(country), "")
+def list_zones(place: str, languages: Sequence[Language]) -> Sequence[str]:
+    """The IANA zones of a country, or of a city with a translated name; none for any other word."""
+    name = fold_text(place)
+    code = _list_country_codes(tuple(languages)).get(name, "")
     zones: Sequence[str] = get_global("territory_zones").get(code, ())
-    return zones
+    return zones or _list_city_zones(tuple(languages)).get(name, ())
+
+
+@cache
+def _list_city_zones(languages: Sequence[Language]) -> Mapping[str, tuple[str]]:
+    return {
+        fold_text(names["city"]): (zone,)
+        for language in languages
+        for zone, names in Locale(language).time_zones.items()
+        if zone.startswith(_CONTINENTS) and "city" in names
+    }
 
 
 @cache

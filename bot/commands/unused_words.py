@@ -10,6 +10,7 @@ from bot.commands.command import Command, Takes
 from bot.commands.context import Context
 from bot.domain.groups.groups import find_group
 from bot.domain.people.mail import split_address
+from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_texts
 from bot.domain.zones import find_zones
 
@@ -46,6 +47,21 @@ def split_leftovers(
             rests.append(rest)
     blank = ctx.speech.vocabulary.blank_phrases
     return kept, " ".join(rest for rest in rests if any(blank("courtesy", split_texts(rest))))
+
+
+def place_office(ctx: Context, values: Mapping[str, str], left: str) -> tuple[Mapping[str, str], str]:
+    """For a form, takes an office or role without its “as” out of the person's words: “Ana Reyes chair”."""
+    param = next((param for param in ctx.command.required if param.after == "as"), None)
+    if param is None or param.options is None or param.name in values or "person" not in values:
+        return values, left
+    words = f"{values['person']} {left}".split()
+    keys = {fold_text(name): key for key, label in param.options(ctx) for name in (key, label)}
+    for name, key in keys.items():
+        size = len(name.split())
+        for office, person in ((words[-size:], words[:-size]), (words[:size], words[size:])):
+            if person and fold_text(" ".join(office)) == name:
+                return {**values, "person": " ".join(person), param.name: key}, ""
+    return values, left
 
 
 def _split_group(ctx: Context, words: str) -> Split:

@@ -15,7 +15,7 @@ OFFSET = r"(?:UTC|GMT)\s?[+\-−]\s?\d{1,2}(?::?[0-5]\d)?"
 """Hours ahead of UTC or behind it, as people write them. IANA’s Etc/GMT+3 has the opposite sign."""
 _OFFSET = re.compile(r"(?:UTC|GMT)?\s?([+\-−])\s?(\d{1,2})(?::?([0-5]\d))?", re.IGNORECASE)
 ZonesOf = Callable[[str], Sequence[str]]
-"""Returns the IANA zones of a country, or nothing for any other word."""
+"""Returns the IANA zones of a country or of a city such as “Londres”, or nothing for any other word."""
 _FARTHEST = 14
 """Hours between UTC and the farthest zones."""
 _WELL_KNOWN = """Pacific/Honolulu America/Anchorage America/Los_Angeles America/Denver America/Mexico_City

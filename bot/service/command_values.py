@@ -14,7 +14,7 @@ from bot.commands.parsing import place_words
 from bot.commands.proposals import AGREEMENT, EDIT
 from bot.commands.rich_text import check_lengths, shape_values
 from bot.commands.seen_values import SEEN
-from bot.commands.unused_words import Watched, split_leftovers
+from bot.commands.unused_words import Watched, place_office, split_leftovers
 from bot.commands.values import measure_names, resolve_values
 from bot.domain.policy import can_be_allowed
 from bot.domain.prose import LONGEST_SHAPE
@@ -55,7 +55,7 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     is_complete = all(raw.get(param.name, "").strip() for param in ctx.command.required)
     if not is_complete or left or EDIT in args.by_name:
         _refuse_form(ctx)
-        return _show_form(ctx, raw, left)
+        return _show_form(ctx, *place_office(ctx, raw, left))
     ctx.values = resolve_values(ctx, raw)
     note_seen(ctx)
     if args.line and not ctx.command.casts:

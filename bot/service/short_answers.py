@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from itertools import dropwhile
 
 from bot.commands.context import Context
 from bot.domain.typed_words import split_texts
@@ -82,7 +83,7 @@ def read_short_answer(line: Line) -> Understood | None:
         return read_as_press(nothing)
     if word:
         return _ask_which_question(line)
-    return _read_label(line) or read_asked_ballot(line)
+    return _read_label(line) or read_asked_ballot(line) or _read_spoken_label(line)
 
 
 def _find_yes_or_no(line: Line) -> str:
@@ -168,6 +169,19 @@ def _read_label(line: Line) -> Reading | None:
     if len({(button.command, button.args) for button in buttons}) != 1:
         return None
     return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
+
+
+def _read_spoken_label(line: Line) -> Reading | None:
+    """Proposes the button of an open question whose label follows “yes” or “I”: “yes, I accept”."""
+    ctx = line.ctx
+    opening = line.vocabulary.words("agreeing", "personal") | ctx.list_spellings("choice", "yes")
+    words = tuple(filter(None, line.plain))
+    label = tuple(dropwhile(opening.__contains__, words))
+    if label in ((), words):
+        return None
+    questions = (find_question(Reply(card)) for card in _list_questions(ctx))
+    buttons = {b for question in questions for b in question.buttons if label in _list_names(b, ctx)}
+    return read_as_press(buttons.pop()) if len(buttons) == 1 else None
 
 
 def _find_labelled(line: Line, question: Question) -> list[Button]:

@@ -15,8 +15,6 @@ from bot.requests import Args, Reply
 from bot.views import Button
 
 _MOST_GUESSES = 3
-_LONGEST_WISH = 6
-"""A sentence with more words also says what a new thing is about."""
 _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "group": (Takes.GROUP,),
     "person": (Takes.PERSON,),
@@ -28,6 +26,8 @@ _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "told": (Takes.TEXT, Takes.LINE),
 }
 """What a proposal or a form keeps of a sentence, with the kinds of parameters that can take it."""
+_FILLED: Mapping[str, tuple[Takes, ...]] = {**_KEPT, "vote": (), "reason": ()}
+"""The same with what a command may do without: “I am away until Friday because of a mission”."""
 _SAME = {
     "own": ("group",),
     "other": ("group",),
@@ -41,14 +41,14 @@ _SAME = {
 
 def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, Param]:
     """The parameter for each value of the sentence. An offer with words of its own takes no further ones."""
-    if command.answers_questions or offer.args not in ("", "{group}", "{date}"):
+    if command.answers_questions or offer.args not in ("", "{group}", "{date}", "{vote}"):
         return {}
     found = {}
-    for kind in _KEPT.keys() & values.keys():
+    for kind in _FILLED.keys() & values.keys():
         fitting = (
             param
             for param in command.params
-            if param.name in (kind, f"{kind}s") or param.takes in _KEPT[kind]
+            if param.name in (kind, f"{kind}s") or param.takes in _FILLED[kind]
             if not (param.typed_only and param.takes is Takes.RHYTHM)  # “move the weekly call” sets no rhythm
         )
         if param := next(fitting, None):
@@ -79,7 +79,8 @@ def build_button(
     named = {
         param.name: _choose_value(kind, param, command, values) for kind, param in sorted(params.items())
     }
-    words = _fill_text(offer, command, values) if opens_form and "told" not in params else {}
+    has_text = "told" in params or "reason" in params
+    words = _fill_text(offer, command, values) if opens_form and not has_text else {}
     if params.keys() <= offer.placeholders - {"date"} and not words:
         return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))
     args = Args.from_names({**named, **words, EDIT: "yes"} if opens_form else named)
@@ -99,7 +100,7 @@ def _fill_text(offer: Offer, command: Command, values: Mapping[str, str]) -> dic
     words = values.get("words", "")
     is_new = not (command.answers_questions or command.stored) and offer.args in ("", "{group}")
     texts = [p for p in command.required if p.takes in _KEPT["told"] and not (p.options or p.after)]
-    return {texts[0].name: words} if is_new and texts and len(words.split()) > _LONGEST_WISH else {}
+    return {texts[0].name: words} if is_new and texts and words else {}
 
 
 def offer_secretariat(typed: str, speech: Speech) -> Button:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from datetime import timedelta
+from itertools import product
 
 from bot.commands.params import list_own_groups
 from bot.commands.periods import join_period, split_period
@@ -26,6 +27,8 @@ _LINK = re.compile(rf"{TITLED_LINK.pattern}|https?://\S+")
 _LATEST_UPDATES = 50
 _LONGEST_OPENING = 9
 _LONGEST_SEARCHED = 30
+_LONGEST_WISH = 6
+"""A sentence with more words also says what a new thing is about."""
 
 
 class Particulars:
@@ -45,8 +48,8 @@ class Particulars:
         """how many words come before a text for others"""
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if max(len(typed), len(shape_words(ctx, typed))) <= LONGEST_ARGUMENT:
-            self.values["text"] = typed
-            self.values["words"] = " ".join(_LINK.sub("", typed).split())
+            self._note_text(typed)
+            self._note_reason()
             if tells and at <= _LONGEST_OPENING and is_opened and len(news.split()) > 2:
                 self._words[at:] = line.texts[at:]
                 self._take("told", range(at, len(line.words)), news)
@@ -72,6 +75,27 @@ class Particulars:
             self.is_ambiguous |= is_second and name in ("group", "language", "place", "person")
             self.labels.setdefault(name, label or value)
             self._words[places[0] : places[-1] + 1] = [f"{{{name}}}", *[""] * (len(places) - 1)]
+
+    def _note_text(self, typed: str) -> None:
+        """Notes the line, and the text of a new thing: what follows a command's colon, or a long sentence."""
+        line = self._line
+        self.values["text"] = typed
+        is_marked = line.attempt is not None and line.is_separated(1)
+        words = _LINK.sub("", line.split_text()[1] if is_marked else typed).split()
+        if is_marked or len(words) > _LONGEST_WISH:
+            self.values["words"] = " ".join(words)
+
+    def _note_reason(self) -> None:
+        """Notes the words after “because”, which has two words in some languages."""
+        line = self._line
+        keywords = line.fitter.registry.keywords
+        for at, size in product(range(len(line.words)), (2, 1)):
+            if (
+                at + size < len(line.words)
+                and keywords.get(" ".join(line.texts[at : at + size])) == "because"
+            ):
+                self.values["reason"] = line.text[line.words[at + size - 1].end :].strip()
+                return
 
     def _find_colleague(self) -> None:
         """Notes a member whose full name is in the sentence, without a mention."""
