@@ -20,7 +20,7 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.elections.cards.seats import name_seats
-from bot.elections.prompts import ELECTION_DRAFTED, NOT_STANDING
+from bot.elections.prompts import ELECTION_DRAFTED, NOMINEE_ANSWERED, NOT_STANDING
 from bot.elections.seating import begin_terms, give_seats, remind_of_term, settle_election, settle_if_over
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
@@ -182,7 +182,20 @@ def withdraw_candidate(tx: Transaction, election: Election, candidate: Candidate
     tx.slots.touch(Key.ELECTION.of(election.id))
     if election.state is ElectionState.VOTING:
         _redraft_without(tx, election, candidate, speeches)
+    report_answer(tx, election, candidate, Consent.WITHDRAWN)
     return early
+
+
+def report_answer(tx: Transaction, election: Election, candidate: Candidate, consent: Consent) -> None:
+    """Logs a candidate's answer. Tells the nominator and, once nominations have closed, the secretariat."""
+    tx.log.append(
+        consent.value, Key.ELECTION.of(election.id), {"candidate": candidate.id}, candidate.member_id
+    )
+    readers = set() if candidate.seat else {candidate.nominator_id} - {candidate.member_id}
+    if election.state is not ElectionState.NOMINATING:
+        readers |= set(list_secretary_ids(tx))
+    key = join_key("answer", candidate.id, consent.value, tx.now)
+    tell(tx, key, NOMINEE_ANSWERED, candidate.id, readers, candidate.seat)
 
 
 def leave_elections(tx: Transaction, member_id: int, speeches: Speeches) -> None:
@@ -190,7 +203,6 @@ def leave_elections(tx: Transaction, member_id: int, speeches: Speeches) -> None
         election = tx.elections.lock(candidate.election_id)
         if election and election.state in UNDER_WAY and candidate.consent in STANDING:
             withdraw_candidate(tx, election, candidate, speeches)
-            tx.log.append("withdrawn", Key.ELECTION.of(election.id), {"candidate": candidate.id}, member_id)
 
 
 def _redraft_without(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> None:
