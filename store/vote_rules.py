@@ -97,4 +97,5 @@ def read_vote(row: Any, rule: Rule, stamp: str = "") -> Vote:  # noqa: ANN401 - 
         stamp,
         row.chose_close,
         row.item_id,
+        has_erased_name=bool(row.edition),
     )

@@ -37,12 +37,11 @@ def list_public_pieces(tx: Transaction) -> Numbers:
 
 
 def list_endorsed_pieces(tx: Transaction) -> Numbers:
-    """Outputs whose latest version is endorsed, and the votes that endorsed something."""
+    """Outputs that have an endorsed version, and the votes that endorsed something."""
     votes, outputs = set(), set()
     for subject in list_endorsed_versions(tx):
         vote = find_endorsement(tx, subject).vote
         votes |= {vote.id} if vote else set()
-        output = tx.outputs.get(int(subject.key)) if subject.kind is SubjectKind.OUTPUT else None
-        if output and output.latest.number == subject.version:
-            outputs.add(output.id)
+        if subject.kind is SubjectKind.OUTPUT:
+            outputs.add(int(subject.key))
     return {PieceKind.VOTE: votes, PieceKind.OUTPUT: outputs}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
@@ -45,6 +46,14 @@ def list_endorsements(tx: Transaction, output: Output) -> dict[Subject, Endorsem
         for s, endorsement in endorsements.items()
         if endorsement.is_endorsed or s.version == output.latest.number
     }
+
+
+def keep_endorsed(tx: Transaction, output: Output) -> Output | None:
+    """The output with only its endorsed versions; None if it has none."""
+    endorsements = list_endorsements(tx, output).items()
+    numbers = {subject.version for subject, endorsement in endorsements if endorsement.is_endorsed}
+    versions = tuple(version for version in output.versions if version.number in numbers)
+    return replace(output, versions=versions) if versions else None
 
 
 def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, Subject]:

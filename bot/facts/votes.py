@@ -20,7 +20,15 @@ from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.consensus import ConsensusCall, replay_call
-from bot.domain.votes.history import Certificate, Step, StepKind, awaits_lot, determine_certificate
+from bot.domain.votes.history import (
+    Certificate,
+    Step,
+    StepKind,
+    awaits_lot,
+    determine_certificate,
+    is_final,
+    list_open_challenges,
+)
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_needed
 from bot.domain.votes.rolls import as_unit, build_plenary_roll, find_top_organisation
@@ -279,3 +287,9 @@ def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:
     number = read_unit_id(unit_id)
     member_id = number if vote.rule.body == Body.PERSONS else tx.organisations.get(number).person_id
     return Person(name, member_id=member_id)
+
+
+def is_challenged(tx: Transaction, vote: Vote) -> bool:
+    """Whether a challenge to its result waits to be decided."""
+    may_change = vote.state is VoteState.CLOSED and not is_final(vote)
+    return may_change and bool(list_open_challenges(tx.vote_history.steps(vote.id)))

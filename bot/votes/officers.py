@@ -6,9 +6,9 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
-from bot.domain.votes.history import list_open_challenges
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.routine import MOST_RESULTS
+from bot.facts.votes import is_challenged
 from bot.ports import Transaction
 
 
@@ -56,5 +56,4 @@ def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
 def list_challenged(tx: Transaction) -> list[Vote]:
     """The results with a challenge that waits to be decided."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True)
-    open_to_it = (vote for vote in closed if vote.rule.certified and vote.rule.challenge)
-    return [vote for vote in open_to_it if list_open_challenges(tx.vote_history.steps(vote.id))]
+    return [vote for vote in closed if is_challenged(tx, vote)]

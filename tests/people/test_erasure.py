@@ -148,3 +148,17 @@ def test_a_name_with_an_accent_is_not_kept_for_the_record(tmp_path: Path) -> Non
 
     with closing(sqlite3.connect(tmp_path / "plenary.db")) as database:
         assert [line for line in database.iterdump() if "Muñoz" in line] == []
+
+
+def test_a_vote_says_why_its_code_has_changed(office: Office) -> None:
+    _found(office, "Cleo Novak")
+    office.add_voting_lead("Ida Berg")
+    about_her = office.open_motion("Ida Berg", "training “Does Cleo Novak lead the workshop?”")
+    other = office.open_motion("Ida Berg", "training “Buy tents?”")
+
+    _erase(office, "Cleo Novak")
+    office.fire()
+
+    assert "A name was erased" in office.says("Bo Lind", f"result {about_her}")
+    assert "A name was erased" in office.says("Bo Lind", f"vote {about_her}")
+    assert "A name was erased" not in office.says("Bo Lind", f"result {other}")

@@ -98,11 +98,13 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, speeches: Speeches)
     pieces = tx.archive.find(wanted, AT_ONCE, (query.page - 1) * AT_ONCE)
     number = tx.archive.count(wanted)
     has_more = number > query.page * AT_ONCE and query.page < MOST_PAGES
+    only_endorsed = bool(query.endorsed) or not visit.sees
+    hits = search.list_hits(tx, pieces, speech, HERE, wanted.terms, only_endorsed=only_endorsed)
     return {
         "query": query,
         "number": number,
         "summary": _describe_search(query, number, speech),
-        "rows": list_rows(search.list_hits(tx, pieces, speech, HERE, wanted.terms), visit),
+        "rows": list_rows(hits, visit),
         "kinds": [(kind.value, speech.words(_KINDS[kind])) for kind in _KINDS],
         "groups": [(group.slug, group.title_in(speech.language)) for group in tx.groups.all()],
         "times": _list_periods(tx, speech),
@@ -184,7 +186,7 @@ def _build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) ->
     """The card of one piece; None if it does not exist or the reader may not see it."""
     if not visit.sees and not (board and piece.number in list_public_pieces(tx).get(piece.kind, ())):
         return None
-    return search.render_piece(tx, piece, visit.speech, HERE)
+    return search.render_piece(tx, piece, visit.speech, HERE, only_endorsed=not visit.sees)
 
 
 def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:

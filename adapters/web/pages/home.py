@@ -32,7 +32,7 @@ from bot.facts.meetings import find_own_answer
 from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.facts.reports import DECISIVE
-from bot.facts.votes import list_group_polls
+from bot.facts.votes import is_challenged, list_group_polls
 from bot.groups.cards.joining import render_waiting
 from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Speech
@@ -42,7 +42,7 @@ from bot.prompts.kinds import ON_DESK, list_duties
 from bot.views import Button, Card, Spans, Text, plain
 from bot.votes.cards import quick_polls
 from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import name_outcome
+from bot.votes.cards.results import name_badge
 from bot.votes.new_votes import list_askable_groups, may_start
 
 FRESH = timedelta(weeks=2)
@@ -163,8 +163,8 @@ def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[in
     speech = visit.speech
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
         if vote.result and tx.now - vote.ended_at < FRESH:
-            outcome = plain(name_outcome(vote.result, speech)).removesuffix(".")
-            tone = "good" if vote.result in DECISIVE else ""
+            outcome = plain(name_badge(tx, vote, speech)).removesuffix(".")
+            tone = "good" if vote.result in DECISIVE and not is_challenged(tx, vote) else ""
             yield vote.id, outcome, tone, say_question(vote.rule, speech)
 
 

@@ -10,7 +10,6 @@ from math import ceil
 from adapters.text.times import format_length
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import HERE, Content, Visit
-from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
@@ -29,7 +28,7 @@ from bot.meetings.cards.briefing import Topic, build_report
 from bot.ports import Transaction
 from bot.views import Spans
 from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import name_outcome
+from bot.votes.cards.results import name_badge
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
@@ -47,7 +46,7 @@ def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decide
     """The decisions of a meeting so far: first by vote, then in the room."""
     in_the_room = visit.speech.say("Decided in the room, without a vote")
     return [
-        *(_describe_result(vote, visit) for vote in _list_counted(tx, meeting)),
+        *(_describe_result(tx, vote, visit) for vote in _list_counted(tx, meeting)),
         *((in_the_room, (entry.text,), 0) for entry in list_decisions(tx, meeting)),
     ]
 
@@ -56,8 +55,8 @@ def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
     return (vote for vote in list_votes_held(tx, meeting) if vote.state in COUNTED_STATES and vote.result)
 
 
-def _describe_result(vote: Vote, visit: Visit) -> Decided:
-    return name_outcome(expect(vote.result), visit.speech), say_question(vote.rule, visit.speech), vote.id
+def _describe_result(tx: Transaction, vote: Vote, visit: Visit) -> Decided:
+    return name_badge(tx, vote, visit.speech), say_question(vote.rule, visit.speech), vote.id
 
 
 def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:

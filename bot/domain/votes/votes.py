@@ -90,6 +90,8 @@ class Vote:
     """whether the mover chose the close; None for drafts of 0.1.0, which did not store it"""
     item_id: int | None = None
     """the item of the agenda during which it opened; None if it has an item of its own"""
+    has_erased_name: bool = False
+    """whether an erasure has changed its question or options"""
 
     @property
     def ended_at(self) -> datetime:

@@ -24,17 +24,16 @@ from bot.domain.profiles import Kind
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts import votes as facts
-from bot.facts.endorsements import find_endorsement, is_endorsing
+from bot.facts.endorsements import find_endorsement, is_endorsing, keep_endorsed
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
-from bot.views import Card, Spans, Strong, plain
+from bot.views import Card, Spans, Strong, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions
 from bot.votes.cards.questions import name_vote
-from bot.votes.cards.results import name_outcome, say_short_result
+from bot.votes.cards.results import say_outcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +66,13 @@ def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
 
 
 def list_hits(
-    tx: Transaction, pieces: Iterable[Piece], speech: Speech, url: str, terms: Collection[Term] = ()
+    tx: Transaction,
+    pieces: Iterable[Piece],
+    speech: Speech,
+    url: str,
+    terms: Collection[Term] = (),
+    *,
+    only_endorsed: bool = False,
 ) -> Iterator[Hit]:
     """The search results. Questions and titles are complete, other texts are shortened."""
     for piece in pieces:
@@ -76,7 +81,7 @@ def list_hits(
                 yield _describe_vote(tx, piece, vote, speech, terms)
             case PieceKind.DECISION if entry := tx.decisions.get_by_id(piece.number):
                 yield _describe_decision(tx, piece, entry, speech, terms)
-            case PieceKind.OUTPUT if output := tx.outputs.get(piece.number):
+            case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
                 yield _describe_output(tx, piece, output, speech, url, terms)
             case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
                 yield _describe_update(tx, piece, update, speech, terms)
@@ -84,12 +89,14 @@ def list_hits(
                 yield _describe_call(tx, piece, call, speech, terms)
 
 
-def render_piece(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Card | None:
+def render_piece(
+    tx: Transaction, piece: Piece, speech: Speech, url: str, *, only_endorsed: bool
+) -> Card | None:
     """A complete result that is not a vote; None if it does not exist."""
     match piece.kind:
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
             return decisions.render_decision(tx, entry, speech)
-        case PieceKind.OUTPUT if output := tx.outputs.get(piece.number):
+        case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
             return speech.card(output.title, *endorsements.render_output(tx, output, speech, url))
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
             return updates.render_update(tx, update, speech, url)
@@ -97,6 +104,11 @@ def render_piece(tx: Transaction, piece: Piece, speech: Speech, url: str) -> Car
             return calls.render_call(tx, call, speech)
         case _:
             return None
+
+
+def _read_output(tx: Transaction, piece: Piece, *, only_endorsed: bool) -> Output | None:
+    output = tx.outputs.get(piece.number)
+    return keep_endorsed(tx, output) if output and only_endorsed else output
 
 
 def _mark_matches(text: str, terms: Collection[Term], longest: int = LIMIT) -> Spans:
@@ -128,16 +140,8 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         if vote.rule.kind is Kind.CONSENSUS:
             return consensus.say_call_end(tx, vote, speech)
         return speech.say("Closes {at}.", at=vote.closes_at)
-    figures = facts.find_shown_figures(tx, vote)
-    outcome = (
-        say_short_result(vote.rule, vote.result, figures, speech)
-        if figures
-        else name_outcome(vote.result, speech)
-    )
-    return (
-        *outcome,
-        *(span for text in endorsements.render_worth(tx, vote, speech) for span in (" ", *text.spans)),
-    )
+    worth = (text.spans for text in endorsements.render_worth(tx, vote, speech))
+    return join_sentences(say_outcome(tx, vote, speech), *worth)
 
 
 def _describe_decision(

@@ -55,6 +55,12 @@ def render_reruns(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element,
     return (*origin, speech.text("Run again as vote {number}.", Style.MUTED, number=after))
 
 
+def render_erasure(vote: Vote, speech: Speech) -> tuple[Text, ...]:
+    if not vote.has_erased_name:
+        return ()
+    return (speech.text("A name was erased from this vote, so its code may have changed.", Style.MUTED),)
+
+
 def render_origin(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ...]:
     """The earlier vote or consensus call that a vote follows from."""
     before = tx.vote_history.rerun_of(vote.id)

@@ -103,4 +103,4 @@ def _render_record(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]
         pairs.append(
             (speech.words("Hash shown at the opening"), Code(hash_commitment(vote.code, lot.committed)))
         )
-    return [speech.fields(pairs)]
+    return [speech.fields(pairs), *history.render_erasure(vote, speech)]

@@ -52,6 +52,7 @@ def challenge(ctx: Context) -> Reply:
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     prompts.ask_judges(ctx.tx, vote)
     prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, readers, unit.id)
+    announce(ctx.tx, vote, ctx.after)
     wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(

@@ -166,3 +166,17 @@ def test_a_search_needs_no_script(prepared_site: Website, chromium: Browser) -> 
         page.get_by_role("heading", name="1 found for “geneve”").wait_for()
         page.get_by_role("link", name="Le siège reste à Genève.").click()
         page.get_by_role("heading", name="Decision 1.1").wait_for()
+
+
+def test_an_endorsed_output_stays_public_without_its_newer_version(prepared_site: Website) -> None:
+    draft = "https://example.org/unendorsed-draft"
+    output = prepared_site.run(lambda tx: tx.outputs.add_version(1, draft, 1))
+    newer = f"version {output.latest.number}"
+    visitor = prepared_site.visitor()
+
+    assert "/outputs/1" in links(visitor.get("/decisions"))
+    for path in ("/decisions", "/outputs/1"):
+        assert "Endorsed by" in visitor.get(path).text
+        assert newer not in visitor.get(path).text
+        assert draft not in visitor.get(path).html
+    assert draft in prepared_site.member("Ana Reyes").get("/outputs/1").html

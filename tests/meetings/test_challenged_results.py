@@ -1,0 +1,31 @@
+"""A challenged result says so wherever people read it."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from tests.meetings.noting import HeldMeeting
+from tests.rigs.room import words
+
+CHALLENGED = "The result is challenged."
+
+
+def read_everywhere(held: HeldMeeting) -> list[str]:
+    vote = held.office.do(lambda tx: tx.votes.get(1))
+    assert vote
+    _, question = vote.rule.question[0]
+    return [
+        " ".join(words(held.shown("vote:1").body)),
+        held.office.says("bob", "decisions"),
+        held.office.says("bob", f"find “{question}”"),
+    ]
+
+
+def test_a_result_is_marked_until_its_challenge_is_rejected(held: HeldMeeting) -> None:
+    held.office.now -= timedelta(days=6)
+
+    held.says("Alba", "challenge 1 We could not vote.")
+    assert [text for text in read_everywhere(held) if CHALLENGED not in text] == []
+
+    held.office.confirms("chair", "ruling 1 rejected Everybody could vote.")
+    assert [text for text in read_everywhere(held) if CHALLENGED in text] == []
