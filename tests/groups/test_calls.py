@@ -68,8 +68,8 @@ def test_a_lead_plans_a_call_with_one_line_and_only_once(
 @pytest.mark.parametrize(
     ("name", "line", "answer"),
     [
-        ("ben", PLAN, "Only for: the lead or co-lead of Training"),
-        ("ana", f"call procurement 2026-09-17 15:00 {LINK}", "Only for"),
+        ("ben", PLAN, "Only the lead or co-lead of Training"),
+        ("ana", f"call procurement 2026-09-17 15:00 {LINK}", "can do that"),
         ("ana", f"call training 2026-09-17 {LINK}", "At what time"),
         ("ana", f"call training 15h {LINK}", "At what time"),
         ("ana", f"call training 2020-09-17 15:00 {LINK}", "in the past"),
@@ -260,7 +260,7 @@ def test_a_webhook_hears_of_a_call_without_its_link(timely: Timely) -> None:
 
 def test_a_lead_gives_actions_in_the_group_and_they_are_on_no_agenda(timely: Timely) -> None:
     assert "not in a group that you lead" in timely.says("ana", "action “Book a room” eva 2026-10-01")
-    assert "Only for" in timely.says("ben", "action “Book a room” ana 2026-10-01")
+    assert "can do that" in timely.says("ben", "action “Book a room” ana 2026-10-01")
 
     assert "Action given" in timely.says("ana", "action “Book a room” ben 2026-10-01")
 

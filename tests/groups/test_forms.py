@@ -90,7 +90,7 @@ def test_a_line_asks_before_it_overwrites_a_drafted_text(led: Timely) -> None:
 def test_a_role_is_given_to_somebody_from_a_list_that_begins_with_the_group(led: Timely) -> None:
     form = open_form(led, "clerk", "role training as co-lead")
     assert [label.split()[0] for label in list_labels(form)] == ["lead", "member", "clerk"]
-    assert "Only for" in reads(led, "lead", "role training as co-lead")
+    assert "can do that" in reads(led, "lead", "role training as co-lead")
 
     assert "member is now co-lead" in lines(save_form(led, "clerk", form, person="#3").view)
 

@@ -72,7 +72,7 @@ def test_half_a_year_without_a_sign_proposes_dormancy_and_decides_nothing(starte
         assert "[group training dormant]" in told
     assert started.told("lead") == started.told("member") == ""
     assert state(started) is GroupState.EXTENDED
-    assert "Only for: the focal point of the group or the secretariat" in started.reads(
+    assert "Only the focal point of the group or the secretariat" in started.reads(
         "lead", "group training dormant"
     )
     assert "It is dormant" in started.reads("focal", "group training dormant")

@@ -49,7 +49,7 @@ def test_a_delegate_fills_in_a_form_with_a_name_in_each_language(delegates: Time
         assert f'"name":"{field}"' in form
     assert '"value":"Cash and Markets"' in form
     delegates.member("plain")
-    assert "Only for: the delegate of an organisation" in delegates.reads("plain", "propose Cash")
+    assert "Only the delegate of an organisation" in delegates.reads("plain", "propose Cash")
 
 
 def test_a_proposed_group_is_listed_as_such_and_takes_nobody(delegates: Timely) -> None:
@@ -70,9 +70,7 @@ def test_approval_founds_it_with_the_mandate_that_was_proposed(delegates: Timely
     delegates.later(days=40)
     form = delegates.says("clerk", "group cash-and-markets approve")
     assert "Agree how to pay in cash." in form
-    assert "Only for: the secretariat" in delegates.reads(
-        "a", "group cash-and-markets approve under “Decision 9”"
-    )
+    assert "Only the secretariat" in delegates.reads("a", "group cash-and-markets approve under “Decision 9”")
 
     delegates.says("clerk", "group cash-and-markets approve under “Decision 9”")
 

@@ -215,7 +215,7 @@ def test_the_words_of_a_reply_leave_the_thread_and_old_messages(chat: Chat, name
 
 def test_a_hidden_reply_comes_back_only_with_other_words(chat: Chat) -> None:
     chat.talks("eva", "Call Tom at home")
-    assert "Only for: the lead" in read(chat.office.chats("dan", "hide 1 Private."))
+    assert "Only the lead" in read(chat.office.chats("dan", "hide 1 Private."))
     chat.does("ana", "hide 1 Private.")
     assert "Private." in read(chat.list_private("eva", "Your reply was hidden")[0])
 

@@ -288,7 +288,7 @@ def test_the_log_says_whether_a_report_or_an_update_was_withdrawn_or_hidden(
 
 def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: Room) -> None:
     add_eve(room, {"training": Role.FOCAL_POINT})
-    assert "Only for" in room.says("ana", "report training It is mine.")
+    assert "can do that" in room.says("ana", "report training It is mine.")
 
     send(room, "clerk", state="on-track", text="It came by mail.")
     assert list_readers(room, "report-trouble") == []

@@ -132,7 +132,7 @@ def test_the_form_shows_who_votes_now_and_a_delegate_names_another(
     assert "delegate (votes for you now)" in form
 
     assert "in the room" in reads(office, "colleague", "attend 1 in delegate delegate")  # as it is
-    assert "Only for: the delegate of Blue Ridge Relief" in reads(
+    assert "Only the delegate of Blue Ridge Relief" in reads(
         office, "colleague", "attend 1 online delegate colleague"
     )
     assert answered(office)[organisations[HOME]] is Attendance.IN

@@ -102,7 +102,7 @@ def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_cl
         assert "proposed for the agenda" in room.says("ana", f"paper {LINK} Customs delays")
     place = len(room.office.do(lambda tx: list_agenda_items(tx, room.first)))
     room.says("ana", f"background item {place} It takes nine days.")
-    assert "Only for" in room.says("bob", f"background item {place} It does not.")
+    assert "can do that" in room.says("bob", f"background item {place} It does not.")
     room.office.fills("clerk", "freeze", {"meeting": "1", "sure": "yes"})
     titles = [item.title for item in room.office.do(lambda tx: list_agenda_items(tx, room.first))]
     place = titles.index("Customs delays") + 1

@@ -86,6 +86,6 @@ def test_only_those_who_lead_a_meeting_under_way_take_it_on(room: Room) -> None:
 
     assert "Rome is not under way" in room.says("chair", "item 1 now")
     room.begins(room.first)
-    assert "Only for" in room.says("lead", "item 1 now")
+    assert "can do that" in room.says("lead", "item 1 now")
     room.office.now = room.first.ends_at + timedelta(minutes=50)  # the meeting takes longer than planned
     assert "Now: Fleet" in room.says("chair", "item 1 now")

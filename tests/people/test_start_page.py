@@ -124,7 +124,7 @@ def test_why_names_what_others_can_do_in_words_and_on_a_phone_only_examples(offi
     said = [plain(part.spans) for part in brief.body if isinstance(part, Text)]
 
     assert len(said) == REASONS
-    assert said[0].startswith("Only for: the secretariat. Close an agenda and")
+    assert said[0].startswith("Only the secretariat can do that. Close an agenda and")
     assert "Invite somebody" in str(office.chats("ana", brief.buttons[0]).body)
 
 

@@ -92,11 +92,11 @@ def test_two_people_of_one_name_become_buttons_and_the_pressed_one_is_meant(
 def test_who_may_not_is_told_who_may(stage: Town, platform: str) -> None:
     person = stage.member(platform, next(stage.organisations))
 
-    assert "Only for: the secretariat" in person.says("admit T999")
+    assert "Only the secretariat" in person.says("admit T999")
     answer = person.says("motion training “May I?”")
-    assert "Only for: the lead or co-lead of Training or the secretariat" in answer
+    assert "Only the lead or co-lead of Training or the secretariat" in answer
     answer = person.says("motion “global meeting” “May I?”")
-    assert re.search("Only for: the lead of a group.* the chair.* the secretariat", answer)
+    assert re.search("Only the lead of a group.* the chair.* the secretariat", answer)
 
 
 NONSENSE = {

@@ -74,7 +74,7 @@ def test_who_has_nothing_to_object_or_to_withdraw_is_told_so(stage: Town, platfo
     person.says(f"object {number} Our line is bad")
     told(person, "objects: “Our line is bad”")
     assert "object already: “Our line is bad”" in person.says(f"object {number} And once more")
-    assert "Only for: the person who objected or the delegate" in other.says(f"retract {number}")
+    assert "Only the person who objected or the delegate" in other.says(f"retract {number}")
 
 
 def test_an_objection_of_the_last_hour_leaves_two_days_once_it_is_withdrawn(stage: Town) -> None:
@@ -121,7 +121,7 @@ def test_a_motion_is_drafted_from_a_call_that_is_objected_to(stage: Town, platfo
     told(lead, "If you agree, there is nothing to do" if platform != "web" else question)
     assert "Nobody objects" in lead.says(f"move {number}")
     assert "You object for" in other.says(f"object {number} It is too long")
-    assert "Only for: the lead or co-lead of" in other.says(f"move {number}")
+    assert "Only the lead or co-lead of" in other.says(f"move {number}")
     told(lead, "Put it to a vote" if platform == "web" else "objects: “It is too long”")
 
     draft = lead.presses("Put it to a vote", question)

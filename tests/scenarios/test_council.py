@@ -39,5 +39,5 @@ def test_one_motion_of_a_council_is_voted_by_its_seats_on_all_platforms(stage: T
 
 def test_only_the_secretariat_fills_seats_and_only_seats_there_are(stage: Town) -> None:
     person = stage.member("slack", ORGANISATIONS[1])
-    assert "Only for: the secretariat" in person.says(f"seat speaker {person.mail}")
+    assert "Only the secretariat" in person.says(f"seat speaker {person.mail}")
     assert "councillor-7" in stage.secretary.says(f"seat councillor-8 {person.mail}")

@@ -52,7 +52,7 @@ def test_a_group_closing_lets_its_open_votes_run_to_their_close_and_takes_nothin
 def test_a_group_with_a_lead_closes_with_a_final_report(stage: Town) -> None:
     lead, clerk = stage.delegate("teams"), stage.secretary
     close = "group procurement close under “Decision 5”"
-    assert "Only for: the secretariat" in lead.says(f"{close} report “{REPORT}”")
+    assert "Only the secretariat" in lead.says(f"{close} report “{REPORT}”")
     clerk.says(f"role procurement {lead.mail} as lead")
 
     assert "Somebody leads this group" in clerk.says(f"{close} because “It is done”")

@@ -70,7 +70,7 @@ def test_the_new_delegate_replaces_the_ballot_that_was_left_behind(stage: Town, 
     mover, successor = stage.delegate("slack", organisation), stage.member(platform, organisation)
     number = stage.opens("training", f"Who follows {mover.name}?", mover)
     mover.says(f"vote {number} yes")
-    assert "Only for: the person themselves" in successor.says(f"left {mover.mail} yes")
+    assert "Only the person themselves" in successor.says(f"left {mover.mail} yes")
     assert f"{mover.name} has left" in stage.secretary.says(f"left {mover.mail} yes")
     told(mover, "I was told that you have left")
     told(successor, f"Nobody votes for {organisation} yet")

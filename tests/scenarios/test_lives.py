@@ -32,7 +32,7 @@ def test_a_chair_breaks_the_tie_of_the_board_and_silence_means_not_passed(
     company.result(silent, "Tie.")
     told(chair, "you decide", unasked)
     for person in (member, company.president, stage.secretary):
-        assert "Only for: the chair of the body" in person.says(f"tiebreak {broken} yes")
+        assert "Only the chair of the body" in person.says(f"tiebreak {broken} yes")
     assert "does not break a tie" in chair.says(f"tiebreak {broken} perhaps")
     told(chair, "you decide", asked)
     assert "Passed. 3 for, 3 against" in sure(chair, chair.presses("Yes", asked))
@@ -71,7 +71,7 @@ def test_a_vote_whose_quorum_is_missed_by_one_is_run_again_once(company: Company
     result = company.result(first, "Too few votes: nothing is decided.")
     assert "3 of 6 voted. The quorum was 4, so 1 vote was missing." in result
     told(lead, f"No result: vote {first}", question)
-    assert "Only for" in company.delegates[1].says(f"rerun {first} Because")
+    assert "can do that" in company.delegates[1].says(f"rerun {first} Because")
 
     lead.presses("Run it again", question)
     lead.fills(reason="The quorum was missed")
@@ -101,7 +101,7 @@ def test_a_result_is_challenged_the_challenge_dismissed_and_the_result_certified
     company.result(number, "Passed. 3 for, 2 against")
     assert "can be challenged until" in clerk.says(f"certify {number}")
     for person in (company.delegates[1], company.chair, company.lead):
-        assert "Only for: the secretariat" in person.says(f"certify {number}")
+        assert "Only the secretariat" in person.says(f"certify {number}")
     for person in (company.chair, company.lead, company.president):
         assert "Only delegates in vote" in person.says(f"challenge {number} The roll was wrong.")
     browser = next(person for person in company.delegates if isinstance(person, WebPerson))
@@ -114,7 +114,7 @@ def test_a_result_is_challenged_the_challenge_dismissed_and_the_result_certified
     assert "waits to be decided" in clerk.says(f"certify {number}")
     told(company.chair, f"The result of vote {number} is challenged", question)
     for person in (clerk, company.president, company.delegates[1], company.lead):
-        assert "Only for" in person.says(f"ruling {number} dismissed The roll was complete.")
+        assert "can do that" in person.says(f"ruling {number} dismissed The roll was complete.")
     company.chair.presses("Reject the challenge", question)
     assert (
         f"vote {number}" in sure(company.chair, company.chair.fills(reason="The roll was complete")).lower()
@@ -143,7 +143,7 @@ def test_whoever_moved_a_motion_does_not_rule_on_it_and_upheld_it_is_void_and_ru
     company.result(number, "Passed. 3 for, 2 against")
     challenger = company.delegates[4]
     assert "challenges the result" in challenger.says(f"challenge {number} It came too late.")
-    assert "Only for" in company.chair.says(f"ruling {number} dismissed It came in time.")
+    assert "can do that" in company.chair.says(f"ruling {number} dismissed It came in time.")
     told(president, f"The result of vote {number} is challenged", question)
     assert "is not a decision" in president.says(f"ruling {number} maybe Who knows")
     president.presses("Accept the challenge", question)
@@ -164,7 +164,7 @@ def test_a_void_vote_tells_who_cast_and_nobody_votes_any_more(company: Company, 
     number = company.opens("kitchen", question, among="as decision")
     company.cast(number, "yes no yes")
     for person in (*company.delegates[:3], company.chair):
-        assert "Only for" in person.says(f"void {number} I lose.")
+        assert "can do that" in person.says(f"void {number} I lose.")
     answer = sure(lead, lead.says(f"void {number} The question names the wrong cook."))
     assert "This vote is cancelled" in answer
 
@@ -187,7 +187,7 @@ def test_a_recorded_ballot_is_marked_and_gives_way_to_the_delegates_own(
     recording = f"ballot {number} “{{}}” no letter “mail of 3 May”"
     assert "has already voted itself" in clerk.says(recording.format(homes[0]))
     for person in voters[:3]:
-        assert "Only for: the secretariat" in person.says(recording.format(homes[1]))
+        assert "Only the secretariat" in person.says(recording.format(homes[1]))
     for home in homes[1:3]:
         assert "recorded for" in clerk.says(recording.format(home))
     for voter in voters[1:3]:
@@ -212,7 +212,7 @@ def test_a_vote_closes_early_once_every_delegate_has_voted_and_three_days_are_ov
     lead = company.lead
     assert "Missing: 1" in lead.says(f"close {number} It is clear.")
     for person in company.delegates[:2]:
-        assert "Only for" in person.says(f"close {number} It is clear.")
+        assert "can do that" in person.says(f"close {number} It is clear.")
     stage.later(hours=73)
     assert "Missing: 1" in lead.says(f"close {number} It is clear.")
     assert "voté Non" in company.delegates[5].says(f"voter {number} non")
@@ -240,7 +240,7 @@ def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
     assert "East, North, South, West" in waiting
     assert "Numbers of the lot" not in waiting
     for person in (company.delegates[0], company.delegates[2], stage.secretary, company.chair):
-        assert "Only for: the chair" in person.says(f"lot {drawn} 7")
+        assert "Only the chair" in person.says(f"lot {drawn} 7")
     for nonsense in ("-1", "seven", "1.5", "99999999999"):
         assert "is not a number for a lot" in president.says(f"lot {drawn} {nonsense}")
     asking = told(president, "A lot decides: your number", asked)

@@ -46,7 +46,7 @@ PRESIDENT = {
     "lot -3 7": "I cannot find vote -3",
 }
 CHAIR = {
-    "tiebreak {open} yes": "Only for: the chair of the body",
+    "tiebreak {open} yes": "Only the chair of the body",
     "tiebreak {board} abstain": "does not break a tie",
     "tiebreak {board} yes": "does not wait for the chair",
     "ruling {open} upheld Because": "No challenge to vote",

@@ -48,7 +48,7 @@ def _reminded(person: Person) -> int:
 def test_only_the_secretariat_moves_a_meeting_and_only_into_the_future(stage: Town) -> None:
     person, meeting = stage.delegate("web"), _meeting(stage)
 
-    assert "Only for: the secretariat" in person.says(f"meeting {meeting} date 2099-01-01")
+    assert "Only the secretariat" in person.says(f"meeting {meeting} date 2099-01-01")
     assert "Change the date" not in person.says(f"meeting {meeting}")
     assert "is in the past" in stage.secretary.says(f"meeting {meeting} date 2020-01-01")
     assert "I cannot read “some day”" in stage.secretary.says(f"meeting {meeting} date some day")

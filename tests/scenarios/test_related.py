@@ -22,7 +22,7 @@ def test_whoever_the_childrens_delegates_name_casts_the_one_ballot(stage: Town, 
     namer.presses("Name a delegate", f"Nobody votes for {parent}")
     assert f"{named.name} is now delegate of {parent}" in namer.fills(person=named.mail)
     told(rival, f"New: who votes for {parent}")
-    assert "Only for: the delegate of" in rival.says(f"delegate “{parent}” {rival.mail}")
+    assert "Only the delegate of" in rival.says(f"delegate “{parent}” {rival.mail}")
 
     assert f"for {parent}" in named.says(f"vote {number} yes")
     answer = rival.says(f"vote {number} no")
@@ -37,7 +37,7 @@ def test_the_parents_own_delegate_votes_and_the_childrens_do_not(stage: Town) ->
     number = stage.opens("training", f"The voice of {parent}?", child)
 
     assert f"Who votes for {parent}: {own.name}" in child.says(f"vote {number} yes")
-    assert "Only for: the delegate of" in child.says(f"delegate “{parent}” {child.mail}")
+    assert "Only the delegate of" in child.says(f"delegate “{parent}” {child.mail}")
     assert f"for {parent}" in own.says(f"vote {number} yes")
     assert f"Who votes for you: {own.name}" in child.says("attend 1 in")
     assert f"{parent} (delegate)" in own.says("me")
@@ -50,7 +50,7 @@ def test_only_people_of_the_unit_and_the_secretariat_see_who_votes_for_it(stage:
     letter = "by Aline, 2026-04"
     stage.secretary.says(f"delegate “{parent}” {own.mail} letter “{letter}”")
 
-    assert "Only for: the organisation’s confirmed people" in stranger.says(f"delegates {north}")
+    assert "Only the organisation’s confirmed people" in stranger.says(f"delegates {north}")
     for seen in (own.says(f"delegates {south}"), stage.secretary.says(f"delegates {south}")):
         assert f"Letter of mandate: {letter}." in seen
         assert f"the delegate of {parent} votes for all of them" in seen

@@ -184,5 +184,5 @@ def test_people_object_for_themselves(stage: Town, add_maintainers: AddPeople) -
     assert "You object." in one.says(f"object {number} I have children")
 
     assert f"{one.name} objects: “I have children”" in two.says(f"vote {number}")
-    assert "Only for: the person who objected" in two.says(f"retract {number}")
+    assert "Only the person who objected" in two.says(f"retract {number}")
     assert "Nobody objects any more" in one.says(f"retract {number}")

@@ -36,7 +36,7 @@ def test_a_draft_is_found_again_by_whoever_wrote_it(office: Office) -> None:
     assert "Adopt the list?" in office.says("lead", "drafts")
     assert "Adopt the list?" not in office.says("other", "drafts")
     assert f"Draft {number}, only you see it" in office.says("lead", f"drafts {number}")
-    assert "Only for" in office.says("other", f"drafts {number}")
+    assert "can do that" in office.says("other", f"drafts {number}")
 
 
 def test_the_discussion_of_a_draft_gives_nothing_of_it_away(office: Office) -> None:
@@ -128,8 +128,8 @@ def test_a_close_is_moved_by_days_from_where_it_was(office: Office) -> None:
 def test_only_who_wrote_a_draft_or_may_open_it_changes_or_discards_it(office: Office) -> None:
     number = drafted(office, "motion training “Adopt the list?”")
 
-    assert "Only for" in office.says("other", f"redraft {number} “Burn the list?”")
-    assert "Only for" in office.says("other", f"discard {number}")
+    assert "can do that" in office.says("other", f"redraft {number} “Burn the list?”")
+    assert "can do that" in office.says("other", f"discard {number}")
     assert get_vote(office, number).state is VoteState.DRAFT
 
 

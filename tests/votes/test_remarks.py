@@ -78,11 +78,11 @@ def test_a_reason_can_be_added_changed_and_taken_back_by_who_voted(debate: Timel
     assert "[reason 1~" in debate.reads("ana", "vote 1 yes")
     assert "It helps" in debate.reads("ana", "reason 1 It helps")
     assert "value='It helps'" in debate.reads("ana", "reason 1")
-    assert "Only for: the delegate or alternate" in debate.reads("cleo", "reason 1 Me too")
+    assert "Only the delegate or alternate" in debate.reads("cleo", "reason 1 Me too")
 
     assert "[reword 1] [unsay 1]" in debate.reads("ana", "comments 1")
     assert "[reword" not in debate.reads("cleo", "comments 1")
-    assert "Only for: the person who posted it" in debate.reads("cleo", "unsay 1")
+    assert "Only the person who posted it" in debate.reads("cleo", "unsay 1")
     debate.confirms("ana", "unsay 1")
     assert "It helps" not in debate.reads("cleo", "comments 1")
     debate.says("ana", "reason 1 It helps a lot")
@@ -122,7 +122,7 @@ def test_a_comment_that_is_sent_twice_is_shown_once(debate: Timely) -> None:
 def test_who_has_nothing_to_do_with_a_vote_reads_and_does_not_comment(debate: Timely) -> None:
     assert "posted" in debate.reads("cleo", "comment 1 Who drives?")
 
-    assert "Only for: its voters" in debate.reads("dan", "comment 1 I would like to")
+    assert "Only its voters" in debate.reads("dan", "comment 1 I would like to")
     assert "Who drives?" in debate.reads("dan", "comments 1")
 
 
@@ -140,7 +140,7 @@ def test_an_unclear_question_is_told_to_who_asks_it_and_shown_beside_it(debate: 
 def test_a_hidden_remark_shows_the_reason_until_its_author_has_reworded_it(debate: Timely) -> None:
     debate.member("sue", "secretary")
     debate.says("cleo", "comment 1 Call Tom at home")
-    assert "Only for: the secretariat" in debate.reads("ana", "hide 1 It names a private person.")
+    assert "Only the secretariat" in debate.reads("ana", "hide 1 It names a private person.")
 
     debate.confirms("sue", "hide 1 It names a private person.")
     said = debate.reads("dan", "comments 1")

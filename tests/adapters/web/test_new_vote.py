@@ -49,9 +49,9 @@ def test_only_those_who_may_start_a_vote_see_the_doors(prepared_site: Website) -
     assert 'href="/start/ask"' in member.get("/chat").html
     told = member.get("/start")
     assert re.findall('href="/start/([a-z]+)', told.html) == ["ask"]
-    assert "Only for: the lead or co-lead of the group or the secretariat" in told.text
+    assert "Only the lead or co-lead of the group or the secretariat" in told.text
     assert LEAD in told.text
-    assert "Only for" in member.get("/start/decide").text
+    assert "can do that" in member.get("/start/decide").text
     assert "Sign in" in prepared_site.visitor().get("/start").text
 
 
