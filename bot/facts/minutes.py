@@ -7,6 +7,7 @@ from enum import Enum, auto
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Version
 from bot.domain.meetings.sessions import EARLY
@@ -138,7 +139,11 @@ def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
 def list_entry_versions(tx: Transaction, meeting: Meeting) -> list[str]:
     """The version of each decision and note, which a version of the minutes keeps for comparison."""
     entries = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.text)
-    return sorted(f"{e.reference} {e.kind} {e.version} {e.saved_at or ''}".strip() for e in entries)
+    return sorted(map(name_entry_version, entries))
+
+
+def name_entry_version(entry: Entry) -> str:
+    return f"{entry.reference} {entry.kind} {entry.version} {entry.saved_at or ''}".strip()
 
 
 def needs_new_version(tx: Transaction, minutes: Minutes) -> bool:

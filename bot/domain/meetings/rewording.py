@@ -45,7 +45,7 @@ def _find_similar(line: str, candidates: Mapping[int, Counter[str]]) -> int | No
     return max(scores, key=scores.__getitem__, default=None)
 
 
-def _pair_lines(before: Lines, after: Lines) -> Pairs:
+def pair_lines(before: Lines, after: Lines) -> Pairs:
     """The lines that are the same or reworded, in their order."""
     pairs: Pairs = {}
     for kind, start, end, first, last in _match(before, after).get_opcodes():
@@ -107,8 +107,8 @@ def _is_run(places: Pairs, first: int, last: int) -> bool:
 
 def list_displaced(own: Lines, was: Lines, now: Lines) -> list[Change]:
     """The changes to lines that the new draft no longer has in their place."""
-    kept = _pair_lines(was, own)
-    followed = _pair_lines(was, now)
+    kept = pair_lines(was, own)
+    followed = pair_lines(was, now)
     gone = (at for at in range(len(was)) if at not in followed)
     changes = (Change(was[at], own[kept[at]] if at in kept else "") for at in gone)
     return [change for change in changes if change.own != change.drafted]
@@ -119,8 +119,8 @@ def follow_facts(own: Lines, was: Lines, now: Lines, displaced: Sequence[Change]
 
     Struck words stay struck, also in a line that has moved. A reworded line goes when its fact goes.
     """
-    kept = _pair_lines(was, own)
-    followed = _pair_lines(was, now)
+    kept = pair_lines(was, own)
+    followed = pair_lines(was, now)
     lines = list(own)
     for at, place in kept.items():
         if at not in followed:
@@ -176,7 +176,7 @@ def carry_correction(
     Replacing one of the `untranslated` lines of `source` is a translation, and changes nothing in `target`.
     """
     before = source.present
-    edits = _pair_lines(before, after)
+    edits = pair_lines(before, after)
     touched = {at for at, line in enumerate(before) if at not in edits or after[edits[at]] != line}
     other, twins = _find_twins(source, target, touched)
     translations = {before[at]: other[place] for at, place in twins.items()} | _translate_draft(
@@ -274,8 +274,8 @@ def _find_twins(source: Wording, target: Wording, touched: Collection[int]) -> t
 
     Where that is unknown for a touched line, the passage of `source` replaces that of `target`.
     """
-    here = _pair_lines(source.drafted, source.present)
-    there = _pair_lines(target.drafted, target.present)
+    here = pair_lines(source.drafted, source.present)
+    there = pair_lines(target.drafted, target.present)
     across = _pair_translations(source.drafted, target.drafted)
     twins = {here[at]: there[place] for at, place in across.items() if at in here and place in there}
     for own, other in list(_list_gaps(twins, len(source.present), len(target.present))):

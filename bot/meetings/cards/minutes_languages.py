@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.rewording import Wording, carry_correction
 from bot.meetings.cards.minutes_corrections import digest_text, list_lines
+from bot.meetings.cards.minutes_decisions import restore_references
 from bot.meetings.cards.minutes_parts import TITLES
 from bot.meetings.cards.minutes_versions import Content
 from bot.phrases import Speech
@@ -32,7 +33,9 @@ def correct_part(
     content = done.content
     source = _read_wording(content, part, language)
     lines = source.drafted if text is None else text.splitlines()
-    corrected = _set_lines(content, part, language, lines)
+    if part is Part.DECISIONS:
+        lines = restore_references(lines, source.drafted)
+    corrected = content.with_lines(part, language, lines)
     foreign = {line for line in source.present if (language, digest_text(line)) in content.untranslated}
     marks = set(content.untranslated)
     untranslated = set(done.untranslated)
@@ -45,7 +48,7 @@ def correct_part(
             continue
         target = _read_wording(content, part, other)
         carried = carry_correction(source, lines, target, () if text is None else foreign)
-        corrected = _set_lines(corrected, part, other, carried.lines)
+        corrected = corrected.with_lines(part, other, carried.lines)
         marks |= {(other, digest_text(line)) for line in carried.untranslated}
         if carried.untranslated:
             untranslated.add(other)
@@ -57,8 +60,9 @@ def correct_part(
             uncorrected.add((part, other))
     present = {
         (code, digest_text(line))
-        for (_, code), own in corrected.corrections.items()
-        for line in own.splitlines()
+        for code in {code for code, _ in marks}
+        for _, card in corrected.list_parts(code)
+        for line in list_lines(card)
     }
     corrected = replace(
         corrected, untranslated=frozenset(marks & present), uncorrected=frozenset(uncorrected)
@@ -110,10 +114,3 @@ def list_corrected_lines(content: Content, part: Part) -> list[str]:
 
 def _read_wording(content: Content, part: Part, language: Language) -> Wording:
     return Wording(list_lines(content.find_drafted(part, language)), list_lines(content.part(part, language)))
-
-
-def _set_lines(content: Content, part: Part, language: Language, lines: Sequence[str]) -> Content:
-    corrections = {**content.corrections, (part, language): "\n".join(lines)}
-    if list(lines) == list_lines(content.find_drafted(part, language)):
-        del corrections[part, language]
-    return replace(content, corrections=corrections)

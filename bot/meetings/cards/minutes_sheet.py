@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from bot.domain.meetings.minutes import Edition, Part
 from bot.domain.prose import ProseLine, Run
 from bot.meetings.cards.minutes_attendance import list_participants
+from bot.meetings.cards.minutes_decisions import read_decisions
 from bot.meetings.cards.minutes_parts import NO_ITEM
 from bot.meetings.cards.minutes_persons import list_names, show_persons
 from bot.meetings.cards.minutes_summary import Outcome, Summary
@@ -33,7 +34,6 @@ from bot.views import (
 )
 
 _NUMBER = re.compile(r"(\d+)\. ")
-_REFERENCE = re.compile(r"(\d+\.\d+)\. ")
 
 
 @dataclass(slots=True)
@@ -171,16 +171,8 @@ class Sheet:
         return [line for line in lines if line.spans]
 
     def _list_decisions(self) -> Iterator[_Matter]:
-        """A line without a reference continues the decision before it."""
-        decisions: list[tuple[str, str]] = []
-        for text in (plain(one.spans) for one in self.parts[Part.DECISIONS].body if isinstance(one, Text)):
-            if found := _REFERENCE.match(text):
-                decisions.append((found[1], text[found.end() :]))
-            else:
-                reference, before = decisions.pop() if decisions else ("", "")
-                decisions.append((reference, f"{before}\n{text}".strip()))
         added = Outcome(NO_ITEM, self.speech.say("Agreed in the room"))
-        for reference, text in decisions:
+        for reference, text in read_decisions(self.parts[Part.DECISIONS]):
             outcome = self.summary.decisions.get(reference, added)
             line = self.speech.paragraph(*self._say_labelled(Strong(self.speech.words("Decision")), (text,)))
             yield _Matter(outcome.item, (line,), (text,), outcome.result)

@@ -42,6 +42,8 @@ class Content:
     """the parts that lack a correction, because it was made in another language and needs a translation"""
     typed_names: Sequence[str] | None = None
     """the names that the public edition hides. None if it hides no name and no mail address"""
+    reworded: frozenset[tuple[str, int]] = frozenset()
+    """the versions of decisions that corrections of the minutes have made, each with its reference"""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -59,6 +61,8 @@ class Content:
             stored["uncorrected"] = sorted(map(list, self.uncorrected))
         if self.typed_names is not None:
             stored["typed_names"] = self.typed_names
+        if self.reworded:
+            stored["reworded"] = sorted(self.reworded)
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -94,6 +98,12 @@ class Content:
         words = (Text((line,), card.language) for line in correction.splitlines() if line.strip())
         return replace(card, body=(*words, *tables))
 
+    def with_lines(self, which: Part, language: Language, lines: Sequence[str]) -> Content:
+        corrections = {**self.corrections, (which, language): "\n".join(lines)}
+        if list(lines) == list_lines(self.find_drafted(which, language)):
+            del corrections[which, language]
+        return replace(self, corrections=corrections)
+
 
 def _choose_card(cards: Sequence[Card], language: Language) -> Card:
     return next((card for card in cards if card.language == language), cards[0])
@@ -111,6 +121,7 @@ def read_content(content: str) -> Content:
         frozenset((language, digest) for language, digest in stored.get("untranslated", ())),
         frozenset((Part(part), language) for part, language in stored.get("uncorrected", ())),
         stored.get("typed_names"),
+        frozenset((reference, version) for reference, version in stored.get("reworded", ())),
     )
 
 
@@ -140,6 +151,7 @@ def draft_content(
         untranslated=before.untranslated,
         uncorrected=before.uncorrected,
         typed_names=before.typed_names,
+        reworded=before.reworded,
     )
 
 

@@ -37,6 +37,7 @@ from bot.meetings.cards.minutes_languages import (
 )
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
+from bot.meetings.decisions import prepare_undoing, record_rewordings
 from bot.meetings.jobs import open_job_form
 from bot.meetings.minutes import keep_version
 from bot.phrases import marked
@@ -304,12 +305,19 @@ def _save_corrections(
         raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
     too_long = phrase("The text is too long: {length} characters of {limit}.")
     before = content
+    meeting = read_meeting(ctx.tx, minutes.meeting_id)
+    is_translation = ctx.text(_ONLY.name) == _YES
+    rewords_decisions = Part.DECISIONS in changes and not is_translation
+    if rewords_decisions and changes[Part.DECISIONS] == AS_DRAFTED:
+        content = prepare_undoing(ctx.tx, meeting, content)
     done = Corrected(content)
     for part, text in changes.items():
         checked = check_length(text, _find_limit(write_part(content.find_drafted(part, language))), too_long)
         own = None if checked == AS_DRAFTED else tidy_lines(checked)
-        done = correct_part(done, part, language, own, is_translation=ctx.text(_ONLY.name) == _YES)
+        done = correct_part(done, part, language, own, is_translation=is_translation)
     content = done.content
+    if rewords_decisions:
+        content = record_rewordings(ctx.tx, meeting, before, content, ctx.member.id)
     corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
     new_text: list[Element] = []
     if ctx.text("text") and ctx.text("part"):  # a typed correction is shown as it reads now
