@@ -19,6 +19,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
 from bot.facts.agenda import list_agenda_items
 from bot.facts.decisions import list_decisions
+from bot.facts.meeting_day import list_agreed_actions
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.groups.cards.reports import name_state, render_text_and_links
@@ -185,7 +186,7 @@ def _render_actions(tx: Transaction, meeting: Meeting, speech: Speech) -> list[E
     numbers = number_items(tx, meeting)
     rows = tuple(
         (numbers.get(action.item_id, NO_ITEM), action.text, _say_owner(tx, action, speech))
-        for action in tx.actions.of_meeting(meeting.id)
+        for action in list_agreed_actions(tx, meeting)
     )
     header = (speech.words("Item"), speech.words("Action"), speech.words("Owner"))
     return [speech.table(header, rows)] if rows else []

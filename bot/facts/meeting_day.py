@@ -1,0 +1,55 @@
+"""How things were when a meeting ended. The log tells what has changed since."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from bot.domain.keys import Key
+from bot.domain.meetings.actions import ActionPoint
+from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.meetings import Meeting
+from bot.ports import Transaction
+from bot.ports.record import Event
+
+ACTION_REASSIGNED = "action-reassigned"
+OWNER_CORRECTED = "action-owner-corrected"
+
+
+def list_agreed_actions(tx: Transaction, meeting: Meeting) -> list[ActionPoint]:
+    """A meeting's actions with the owners that it chose. A correction counts, a later hand-over does not."""
+    actions = tx.actions.of_meeting(meeting.id)
+    if not actions:
+        return []
+    kinds = ("action-given", ACTION_REASSIGNED, OWNER_CORRECTED)
+    events = tx.log.list_kinds_since(kinds, actions[0].given_at)
+    return [_restore_owner(tx, action, events, _find_end(meeting)) for action in actions]
+
+
+def _restore_owner(
+    tx: Transaction, action: ActionPoint, events: Sequence[Event], end: datetime
+) -> ActionPoint:
+    own = [event for event in events if event.subject == Key.ACTION.of(action.id)]
+    agreed = [event for event in own if event.kind != ACTION_REASSIGNED or event.at <= end]
+    if not agreed or agreed[-1] is own[-1]:
+        return action
+    facts = agreed[-1].payload
+    member_id = int(facts["member"])
+    home = facts["organisation"] if "organisation" in facts else _find_home(tx, member_id, agreed[-1].at)
+    return replace(action, member_id=member_id, organisation_id=int(home) if home else None)
+
+
+def _find_home(tx: Transaction, member_id: int, at: datetime) -> int | None:
+    """The organisation that a member had at an instant, for an event that names none."""
+    try:
+        member = tx.people.member(member_id)
+    except LookupError:  # merged with another member since
+        return None
+    departures = tx.log.list_since("left-organisation", at)
+    left = (int(one.payload["organisation"]) for one in departures if one.subject == Key.MEMBER.of(member_id))
+    return next(left, member.organisation_id)
+
+
+def _find_end(meeting: Meeting) -> datetime:
+    return meeting.adjourned_at or meeting.ends_at + OVERRUN
