@@ -15,6 +15,21 @@ from bot.ports.record import Event
 
 ACTION_REASSIGNED = "action-reassigned"
 OWNER_CORRECTED = "action-owner-corrected"
+_JOINED = ("organisation-added", "enrolled")
+_ENDED = "organisation-ended"
+_PERSON_LEFT = "left-organisation"
+
+
+def list_organisations_then(tx: Transaction, meeting: Meeting) -> set[int]:
+    """The members of the community at the end of a meeting."""
+    listed = {organisation.id for organisation in tx.organisations.all()}
+    for event in reversed(_list_events(tx, (*_JOINED, _ENDED, _PERSON_LEFT), _find_end(meeting))):
+        organisation_id = int(event.payload["organisation"])
+        if event.kind in _JOINED:
+            listed.discard(organisation_id)
+        elif event.kind == _ENDED or tx.organisations.get(organisation_id).is_person:
+            listed.add(organisation_id)
+    return listed
 
 
 def list_agreed_actions(tx: Transaction, meeting: Meeting) -> list[ActionPoint]:
@@ -23,7 +38,7 @@ def list_agreed_actions(tx: Transaction, meeting: Meeting) -> list[ActionPoint]:
     if not actions:
         return []
     kinds = ("action-given", ACTION_REASSIGNED, OWNER_CORRECTED)
-    events = tx.log.list_kinds_since(kinds, actions[0].given_at)
+    events = _list_events(tx, kinds, actions[0].given_at)
     return [_restore_owner(tx, action, events, _find_end(meeting)) for action in actions]
 
 
@@ -46,10 +61,15 @@ def _find_home(tx: Transaction, member_id: int, at: datetime) -> int | None:
         member = tx.people.member(member_id)
     except LookupError:  # merged with another member since
         return None
-    departures = tx.log.list_since("left-organisation", at)
+    departures = _list_events(tx, (_PERSON_LEFT,), at)
     left = (int(one.payload["organisation"]) for one in departures if one.subject == Key.MEMBER.of(member_id))
     return next(left, member.organisation_id)
 
 
 def _find_end(meeting: Meeting) -> datetime:
     return meeting.adjourned_at or meeting.ends_at + OVERRUN
+
+
+def _list_events(tx: Transaction, kinds: Sequence[str], since: datetime) -> list[Event]:
+    """Leaves out the events that an erasure has emptied."""
+    return [event for event in tx.log.list_kinds_since(kinds, since) if event.payload]

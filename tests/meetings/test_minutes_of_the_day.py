@@ -2,12 +2,26 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
+from bot.domain.community import OrganisationRow
+from bot.people.organisation_import import load_organisations
+from bot.reply_json import decode_reply
+from bot.views import Card
 from tests.meetings.noting import HeldMeeting, read
+from tests.meetings.planning import DAY, HOUR
+from tests.rigs.club import Club
 from tests.rigs.office import Office
 
 pytestmark = pytest.mark.slow
+
+
+def read_answer(office: Office, line: str) -> str:
+    card = decode_reply(office.says("clerk", line)).view
+    assert isinstance(card, Card)
+    return read(card)
 
 
 def draft(held: HeldMeeting) -> str:
@@ -38,3 +52,29 @@ def test_an_action_that_is_passed_on_in_the_meeting_has_its_new_owner(office: Of
     held.says("clerk", "reassign 1 Cora")
 
     assert "Send the list | Cora (Cora Aid)" in draft(held)
+
+
+def test_the_minutes_count_the_organisations_of_that_day(held: HeldMeeting) -> None:
+    newcomer = OrganisationRow("Atlas Aid", "ngo", votes=True)
+    held.office.do(lambda tx: load_organisations(tx, [newcomer]))
+    assert "3 of 5 organisations" in draft(held)
+
+    for name in ("Dede Aid", "Atlas Aid"):
+        held.office.confirms("clerk", f"end membership “{name}”")
+    assert "3 of 5 organisations" in draft(held)
+
+
+def test_the_minutes_count_the_people_of_that_day(tmp_path: Path) -> None:
+    with Club(tmp_path) as club:
+        club.member("clerk", "secretary")
+        club.member("ana")
+        club.member("ben")
+        club.do(lambda tx: tx.meetings.add("Spring", tx.now + HOUR, tx.now + 2 * HOUR, "UTC", "key"))
+        club.now += DAY
+        club.says("clerk", "attendance 1 ana online")
+        club.member("cleo")
+        club.member("dan")
+        club.confirms("clerk", "left ben")
+        club.says("clerk", "note 1 draft")
+
+        assert "1 of 3 " in read_answer(club, "read-minutes 1")

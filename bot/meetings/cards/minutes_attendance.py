@@ -12,6 +12,7 @@ from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
 from bot.facts.decisions import list_discussion
 from bot.facts.hall import find_minuted_presences, list_marks_with_voters
+from bot.facts.meeting_day import list_organisations_then
 from bot.facts.meetings import find_named_chair
 from bot.meetings.cards.minutes_persons import keep_for_members, list_names
 from bot.phrases import Cell, Speech, marked
@@ -89,7 +90,7 @@ def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Span
     present = _find_present(tx, meeting)
     if not present:
         return ()
-    everybody = {*present, *(organisation.id for organisation in tx.organisations.all())}
+    everybody = {*present, *list_organisations_then(tx, meeting)}
     if not tx.attendance.of_meeting(meeting.id):
         return speech.count(
             "{count} of {all} organisations had signed up.",
