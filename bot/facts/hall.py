@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from datetime import timedelta
 
-from bot.domain.meetings.attendance import Mark, Presence, find_recorded_presences
+from bot.domain.meetings.attendance import (
+    Mark,
+    Presence,
+    find_expected,
+    find_missed_voters,
+    find_presences,
+    find_recorded_presences,
+)
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import read_unit_id
@@ -69,3 +76,14 @@ def find_minuted_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Pr
     """The attendance of each organisation. If nobody was marked, the registrations count."""
     answers, voted = tx.sign_ups.registrations(meeting.id), list_voters_in_hall(tx, meeting)
     return find_recorded_presences(answers, tx.attendance.of_meeting(meeting.id), voted)
+
+
+def find_session_presences(
+    tx: Transaction, meeting: Meeting, session: Session
+) -> tuple[Mapping[int, Presence], Mapping[int, Presence]]:
+    """The organisations that are marked at a session, and those that are there only by their vote."""
+    marked = find_presences(m for m in tx.attendance.of_meeting(meeting.id) if m.session_id == session.id)
+    ballots = (ballot for held, ballot in list_ballots_in_hall(tx, meeting) if held.id == session.id)
+    voted = (read_unit_id(ballot.unit) for ballot in ballots)
+    expected = find_expected(tx.sign_ups.registrations(meeting.id))
+    return marked, find_missed_voters(expected, marked, voted)

@@ -78,3 +78,17 @@ def test_the_minutes_count_the_people_of_that_day(tmp_path: Path) -> None:
         club.says("clerk", "note 1 draft")
 
         assert "1 of 3 " in read_answer(club, "read-minutes 1")
+
+
+@pytest.mark.parametrize("marked", ["Alba Aid in", "Dede Aid absent"])
+def test_a_voter_is_there_in_the_roll_call_as_in_the_minutes(office: Office, marked: str) -> None:
+    held = HeldMeeting(office)
+    held.begins(held.first)
+    office.open_motion("clerk", "plenary “Adopt the plan?”")
+    held.says("Dede", "vote 1 yes")
+
+    roll = read_answer(office, f"attendance 1 {marked}")
+
+    assert "Beni Aid (Beni), Dede Aid (Dede)\nOnline" in draft(held)
+    assert roll.count("in the room (has voted)") == 1
+    assert "Dede Aid · in the room (has voted)" in office.says("clerk", "attendance 1 form")

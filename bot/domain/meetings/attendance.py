@@ -98,11 +98,21 @@ def find_recorded_presences(
     Organisations that `voted` during a session were there, whatever was marked. If nobody was marked at all,
     the registrations count.
     """
-    answered = {r.organisation_id: PRESENCES[r.attendance] for r in answers}
-    expected = {o: presence for o, presence in answered.items() if presence is not Presence.ABSENT}
+    expected = find_expected(answers)
     presences = find_presences(marks)
     if not presences:
         return expected
-    missed = (o for o in voted if presences.get(o, Presence.ABSENT) is Presence.ABSENT)
-    there = {o: expected.get(o, Presence.ONLINE) for o in missed}
-    return {**dict.fromkeys(expected), **presences, **there}
+    return {**dict.fromkeys(expected), **presences, **find_missed_voters(expected, presences, voted)}
+
+
+def find_expected(answers: Iterable[Registration]) -> Mapping[int, Presence]:
+    """How the organisations that have signed up want to come."""
+    return {r.organisation_id: PRESENCES[r.attendance] for r in answers if r.attendance is not Attendance.NO}
+
+
+def find_missed_voters(
+    expected: Mapping[int, Presence], marked: Mapping[int, Presence], voted: Iterable[int]
+) -> Mapping[int, Presence]:
+    """The presence of the organisations that have voted without being marked as there."""
+    missed = (o for o in voted if marked.get(o, Presence.ABSENT) is Presence.ABSENT)
+    return {o: expected.get(o, Presence.ONLINE) for o in missed}
