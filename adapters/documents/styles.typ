@@ -3,7 +3,11 @@
 #let rail = rgb("#52615b")
 #let green = rgb("#0b5d52")
 
-#let broken(it) = it.text.clusters().join("\u{200b}")
+// Typst breaks these addresses by itself. Boxes in a link would make the file many times larger.
+#let address = regex("^\(?https?://[A-Za-z0-9!#$%&*+,./:;=?@_~'-]+\)?[.,;]?$")
+
+// A line can end at an empty box, which adds no character to a copied text.
+#let broken(it) = if address in it.text { it } else { it.text.clusters().chunks(4).map(array.join).join(box()) }
 
 #let written(title: "", subtitle: none, author: "", label: "", logo: none, footer: "", font-notice: "", language: "en", at: none, body) = {
   set document(title: title, author: author, date: at)

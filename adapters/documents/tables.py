@@ -14,7 +14,7 @@ LINE = 88
 PADDING = 2
 WIDEST_WORD = 40
 LONG_WORD = 28
-"""Characters from which `styles.typ` breaks a word anywhere."""
+"""Characters from which `styles.typ` breaks a word."""
 
 
 @dataclass(frozen=True, slots=True)
