@@ -14,11 +14,10 @@ from bot.facts.decisions import list_decisions
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_versions
-from bot.meetings.cards.minutes_corrections import write_part
+from bot.meetings.cards.minutes_corrections import read_item_number, write_part
 from bot.meetings.cards.minutes_languages import build_translation_buttons, render_uncorrected
 from bot.meetings.cards.minutes_parts import list_minuted_items, write_item_heading
 from bot.meetings.cards.minutes_public import select_edition
-from bot.meetings.cards.minutes_sheet import read_item_number
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.cards.minutes_summary import read_summary
 from bot.meetings.cards.minutes_typed_names import list_possible_names

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from dataclasses import replace
 from difflib import SequenceMatcher
 from itertools import pairwise
 
+from bot.domain.meetings.rewording import pair_lines
 from bot.domain.spelling import hash_text
 from bot.meetings.cards.minutes_persons import hide_persons
-from bot.views import Card, Element, Prose, Style, Text, plain
+from bot.views import Card, Element, Prose, Spans, Style, Text, plain
+
+_NUMBER = re.compile(r"(\d+)\. ")
 
 
 def write_part(card: Card) -> str:
@@ -19,6 +23,17 @@ def write_part(card: Card) -> str:
 
 def list_lines(card: Card) -> list[str]:
     return write_part(card).splitlines()
+
+
+def list_headings(card: Card) -> list[str]:
+    return [
+        _write_element(one) for one in card.body if isinstance(one, Text) and one.style is Style.SUBHEADING
+    ]
+
+
+def read_item_number(heading: Spans) -> str:
+    found = _NUMBER.match(plain(heading))
+    return found[1] if found else ""
 
 
 def tidy_lines(text: str) -> str:
@@ -48,9 +63,19 @@ def apply_correction(drafted: Card, correction: str) -> Card:
             continue
         reworded = blocks[start][0] if end - start == last - first == 1 else None
         style = reworded.style if isinstance(reworded, Text) else Style.NORMAL
-        body += [Text((words,), drafted.language, style) for words in after[first:last]]
+        styles = dict.fromkeys(
+            _find_reworded_headings(drafted, before[start:end], after[first:last]), Style.SUBHEADING
+        )
+        body += [Text((words,), drafted.language, styles.get(words, style)) for words in after[first:last]]
         body += [table for block in blocks[start:end] for table in block[1:]]
     return replace(drafted, body=(*body, *leading))
+
+
+def _find_reworded_headings(drafted: Card, struck: list[str], written: list[str]) -> list[str]:
+    """The written lines that resemble the struck heading of an item, and have its number."""
+    headings = [line for line in list_headings(drafted) if line in struck and _NUMBER.match(line)]
+    pairs = ((headings[at], written[place]) for at, place in pair_lines(headings, written).items())
+    return [own for heading, own in pairs if read_item_number((own,)) == read_item_number((heading,))]
 
 
 def find_passage(card: Card, item: str) -> tuple[str, range] | None:

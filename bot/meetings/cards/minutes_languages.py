@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from bot.domain.meetings.minutes import Part
-from bot.domain.meetings.rewording import Wording, carry_correction
+from bot.domain.meetings.rewording import carry_correction
 from bot.meetings.cards.minutes_corrections import digest_text, list_lines
 from bot.meetings.cards.minutes_decisions import restore_references
 from bot.meetings.cards.minutes_parts import TITLES
@@ -31,7 +31,7 @@ def correct_part(
 ) -> Corrected:
     """Gives a part this text, or with None the drafted one. A translation changes no other language."""
     content = done.content
-    source = _read_wording(content, part, language)
+    source = content.read_wording(part, language)
     lines = source.drafted if text is None else text.splitlines()
     if part is Part.DECISIONS:
         lines = restore_references(lines, source.drafted)
@@ -46,7 +46,7 @@ def correct_part(
         if is_translation:
             left_out.add(other)
             continue
-        target = _read_wording(content, part, other)
+        target = content.read_wording(part, other)
         carried = carry_correction(source, lines, target, () if text is None else foreign)
         corrected = corrected.with_lines(part, other, carried.lines)
         marks |= {(other, digest_text(line)) for line in carried.untranslated}
@@ -106,11 +106,5 @@ def build_translation_buttons(
 def list_corrected_lines(content: Content, part: Part) -> list[str]:
     """The new wording that the other languages lack."""
     done = (code for which, code in content.corrections if which is part)
-    wordings = [
-        _read_wording(content, part, code) for code in done if (part, code) not in content.uncorrected
-    ]
+    wordings = [content.read_wording(part, code) for code in done if (part, code) not in content.uncorrected]
     return [line for wording in wordings[:1] for line in wording.present if line not in wording.drafted]
-
-
-def _read_wording(content: Content, part: Part, language: Language) -> Wording:
-    return Wording(list_lines(content.find_drafted(part, language)), list_lines(content.part(part, language)))

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import groupby
 from operator import attrgetter
 
@@ -55,9 +56,15 @@ ORDER = (
 NO_ITEM = "–"
 
 
-def render_minutes_part(tx: Transaction, meeting: Meeting, which: Part, speech: Speech) -> Card:
-    """A part of the minutes from current data; it may be empty. People are stored by id."""
-    return speech.card(speech.words(TITLES[which]), *_PARTS[which](tx, meeting, speech))
+def render_minutes_part(
+    tx: Transaction, meeting: Meeting, which: Part, speech: Speech, kept: Collection[str] = ()
+) -> Card:
+    """A part of the minutes from current data; it may be empty. People are stored by id.
+
+    The items with the numbers in `kept` get their heading even if nothing is recorded.
+    """
+    render = partial(_render_agenda, kept=kept) if which is Part.AGENDA else _PARTS[which]
+    return speech.card(speech.words(TITLES[which]), *render(tx, meeting, speech))
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,10 +110,11 @@ def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
     return [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
 
 
-def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech, kept: Collection[str]) -> list[Element]:
     body: list[Element] = []
     for minuted in list_minuted_items(tx, meeting):
-        if minuted.is_empty or _has_only_unprinted_votes(tx, meeting, minuted):
+        is_bare = minuted.is_empty or _has_only_unprinted_votes(tx, meeting, minuted)
+        if is_bare and str(minuted.number) not in kept:
             continue
         heading = _keep_heading(tx, minuted.item, write_item_heading(tx, minuted, speech), speech)
         body += _render_reports(tx, heading, minuted.reports, speech)
@@ -201,7 +209,6 @@ def _say_owner(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
 _PARTS: Mapping[Part, Callable[[Transaction, Meeting, Speech], list[Element]]] = {
     Part.MEETING: render_meeting,
     Part.ATTENDANCE: render_attendance,
-    Part.AGENDA: _render_agenda,
     Part.UPDATES: _render_other_reports,
     Part.DECISIONS: _render_decisions,
     Part.VOTES: render_votes,

@@ -5,13 +5,13 @@ The lists at the top are made from the same corrected words as the items, so the
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from bot.domain.meetings.minutes import Edition, Part
 from bot.domain.prose import ProseLine, Run
 from bot.meetings.cards.minutes_attendance import list_participants
+from bot.meetings.cards.minutes_corrections import read_item_number
 from bot.meetings.cards.minutes_decisions import read_decisions
 from bot.meetings.cards.minutes_parts import NO_ITEM
 from bot.meetings.cards.minutes_persons import list_names, show_persons
@@ -32,8 +32,6 @@ from bot.views import (
     join_sentences,
     plain,
 )
-
-_NUMBER = re.compile(r"(\d+)\. ")
 
 
 @dataclass(slots=True)
@@ -56,11 +54,6 @@ class _Matter:
     """without it, the matter is not in the list of decisions"""
     name: str = ""
     """of a vote, whose question is printed unless it is the title of its item"""
-
-
-def read_item_number(heading: Spans) -> str:
-    found = _NUMBER.match(plain(heading))
-    return found[1] if found else ""
 
 
 @dataclass(frozen=True, slots=True)

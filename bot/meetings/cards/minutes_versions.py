@@ -8,12 +8,14 @@ from dataclasses import dataclass, replace
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
-from bot.domain.meetings.rewording import Change, follow_facts, list_displaced, strikes_words
+from bot.domain.meetings.rewording import Change, Wording, follow_facts, list_displaced, strikes_words
 from bot.domain.spelling import canonical_json
 from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
-from bot.meetings.cards.minutes_corrections import apply_correction, list_lines, write_part
+from bot.meetings.cards.minutes_corrections import apply_correction, list_headings, list_lines, write_part
+from bot.meetings.cards.minutes_decisions import restore_references
+from bot.meetings.cards.minutes_headings import identify_items, list_written_items, renew_headings
 from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
-from bot.meetings.cards.minutes_summary import render_outcomes
+from bot.meetings.cards.minutes_summary import read_summary, render_outcomes
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.reply_json import from_json, to_json
@@ -76,6 +78,11 @@ class Content:
         return [(which, card) for which, card in parts if card.body]
 
     @property
+    def has_earlier_layout(self) -> bool:
+        """Whether it prints every item with its purpose, as earlier releases did."""
+        return not any(map(read_summary, self.outcomes))
+
+    @property
     def hides_words(self) -> bool:
         """Whether the stored text has typed names, or words that a correction has taken out."""
         return self.typed_names is not None or any(
@@ -97,6 +104,9 @@ class Content:
         tables = (element for element in card.body if not isinstance(element, Text))
         words = (Text((line,), card.language) for line in correction.splitlines() if line.strip())
         return replace(card, body=(*words, *tables))
+
+    def read_wording(self, which: Part, language: Language) -> Wording:
+        return Wording(list_lines(self.find_drafted(which, language)), list_lines(self.part(which, language)))
 
     def with_lines(self, which: Part, language: Language, lines: Sequence[str]) -> Content:
         corrections = {**self.corrections, (which, language): "\n".join(lines)}
@@ -130,18 +140,27 @@ def draft_content(
 ) -> Content:
     """The minutes by the present facts, in the languages of `speeches`. Corrections stay."""
     spoken = tuple(speeches)
-    parts = {which: [render_minutes_part(tx, meeting, which, speech) for speech in spoken] for which in Part}
+    before = read_content(minutes.latest.content) if minutes else Content({}, {})
+    numbers = {speech.language: _identify_items(tx, meeting, before, speech) for speech in spoken}
+    kept = {
+        number
+        for code in numbers
+        if numbers[code]
+        for number in list_written_items(before.read_wording(Part.AGENDA, code), numbers[code])
+    }
+    parts = {
+        which: [render_minutes_part(tx, meeting, which, speech, kept) for speech in spoken] for which in Part
+    }
     outcomes = [render_outcomes(tx, meeting, speech) for speech in spoken]
     content = Content(
         parts, {}, outcomes, list_results(tx, meeting), entries=list_entry_versions(tx, meeting)
     )
     if minutes is None:
         return content
-    before = read_content(minutes.latest.content)
     languages = {speech.language for speech in spoken}
     corrections = {key: text for key, text in before.corrections.items() if key[1] not in languages}
     for language in languages & {language for _, language in before.corrections}:
-        corrections |= _follow_facts(before, content, language)
+        corrections |= _follow_facts(before, content, language, numbers[language])
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
     overturns = minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else before.overturns
     return replace(
@@ -155,11 +174,28 @@ def draft_content(
     )
 
 
-def _follow_facts(before: Content, drafted: Content, language: Language) -> Corrections:
+def _identify_items(tx: Transaction, meeting: Meeting, before: Content, speech: Speech) -> dict[str, str]:
+    """The present numbers of the headings in a corrected agenda; empty without a correction."""
+    if (Part.AGENDA, speech.language) not in before.corrections:
+        return {}
+    drafted = before.find_drafted(Part.AGENDA, speech.language)
+    return identify_items(tx, meeting, drafted, speech, has_all_items=before.has_earlier_layout)
+
+
+def _follow_facts(
+    before: Content, drafted: Content, language: Language, numbers: Mapping[str, str]
+) -> Corrections:
     """The corrections in one language for a new draft. They follow a line that moves to another part."""
     was = {which: list_lines(before.find_drafted(which, language)) for which in Part}
     now = {which: list_lines(drafted.find_drafted(which, language)) for which in Part}
     own = {which: text.splitlines() for (which, code), text in before.corrections.items() if code == language}
+    if numbers and before.has_earlier_layout:
+        headings = list_headings(drafted.find_drafted(Part.AGENDA, language))
+        agenda = renew_headings(Wording(was[Part.AGENDA], own[Part.AGENDA]), numbers, headings)
+        was[Part.AGENDA] = list(agenda.drafted)
+        own[Part.AGENDA] = list(agenda.present)
+    if Part.DECISIONS in own:
+        own[Part.DECISIONS] = restore_references(own[Part.DECISIONS], was[Part.DECISIONS])
     displaced = [change for which in own for change in list_displaced(own[which], was[which], now[which])]
     corrections = {}
     for which in Part:
