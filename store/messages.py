@@ -30,6 +30,13 @@ class Messages(Subject):
             deliveries.c.sent_at >= since, deliveries.c.sent_to.is_not(None), *of_kinds
         )
 
+    def list_under_way(self) -> Sequence[Message]:
+        """The messages that a sender has claimed, and that may have arrived. They have no reference yet."""
+        row = deliveries.c
+        tried = row.state == "new", row.attempts > 0, row.member_id.is_not(None), row.platform.is_not(None)
+        query = select(deliveries, _NUMBER.label("number")).where(*tried).order_by(_NUMBER, row.id)
+        return _group_by_message(self._sql.execute(query).all())
+
     def list_about(
         self, kinds: Collection[str], subject_id: int, units: Collection[str] | None = None
     ) -> Sequence[Message]:
@@ -134,7 +141,9 @@ def _group_by_message(rows: Sequence[Any]) -> Sequence[Message]:
     for number, together in groupby(rows, key=lambda row: row.number):
         first, *others = together
         connection, prompts = (Platform(first.platform), first.tenant), map(read_prompt, (first, *others))
-        messages.append(Message(number, first.sent_to, first.reference, connection, tuple(prompts)))
+        messages.append(
+            Message(number, first.sent_to or first.member_id, first.reference, connection, tuple(prompts))
+        )
     return messages
 
 

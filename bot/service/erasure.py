@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 
 from bot.domain.people.name_spellings import Spellings
@@ -17,6 +19,7 @@ from bot.ports.people import Mention
 from bot.prompts import kinds
 from bot.reply_json import encode_reply
 from bot.requests import Reply
+from bot.sending.sender import LEASE
 from bot.service.live_cards import render_notice
 from bot.service.numbering import number_record
 from bot.views import Card
@@ -66,13 +69,13 @@ def _is_in_card(card: Card, name: Spellings) -> bool:
     return name.is_in(encode_reply(Reply(card)))
 
 
-def _renew_messages(tx: Transaction, naming: Iterable[SentMessage]) -> None:
+def _renew_messages(tx: Transaction, naming: Iterable[SentMessage], at: datetime) -> None:
     """Queues edits of these messages, behind everything that is more urgent."""
     for message in naming:
         if isinstance(message, str):
             tx.slots.touch(message, urgency=2)
         else:
-            tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now)])
+            tx.deliveries.plan([build_rewriting(message, at.isoformat(), at)])
 
 
 AT_ONCE = 100
@@ -84,13 +87,7 @@ async def erase_due_people(store: Store, speeches: Speeches, url: str) -> None:
     for member_id in await store.read(erasure.list_due):
         if await store.run(partial(erasure.spare_if_needed, member_id=member_id)):
             continue
-        messages = await store.read(_list_messages)
-        naming: list[SentMessage] = []
-        for start in range(0, len(messages), AT_ONCE):
-            batch = messages[start : start + AT_ONCE]
-            naming += await store.read(
-                partial(find_messages_naming, among=batch, member_id=member_id, speeches=speeches, url=url)
-            )
+        search = await _search_messages(store, member_id, speeches, url)
         while await store.run(number_record):  # only a numbered entry can be erased with a proof
             pass
         before: Sequence[Mention] = ()
@@ -101,15 +98,38 @@ async def erase_due_people(store: Store, speeches: Speeches, url: str) -> None:
             await store.run(
                 partial(erasure.remove_name, member_id=member_id, mentions=mentions, speeches=speeches)
             )
-        await store.run(partial(_erase_member, member_id=member_id, naming=naming, speeches=speeches))
+        await store.run(partial(_erase_member, member_id=member_id, search=search, speeches=speeches))
 
 
-def _list_messages(tx: Transaction) -> list[SentMessage]:
+def _list_messages(tx: Transaction, since: datetime | None = None) -> list[SentMessage]:
     """The messages in channels, and the private ones that are still kept. An edit is no message."""
-    since = tx.now - tx.community.keep[Kept.MESSAGES]
+    since = since or tx.now - tx.community.keep[Kept.MESSAGES]
     return [*tx.slots.list_keys(), *tx.messages.list_since(since, kinds.KINDS.keys() - {REWRITTEN.name})]
 
 
-def _erase_member(tx: Transaction, member_id: int, naming: Sequence[SentMessage], speeches: Speeches) -> None:
+@dataclass(frozen=True, slots=True)
+class _Search:
+    began_at: datetime
+    searched: frozenset[SentMessage]
+    naming: Sequence[SentMessage]
+
+
+async def _search_messages(store: Store, member_id: int, speeches: Speeches, url: str) -> _Search:
+    began_at = await store.read(lambda tx: tx.now)
+    messages = await store.read(_list_messages)
+    naming: list[SentMessage] = []
+    for start in range(0, len(messages), AT_ONCE):
+        batch = messages[start : start + AT_ONCE]
+        naming += await store.read(
+            partial(find_messages_naming, among=batch, member_id=member_id, speeches=speeches, url=url)
+        )
+    return _Search(began_at, frozenset(messages), naming)
+
+
+def _erase_member(tx: Transaction, member_id: int, search: _Search, speeches: Speeches) -> None:
+    """Messages that were written during the search may have the name too, so all of them are edited."""
     erasure.erase_member(tx, member_id, speeches)
-    _renew_messages(tx, naming)
+    missed = [one for one in _list_messages(tx, search.began_at - LEASE) if one not in search.searched]
+    under_way = [one for one in tx.messages.list_under_way() if one.prompts[0].kind != REWRITTEN.name]
+    _renew_messages(tx, [*search.naming, *missed, *tx.slots.list_keys_under_way()], tx.now)
+    _renew_messages(tx, under_way, tx.now + LEASE)
