@@ -193,3 +193,13 @@ def test_a_reason_in_a_sentence_goes_with_the_ballot_and_a_result_offers_its_cha
     assert "March is too early" in hall.office.says("Beni", "comments 1")
     assert "Challenge it" in hall.says("Alba", "result 1")
     assert "Challenge it" not in hall.says("ana", "result 1")
+
+
+def test_a_proposed_decision_stays_with_the_item_at_which_it_was_typed(hall: HeldMeeting) -> None:
+    fleet = begin(hall, "Fleet")
+    proposal = hall.office.chats("clerk", "decide We buy two trucks")
+    begin(hall, "Fuel")
+
+    hall.office.presses("clerk", proposal, "Record the decision")
+
+    assert [entry.item_id for entry in hall.office.do(lambda tx: tx.decisions.of_meeting(1))] == [fleet]

@@ -20,6 +20,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import can_edit_agenda, list_agenda_items, settle_item
 from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.proceedings import find_current_item
 from bot.facts.routine import wake_routine
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
@@ -33,6 +34,7 @@ from bot.views import Text
 router = Router()
 
 STEPS = ("accept", "order", "drop", "now")
+_AT_ITEM = "at-item"
 _NUMBER = r"#?\d{1,9}"
 AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
 
@@ -353,6 +355,17 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
 def is_typed(ctx: Context) -> bool:
     """Whether the values are a person's own words, and not those of a button or form."""
     return bool(ctx.request.args.line) or ctx.request.is_guess
+
+
+def find_item_at_hand(ctx: Context, meeting_id: int | None) -> rules.Item | None:
+    """The item that the room is at. A proposal keeps it, because the chair may go on before the press."""
+    proposed = ctx.request.args.by_name.get(_AT_ITEM)
+    item = ctx.tx.agenda.get(read_number(proposed)) if proposed else None
+    if item is None or item.meeting_id != meeting_id:
+        item = find_current_item(ctx.tx, meeting_id)
+    if item:
+        ctx.exact[_AT_ITEM] = str(item.id)
+    return item
 
 
 def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
