@@ -96,4 +96,6 @@ ACTION_DUE = Reminder(
 
 SIGNED_OFF = PromptKind("signed-off", render_signed_off)
 MINUTES_STEP = PromptKind("note", render_next_step)
-MINUTES_CORRECTED = PromptKind("note-corrected", minutes.render_corrected)
+MINUTES_CORRECTED = PromptKind(
+    "note-corrected", minutes.render_corrected, afterwards=minutes.render_call_over
+)

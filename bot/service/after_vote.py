@@ -5,10 +5,13 @@ from __future__ import annotations
 from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.results import apply_result, handle_no_result, keep_winners
+from bot.facts.minutes import find_minutes_of
+from bot.facts.prompts import renew_requests
 from bot.facts.routine import wake_routine
 from bot.groups.lifecycle import close_if_over
 from bot.meetings.announcements import renew_outcome
 from bot.meetings.minutes import ask_next_step
+from bot.meetings.prompts import MINUTES_CORRECTED
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 
@@ -16,6 +19,8 @@ from bot.ports.votes import Seals
 def _follow_end(tx: Transaction, vote: Vote) -> None:
     close_if_over(tx, vote.group_id)
     wake_routine(tx)
+    if minutes := find_minutes_of(tx, vote):
+        renew_requests(tx, MINUTES_CORRECTED, minutes.meeting_id)
     renew_outcome(tx, vote)
 
 

@@ -165,7 +165,9 @@ OWN_RESULT = PromptKind(
 RESERVE = PromptKind(
     "reserve", notices.render_reserve, afterwards=notices.render_vote_over, topic=_name_topic
 )
-RECORDED = PromptKind("recorded", notices.render_recorded, topic=_name_topic)
+RECORDED = PromptKind(
+    "recorded", notices.render_recorded, afterwards=notices.render_vote_over, topic=_name_topic
+)
 
 SUGGESTED = PromptKind(
     "suggested",
@@ -218,13 +220,21 @@ NOT_OPENED = PromptKind(
     topic=_name_topic,
     is_to_do=True,
 )
-CHALLENGED = PromptKind("challenged", officer_cards.render_challenge, topic=_name_topic)
+CHALLENGED = PromptKind(
+    "challenged", officer_cards.render_challenge, afterwards=notices.render_vote_over, topic=_name_topic
+)
 RULED = PromptKind("ruled", notices.render_ruling, topic=_name_topic)
 VOIDED = PromptKind("voided", notices.render_voided, topic=_name_topic)
 SUSPENDED = PromptKind(
     "suspended", officer_cards.render_suspended, afterwards=notices.render_vote_over, is_to_do=True
 )
-RESUMED = PromptKind("resumed", notices.render_resumed)
+RESUMED = PromptKind("resumed", notices.render_resumed, afterwards=notices.render_vote_over)
+
+_SHOWING_STATE = (
+    OPENING, VOTE, EXTENDED, RESERVE, RECORDED, RESUMED, CALLED, OBJECTED, RETRACTED, RESULT, OWN_RESULT,
+    CHALLENGED, RULED,
+)  # fmt: skip
+"""Messages that are on no to-do list, so that only a change of their vote edits them."""
 
 
 SOON = timedelta(seconds=2)
@@ -245,17 +255,30 @@ def update_soon(tx: Transaction, vote_id: int) -> None:
 
 
 def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
-    """Edits the requests to those whose organisation has voted since then; after the close, all of them."""
+    """Edits the messages to those whose organisation has voted since then; after the close, all of them."""
     vote = tx.votes.get(vote_id)
     if vote is None:
         return
-    cast = tx.ballots.list_changed(vote_id, since - OVERLAP) if vote.state is VoteState.OPEN else None
-    steps = len(tx.vote_history.steps(vote_id))  # a closed vote changes again, for example after a tie
-    rewritten = []
-    for message in tx.messages.list_about(VOTE.names, vote_id, cast):
-        change = steps if cast is None else cast[message.prompts[0].unit]
-        rewritten.append(build_rewriting(message, Key.VOTE.of(vote_id, change), tx.now))
-    tx.deliveries.plan(rewritten)  # at once, because there may be thousands after the close
+    if vote.state is not VoteState.OPEN:
+        update_messages(tx, vote_id)
+        return
+    cast = tx.ballots.list_changed(vote_id, since - OVERLAP)
+    outdated = [
+        (message, message.prompts[0].unit) for message in tx.messages.list_about(VOTE.names, vote_id, cast)
+    ]
+    for unit in cast if facts.list_extensions(tx, vote) else ():
+        voters = [member_id for member_id, _ in tx.voters.of_unit(vote, unit)]
+        outdated += [(message, unit) for message in tx.messages.list_to(voters, EXTENDED.names, vote_id)]
+    tx.deliveries.plan(
+        [build_rewriting(message, Key.VOTE.of(vote_id, cast[unit]), tx.now) for message, unit in outdated]
+    )
+
+
+def update_messages(tx: Transaction, vote_id: int) -> None:
+    """Edits every private message that shows the state of a vote, once for each step of its history."""
+    occasion = Key.VOTE.of(vote_id, len(tx.vote_history.steps(vote_id)))
+    messages = tx.messages.list_about([kind.name for kind in _SHOWING_STATE], vote_id)
+    tx.deliveries.plan([build_rewriting(message, occasion, tx.now) for message in messages])
 
 
 def send_result(tx: Transaction, vote: Vote) -> None:
@@ -287,7 +310,8 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
     concerned = {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
         concerned |= people
-    return readers | (concerned - {*tx.messages.list_readers(VOTE.names, vote.id)})
+    readers |= concerned - {*tx.messages.list_readers(VOTE.names, vote.id)}
+    return readers - {planned.prompt.member_id for planned in tx.deliveries.list_about(VOIDED.names, vote.id)}
 
 
 def _is_news_to(tx: Transaction, vote: Vote, opener_id: int) -> bool:

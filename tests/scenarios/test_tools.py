@@ -35,7 +35,7 @@ def read(stage: Town, path: str, secret: str) -> tuple[int, Any]:
 
 def clerk(stage: Town, platform: str) -> Person:
     person = stage.delegate(platform)
-    assert "now holds the office" in stage.secretary.says(f"office {person.mail} as secretary")
+    assert "is now secretary" in stage.secretary.says(f"office {person.mail} as secretary")
     return person
 
 

@@ -162,12 +162,12 @@ def render_forecast(
             cast=cast,
             at=vote.closes_at,
         ),
-        speech.paragraph(*usual),
+        speech.paragraph(*usual) if likely else speech.text("Ask those who have not voted.", Style.NOTICE),
     ]
     if likely and "secretary" in member.community_roles:
         names = ", ".join(unit.name for unit in likely)
         body.append(speech.text("Usually voting: {names}.", names=names))
-    if len(likely) < missing:
+    if 0 < len(likely) < missing:
         body.append(speech.text("That is not enough. Contact the others too.", Style.NOTICE))
     title = speech.words("Quorum at half-time: vote {number}", number=vote.id)
     buttons = (

@@ -21,7 +21,7 @@ from bot.requests import Reply
 from bot.votes.choosers import choose_vote
 from bot.votes.commands.closing import REASON
 from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener
-from bot.votes.prompts import EXTENDED
+from bot.votes.prompts import EXTENDED, update_messages
 
 router = Router()
 
@@ -70,6 +70,7 @@ def extend(ctx: Context) -> Reply:
             was=vote.closes_at,
             at=closes_at,
         ),
+        ctx.speech.text("Reason: {reason}", reason=reason),
         yes=ctx.speech.words("Extend the vote"),
     )
     return ctx.show(
@@ -124,6 +125,7 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, 
     tx.log.append("vote-extended", key, details, by)
     if election := tx.elections.of_vote(vote.id):
         tx.slots.touch(Key.ELECTION.of(election.id))
+    update_messages(tx, vote.id)
     occurrence = join_key(EXTENDED.name, vote.id, closes_at)
     tell(tx, occurrence, EXTENDED, vote.id, readers, deadline=closes_at)
     replan_prompts(tx)

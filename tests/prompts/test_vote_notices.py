@@ -1,0 +1,59 @@
+"""Private messages about a vote stay true when the vote changes."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.prompts.prompted import Prompted
+from tests.rigs.recorder import Sent
+
+
+def read_inbox(office: Prompted, user: str) -> list[Sent]:
+    """Somebody's messages as they read after a few minutes."""
+    office.later(minutes=5)
+    return [office.platform.edited.get(one.mark, one) for one in office.platform.sent if one.user == user]
+
+
+def list_labels(office: Prompted, user: str) -> set[str]:
+    return {button.label for message in read_inbox(office, user) for button in message.buttons}
+
+
+@pytest.fixture
+def extended(with_ana: Prompted) -> Prompted:
+    with_ana.opens("Buy tents?", "2026-09-06 12:00 UTC")
+    with_ana.later(hours=1)
+    with_ana.does("clerk", "extend 1 2026-09-09 12:00 UTC because Many are away.")
+    with_ana.later(hours=1)
+    return with_ana
+
+
+def test_a_request_shows_the_new_close(extended: Prompted) -> None:
+    request, notice = read_inbox(extended, "ana")
+
+    assert "2026-09-09" in request.text
+    assert "2026-09-09" in notice.text
+
+
+@pytest.mark.parametrize(("name", "line"), [("ana", "vote 1 yes"), ("clerk", "void 1 We got tents.")])
+def test_the_notice_of_an_extension_stops_asking(extended: Prompted, name: str, line: str) -> None:
+    extended.does(name, line)
+
+    assert "Yes" not in list_labels(extended, "ana")
+
+
+def test_a_consensus_call_stops_asking_for_objections(with_ana: Prompted) -> None:
+    with_ana.open_motion("clerk", "training “Buy tents?” as consensus-call")
+    assert "Object" in list_labels(with_ana, "ana")
+
+    with_ana.until(with_ana.do(lambda tx: tx.votes.get(1)).closes_at)
+
+    assert "Object" not in list_labels(with_ana, "ana")
+
+
+def test_an_early_voter_hears_once_that_the_vote_is_cancelled(with_ana: Prompted) -> None:
+    with_ana.opens("Buy tents?")
+    with_ana.says("ana", "vote 1 yes")
+    with_ana.does("clerk", "void 1 We got tents.")
+    with_ana.later(days=1)
+
+    assert len(read_inbox(with_ana, "ana")) == 1
