@@ -12,7 +12,7 @@ from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes, missing
-from bot.meetings.cards.actions import render_action_over, render_due_action
+from bot.meetings.cards.actions import render_action_over, render_due_action, render_taken_action
 from bot.meetings.cards.minutes_steps import render_next_step
 from bot.meetings.cards.sign_ups import (
     render_invited_request,
@@ -70,6 +70,7 @@ _ACTION_TOPIC = marked("An action of yours")
 ACTION_GIVEN = PromptKind(
     "action-given", render_due_action, afterwards=render_action_over, topic=_ACTION_TOPIC
 )
+ACTION_TAKEN = PromptKind("action-taken", render_taken_action, topic=_ACTION_TOPIC, waits=True)
 
 
 def _list_due_actions(tx: Transaction) -> Iterator[Deadline]:

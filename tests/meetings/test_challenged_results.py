@@ -29,3 +29,13 @@ def test_a_result_is_marked_until_its_challenge_is_rejected(held: HeldMeeting) -
 
     held.office.confirms("chair", "ruling 1 rejected Everybody could vote.")
     assert [text for text in read_everywhere(held) if CHALLENGED in text] == []
+
+
+def test_people_who_did_not_vote_hear_that_a_challenge_has_cancelled_the_result(held: HeldMeeting) -> None:
+    held.office.now -= timedelta(days=6)
+    held.office.chats("bob", "me")
+    held.says("Alba", "challenge 1 We could not vote.")
+
+    held.office.confirms("chair", "ruling 1 accepted The link was wrong.")
+
+    assert held.messages("result")["bob"].title.startswith("Cancelled")

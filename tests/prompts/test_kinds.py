@@ -417,6 +417,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "note": World.past_note,
     "note-corrected": lambda w: w.note(**CALL),
     "action-given": World.action,
+    "action-taken": World.ownerless,
     "action-due": World.action,
     "update": lambda w: w.group.id,
     "any-news": lambda w: (w.step_down(), w.meeting.id)[1],

@@ -51,9 +51,11 @@ def test_a_consensus_call_stops_asking_for_objections(with_ana: Prompted) -> Non
 
 
 def test_an_early_voter_hears_once_that_the_vote_is_cancelled(with_ana: Prompted) -> None:
+    with_ana.wants_fewer = False
+    with_ana.person("ben", "B", "delegate")
     with_ana.opens("Buy tents?")
-    with_ana.says("ana", "vote 1 yes")
+    with_ana.says("ben", "vote 1 yes")
     with_ana.does("clerk", "void 1 We got tents.")
     with_ana.later(days=1)
 
-    assert len(read_inbox(with_ana, "ana")) == 1
+    assert len(read_inbox(with_ana, "ben")) == 1

@@ -88,9 +88,10 @@ def render_ruling(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
         if upheld
         else speech.words("Challenge rejected: vote {number}", number=vote.id)
     )
-    reason = speech.text("Reason: {reason}", Style.NOTICE, reason=step.reason)
+    # The state of a cancelled vote gives the reason.
+    reason = () if upheld else (speech.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
     button = speech.button("See the vote", "vote", str(vote.id))
-    return render_with_state(tx, vote, speech, title, reason, button)
+    return render_with_state(tx, vote, speech, title, *reason, button)
 
 
 def render_voided(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:

@@ -1,0 +1,16 @@
+"""Somebody whose action goes to another person hears of it."""
+
+from __future__ import annotations
+
+from tests.prompts.prompted import Prompted
+
+
+def test_the_former_owner_gets_a_message(with_ana: Prompted) -> None:
+    with_ana.person("ben", "B")
+    with_ana.does("clerk", "action “Book the hall” ana in 30d")
+    with_ana.later(hours=1)
+
+    with_ana.does("clerk", "reassign 1 ben")
+
+    (told,) = [sent for sent in with_ana.later(hours=1) if sent.user == "ana"]
+    assert told.text == "Your action 1\nBook the hall\nIt is no longer yours."
