@@ -27,6 +27,7 @@ from bot.requests import Args, split_command
 
 _CLOCK = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
 _CODE = re.compile(r"\S*[\d@/]\S*")
+_LONGEST_WRONG_DATE = 3
 
 FREE = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """Kinds of parameters that can have any words."""
@@ -139,12 +140,8 @@ class Fitter:
                 is_named = param.takes is Takes.MEETING and self.names[param.takes].measure(words.split())
                 number = words.strip("#.:,)").replace(".", "").removeprefix("-")  # there is no vote -3
                 return bool(is_named) or number.isdecimal() or fold_text(words) in others
-            case Takes.MOMENT:
-                is_first = not param.after and self.is_first_day(words)
-                back = ctx.means("choice", "back", words)
-                return not is_first and (back or self.is_date(words, moves=param.moves))
-            case Takes.PERIOD:  # with an hour, its command can say what is wrong with the rest
-                return bool(_CLOCK.search(words)) or self.is_date(words, moves=param.moves)
+            case Takes.MOMENT | Takes.PERIOD | Takes.WHEN:
+                return self._is_time(param, words)
             case Takes.PERSON:
                 return self._is_person(words)
             case Takes.TEXT if param.shaped:  # “update training please” has no text
@@ -162,6 +159,19 @@ class Fitter:
                 return any(fold_text(words) in map(fold_text, option) for option in options)
             case _:
                 return True
+
+    def _is_time(self, param: Param, words: str) -> bool:
+        """Whether it is a date, or so close to one that its command can say what is wrong with it."""
+        match param.takes:
+            case Takes.PERIOD:
+                is_close = bool(_CLOCK.search(words))
+            case Takes.WHEN:
+                is_close = len(words.split()) <= _LONGEST_WRONG_DATE
+            case _ if not param.after and self.is_first_day(words):
+                return False
+            case _:
+                is_close = self.ctx.means("choice", "back", words)
+        return is_close or self.is_date(words, moves=param.moves)
 
     def is_first_day(self, words: str) -> bool:
         """Whether it is a first day and not a last one: “from Friday”."""

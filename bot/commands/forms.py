@@ -119,7 +119,9 @@ def _name_value(ctx: Context, param: Param, value: Value) -> str:
         day := _DAY.fullmatch(ctx.exact.get(param.name, value))
     ):
         with suppress(ValueError):
-            return f"{ctx.speech.weekday(date.fromisoformat(day[1]))}{day[2]}"
+            named = date.fromisoformat(day[1])
+            write = ctx.speech.weekday if named.year == ctx.now.year else ctx.speech.day
+            return f"{write(named)}{day[2]}"
     return dict(param.options(ctx) if param.options else ()).get(value, stamps.drop_stamp(value))
 
 

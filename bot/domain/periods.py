@@ -62,6 +62,7 @@ class PeriodReader:
         values = self.vocabulary.values
         core = {phrase[-1] for kind in _OF_DATES for phrase in values.get(kind, ())} - {"am", "d", "de"}
         parts = {word for some in values.values() for phrase in some for word in phrase} - _OF_SENTENCES
+        parts |= self.vocabulary.words("more")
         is_part = [word in parts or word.isdecimal() or word in ("j", "my") for word in words]
         for is_run, run in groupby(range(len(words)), key=is_part.__getitem__):
             places = [*run][:_LONGEST_DATE]

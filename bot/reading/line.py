@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import product
 
 from bot.commands.fitting import Attempt, Fitter
 from bot.commands.values import name_meetings
@@ -98,6 +99,16 @@ class Line:
             if "\n" in self.before(at).lstrip():  # an opening has one line
                 break
         return 0, ""
+
+    def split_reason(self) -> tuple[str, str]:
+        """The words before and after “because”, which has two words in French, or else the first comma."""
+        keywords = self.fitter.registry.keywords
+        for at, size in product(range(len(self.words) - 1), (2, 1)):
+            if keywords.get(" ".join(self.texts[at : at + size])) == "because":
+                return self.before(at).rstrip(" ,"), self.text[self.words[at + size - 1].end :].strip()
+        wish, _, reason = self.text.partition(", ")
+        is_value = self.fitter.is_date(reason[:LONGEST_READ], moves=True)  # “until Friday, 5 pm”
+        return (self.text, "") if is_value else (wish, reason.strip())
 
     @cached_property
     def attempt(self) -> Attempt | None:
@@ -222,10 +233,11 @@ class Line:
 
     @cached_property
     def numbers(self) -> Sequence[Named]:
-        """Numbers, except in “3 days”, “3pm” and “May 3”. They are only spelt after a word such as “vote”."""
+        """Numbers, except in “3 more days”, “3pm” and “May 3”. They are spelt only after, say, “vote”."""
         known, numbers = self.vocabulary, []
         for at, (word, digits) in enumerate(zip(self.plain, known.write_digits(self.texts), strict=True)):
-            before, after = self.texts[at - 1] if at else "", "".join(self.texts[at + 1 : at + 2])
+            before = self.texts[at - 1] if at else ""
+            after = next((one for one in self.texts[at + 1 : at + 3] if one not in known.words("more")), "")
             number = digits if before in known.words("vote") and word not in known.words("single") else word
             units = (known.find_number(kind, after) for kind in ("units", "halves") if len(after) > 1)
             is_date = known.find_number("months", before) or any(unit is not None for unit in units)

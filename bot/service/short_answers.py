@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from itertools import dropwhile
+from itertools import dropwhile, islice
 
+from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.domain.typed_words import split_texts
 from bot.facts.questions import NEVER_MIND, Question, find_question
@@ -22,6 +23,8 @@ from bot.votes.reading.ballots import find_asked_vote, list_lone_choices, read_a
 
 _SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 """A word or a picture, not only signs."""
+_CLAUSE = re.compile(r"[^.,:;!\n]+[.,:;!]*")
+_MOST_CLAUSES = 2
 _LONGEST_THANKS = 3
 _LONGEST_LABEL = 8
 _LONGEST_QUESTION = 12
@@ -83,7 +86,7 @@ def read_short_answer(line: Line) -> Understood | None:
         return read_as_press(nothing)
     if word:
         return _ask_which_question(line)
-    return _read_label(line) or read_asked_ballot(line) or _read_spoken_label(line)
+    return _read_label(line) or read_asked_ballot(line)
 
 
 def _find_yes_or_no(line: Line) -> str:
@@ -171,17 +174,41 @@ def _read_label(line: Line) -> Reading | None:
     return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
 
 
-def _read_spoken_label(line: Line) -> Reading | None:
-    """Proposes the button of an open question whose label follows “yes” or “I”: “yes, I accept”."""
+def read_spoken_label(line: Line) -> Reading | None:
+    """Proposes the button of an open question that a clause names: “Yes, I accept. I have run a fleet”.
+
+    The words after that clause become the text of its command.
+    """
     ctx = line.ctx
-    opening = line.vocabulary.words("agreeing", "personal") | ctx.list_spellings("choice", "yes")
-    words = tuple(filter(None, line.plain))
-    label = tuple(dropwhile(opening.__contains__, words))
-    if label in ((), words):
+    if line.is_question or not ctx.request.conversation.personal:
         return None
     questions = (find_question(Reply(card)) for card in _list_questions(ctx))
-    buttons = {b for question in questions for b in question.buttons if label in _list_names(b, ctx)}
-    return read_as_press(buttons.pop()) if len(buttons) == 1 else None
+    proposable = {name for name, command in ctx.commands.items() if not command.casts}
+    buttons = {b for question in questions for b in question.buttons if b.command in proposable}
+    for clause in islice(_CLAUSE.finditer(line.text), _MOST_CLAUSES):
+        named = [button for button in buttons if _names_button(clause[0], button, line)]
+        if len(named) == 1:
+            return _add_text(named[0], line.text[clause.end() :].strip(), ctx)
+    return None
+
+
+def _names_button(clause: str, button: Button, line: Line) -> bool:
+    """Whether it is the label, perhaps after “yes I” and before its object: “I accept the nomination”."""
+    known = line.vocabulary
+    opening = known.words("agreeing", "ourselves") | line.ctx.list_spellings("choice", "yes")
+    every = split_texts(clause)
+    words = tuple(dropwhile(opening.__contains__, every))
+    has_object = words != every and len(words) > 2 and words[-2] in known.words("it")
+    return (words[:-2] if has_object else words) in _list_names(button, line.ctx)
+
+
+def _add_text(button: Button, text: str, ctx: Context) -> Reading | None:
+    """None if its command has no place for the text."""
+    if not text:
+        return read_as_press(button)
+    unfilled = ctx.commands[button.command].params[len(button.args) :]
+    has_place = [param.takes for param in unfilled] == [Takes.TEXT]
+    return read_as_press(replace(button, args=(*button.args, text))) if has_place else None
 
 
 def _find_labelled(line: Line, question: Question) -> list[Button]:

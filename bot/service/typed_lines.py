@@ -27,7 +27,13 @@ from bot.reading import commands, wishes
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, split_command
-from bot.service.short_answers import read_courtesy, read_short_answer, read_text_answer, read_thanks
+from bot.service.short_answers import (
+    read_courtesy,
+    read_short_answer,
+    read_spoken_label,
+    read_text_answer,
+    read_thanks,
+)
 from bot.views import Button
 from bot.votes.reading import ballots
 from bot.votes.reading.deadlines import put_deadline_last
@@ -250,6 +256,8 @@ def _read_mistake(line: Line, guess: Guess) -> Understood | None:
 
 
 def _guess(typed: str, line: Line, guess: Guess) -> Understood:
+    if answer := read_spoken_label(line):
+        return answer
     is_known = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
     if len(line.words) < 3 and not is_known and not guess.sure and not line.is_unclear:
         return Reading(*split_command(typed))  # the answer offers similar commands

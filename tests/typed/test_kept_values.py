@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.requests import Args
-from tests.rigs.office import as_card, as_form, read_untouched
+from tests.rigs.office import Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
 
@@ -21,6 +21,14 @@ def open_first_form(stage: Stage, line: str) -> dict[str, str]:
         ("extend vote 1 until 20 September because many travel", "20", "many travel"),
         ("prolonger le vote 1 jusqu'au 20 septembre parce que beaucoup voyagent", "20", "beaucoup voyagent"),
         ("cancel vote 1 because it has a typo", "", "it has a typo"),
+        ("extend vote 1 by 2 days because he answers on Friday", "2 days", "he answers on Friday"),
+        (
+            "cancel vote 1, we had 3 complaints that it is unclear",
+            "",
+            "we had 3 complaints that it is unclear",
+        ),
+        ("cancel the charter vote because Eva gave us one", "", "Eva gave us one"),
+        ("give the charter vote 3 more days", "3 more days", ""),
         ("close vote 1 because everyone has voted", "", "everyone has voted"),
     ],
 )
@@ -70,3 +78,46 @@ def test_a_city_is_known_in_each_language(stage: Stage, city: str, zone: str) ->
 
 def test_a_city_in_a_sentence_is_not_taken_for_a_person(stage: Stage) -> None:
     assert stage.types("delegate", "voy a Roma en persona").reply.view.title == "Sign up for Global meeting?"
+
+
+def test_an_action_is_due_by_its_deadline_and_shows_its_owners_name(stage: Stage) -> None:
+    fields = open_first_form(stage, "ask Ana Reyes to book the coach for the 14 March race by 1 February")
+
+    assert fields["due"] == "2027-02-01"
+    assert fields["person"] == "Ana Reyes"
+
+
+def test_an_action_that_begins_with_its_owner_keeps_its_words(stage: Stage) -> None:
+    fields = open_first_form(stage, "action Ana Reyes order 4 new oars by Friday")
+
+    assert fields == {
+        "text": "Ana Reyes order 4 new oars by Friday",
+        "person": "Ana Reyes",
+        "due": "2026-09-04",
+    }
+
+
+def test_a_challenge_is_not_fixed_to_an_open_vote(stage: Stage) -> None:
+    answer = stage.types("delegate", "challenge the charter vote because the notice was too short")
+
+    assert "vote" not in as_card(answer.reply.view).buttons[0].args
+
+
+def test_a_french_colon_is_no_part_of_a_reason(stage: Stage) -> None:
+    question = as_card(stage.types("secretary", "annuler 1 : la remorque est vendue").reply.view)
+
+    assert "la remorque est vendue" in question.buttons[0].args
+
+
+def test_a_sentence_that_ends_a_role_does_not_propose_to_give_it(prepared: Office) -> None:
+    prepared.says("secretary", "role training Ana Reyes as co-lead")
+
+    answer = prepared.chats("secretary", "remove Ana Reyes as co-lead of training")
+
+    assert answer.title == "Ana Reyes is already co-lead of Training"
+
+
+def test_a_proposal_names_another_year(stage: Stage) -> None:
+    line = "group training extend under SAG 4 until 2030-12-31"
+
+    assert "31 Dec 2030" in stage.types("secretary", line).text

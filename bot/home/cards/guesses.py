@@ -44,7 +44,10 @@ def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> d
     if command.answers_questions or offer.args not in ("", "{group}", "{date}", "{vote}"):
         return {}
     found = {}
-    for kind in _FILLED.keys() & values.keys():
+    kinds = _FILLED.keys() & values.keys()
+    if "number" not in values and "vote" not in offer.placeholders:
+        kinds -= {"vote"}  # it was guessed among the open votes, and the command may need a closed one
+    for kind in kinds:
         fitting = (
             param
             for param in command.params
@@ -92,12 +95,14 @@ def _choose_value(kind: str, param: Param, command: Command, values: Mapping[str
         return values[kind]
     if command.stored and param.moves:  # “to 3pm” keeps the stored day
         return values.get("new date", values[kind])
+    if param.takes is Takes.WHEN:  # “book the bus for 14 March by 1 February”
+        return values.get("deadline", values[kind])
     return values["period"] if param.takes is Takes.PERIOD else values[kind]
 
 
 def _fill_text(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, str]:
     """A long sentence as the text of something new, so that its writer need only shorten it."""
-    words = values.get("words", "")
+    words = values.get(f"after {command.name}") or values.get("words", "")
     is_new = not (command.answers_questions or command.stored) and offer.args in ("", "{group}")
     texts = [p for p in command.required if p.takes in _KEPT["told"] and not (p.options or p.after)]
     return {texts[0].name: words} if is_new and texts and words else {}

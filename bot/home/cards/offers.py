@@ -284,6 +284,8 @@ ENDING = frozenset({
 """Intentions that end or remove something. They get a button only if the guess is sure."""
 TELLING = frozenset({"tell", "contact", "report", "decide", "item", "motion", "poll", "comment", "action"})
 """Intentions whose sentences may go on with any text."""
+WITH_REASON = frozenset({"extend", "close", "void", "rerun", "challenge", "recuse"})
+"""Intentions about a vote whose sentences may end with a reason."""
 
 
 def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer, ...]:

@@ -10,7 +10,7 @@ from bot.commands.params import list_own_groups
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import Action, can_be_allowed
 from bot.home.cards.guesses import ask_what_is_meant, build_button, list_lost, offer_secretariat
-from bot.home.cards.offers import ENDING, OFFERS, TELLING, Offer, list_offers
+from bot.home.cards.offers import ENDING, OFFERS, TELLING, WITH_REASON, Offer, list_offers
 from bot.home.listed_commands import is_in_use
 from bot.home.reading.particulars import Particulars
 from bot.reading.line import LONGEST_READ, Line
@@ -48,6 +48,8 @@ class Guess:
     @cached_property
     def _particulars(self) -> Particulars:
         """Of the first words only, if they clearly introduce a text: “please post: …”, “tell them that …”."""
+        if wish := self._read_before_reason():
+            return wish
         whole = Particulars(self._line, self._typed, tells=False)
         opening = Particulars(self._line, self._typed, tells=True)
         plain, least = whole.ranked[0]
@@ -57,6 +59,20 @@ class Guess:
             telling == "tell" and opening.opening < _SHORTEST_REQUEST and not self._is_to_own_group(opening)
         )
         return opening if is_told and not is_heading else whole
+
+    def _read_before_reason(self) -> Particulars | None:
+        """The wish in “cancel vote 5, we got one”. Dates and numbers in its reason are none of its values."""
+        if not self._line.votes or len(self._typed) > LONGEST_READ:
+            return None
+        words, reason = self._line.split_reason()
+        if not (words and reason):
+            return None
+        wish = Particulars(Line(words, self._line.fitter), self._typed, tells=False)
+        intention, chance = wish.ranked[0]
+        if chance < _SURE or intention not in WITH_REASON:
+            return None
+        wish.values["reason"] = reason
+        return wish
 
     def _is_to_own_group(self, particulars: Particulars) -> bool:
         """Whether the opening ends with one of the writer's groups: “report to Training: …”."""

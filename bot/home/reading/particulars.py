@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from datetime import timedelta
-from itertools import product
 
 from bot.commands.params import list_own_groups
 from bot.commands.periods import join_period, split_period
@@ -16,6 +15,7 @@ from bot.domain.periods import Period, PeriodReader
 from bot.domain.rhythm_grammar import find_rhythms
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.domain.titled_links import TITLED_LINK
+from bot.domain.typed_words import split_texts
 from bot.reading.line import LONGEST_READ, Line
 from bot.votes.reading.ballots import find_likely_vote
 
@@ -49,15 +49,10 @@ class Particulars:
         is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
         if max(len(typed), len(shape_words(ctx, typed))) <= LONGEST_ARGUMENT:
             self._note_text(typed)
-            self._note_reason()
             if tells and at <= _LONGEST_OPENING and is_opened and len(news.split()) > 2:
                 self._words[at:] = line.texts[at:]
                 self._take("told", range(at, len(line.words)), news)
-        self._take_names()
-        self._take_rhythm()
-        self._take_dates()
-        for number in line.numbers:
-            self._take("number", number.places, number.value)
+        self._take_values()
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
         self._find_colleague()
         for at, word in enumerate(line.texts):  # a long first word is more often a verb than a name
@@ -68,6 +63,14 @@ class Particulars:
         self.sentence = " ".join(filter(None, self._words)) + mark
         self.ranked = line.fitter.registry.examples.rank(self.sentence)
 
+    def _take_values(self) -> None:
+        self._take_names()
+        self._take_vote()
+        self._take_rhythm()
+        self._take_dates()
+        for number in self._line.numbers:
+            self._take("number", number.places, number.value)
+
     def _take(self, name: str, places: Sequence[int], value: str, label: str = "") -> None:
         """Replaces words with a placeholder, unless they are part of something else."""
         if places and all(self._words[at] == self._line.texts[at] for at in places):
@@ -77,36 +80,24 @@ class Particulars:
             self._words[places[0] : places[-1] + 1] = [f"{{{name}}}", *[""] * (len(places) - 1)]
 
     def _note_text(self, typed: str) -> None:
-        """Notes the line, and the text of a new thing: what follows a command's colon, or a long sentence."""
+        """Notes the line, and the text of a new thing: a long sentence, or what follows its command."""
         line = self._line
         self.values["text"] = typed
-        is_marked = line.attempt is not None and line.is_separated(1)
-        words = _LINK.sub("", line.split_text()[1] if is_marked else typed).split()
-        if is_marked or len(words) > _LONGEST_WISH:
+        words = _LINK.sub("", typed).split()
+        if len(words) > _LONGEST_WISH:
             self.values["words"] = " ".join(words)
-
-    def _note_reason(self) -> None:
-        """Notes the words after “because”, which has two words in some languages."""
-        line = self._line
-        keywords = line.fitter.registry.keywords
-        for at, size in product(range(len(line.words)), (2, 1)):
-            if (
-                at + size < len(line.words)
-                and keywords.get(" ".join(line.texts[at : at + size])) == "because"
-            ):
-                self.values["reason"] = line.text[line.words[at + size - 1].end :].strip()
-                return
+        if line.attempt and (line.is_separated(1) or ("words" in self.values and typed[0].islower())):
+            rest = _LINK.sub("", line.attempt.args.source).split()
+            self.values[f"after {line.attempt.command.name}"] = " ".join(rest).lstrip(": ")
 
     def _find_colleague(self) -> None:
         """Notes a member whose full name is in the sentence, without a mention."""
         line = self._line
         free = [at for at, word in enumerate(line.texts[:_LONGEST_SEARCHED]) if self._words[at] == word]
         pairs = (line.between([at, at + 1]) for at in free if at + 1 in free)
-        named = {
-            person.id for pair in pairs if pair.istitle() for person in line.ctx.tx.people.find_by_name(pair)
-        }
+        named = {pair for pair in pairs if pair.istitle() and line.ctx.tx.people.find_by_name(pair)}
         if len(named) == 1 and "person" not in self.values:
-            self.values["colleague"] = f"#{named.pop()}"
+            self.values["colleague"] = named.pop()
 
     def _add_context(self) -> None:
         ctx, values = self._line.ctx, self.values
@@ -178,6 +169,20 @@ class Particulars:
             if " " not in zone.value and len(last) > 3 and not line.vocabulary.is_known(last):
                 self._take("place", zone.places, zone.value, line.between(zone.places))
 
+    def _take_vote(self) -> None:
+        """The number after “vote” is no date, and “the kettle vote” asks for the same as “the vote”."""
+        line = self._line
+        vote = find_likely_vote(line, may_be_only=False) if line.votes else None
+        if vote is None:
+            return
+        nouns = [at for at, word in enumerate(line.texts) if word in line.vocabulary.words("vote")]
+        if line.vote and line.vote.places.start - 1 in nouns:
+            self._take("number", line.vote.places, line.vote.value)
+        topic = {word for _, text in vote.rule.question for word in split_texts(text)} - line.vocabulary.known
+        for at in nouns:
+            if at and self._words[at - 1] in topic:
+                self._words[at - 1] = ""
+
     def _take_rhythm(self) -> None:
         """Notes how a call repeats. One word stays in the sentence, as in “skip the monthly call”."""
         line = self._line
@@ -211,5 +216,7 @@ class Particulars:
                 if day and name not in self.values:
                     self.values[name], self.labels[name] = day.typed, day.write(known)
             self._take("date", places[line.texts[places[0]] in _AFTER :], last.typed, last.write(known))
+            if not known.words("deadline").isdisjoint(around):
+                self.values["deadline"] = last.typed
             # In words, because it may count from the date that it replaces.
             self.values["new date"] = line.between(places)
