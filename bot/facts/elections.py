@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 
 from bot.domain.community import choose_name
+from bot.domain.counting.figures import Contest
 from bot.domain.elections import candidates
 from bot.domain.elections.candidates import Consent, list_runners_up
 from bot.domain.elections.elections import Election, ElectionState, can_change_candidates
@@ -15,8 +17,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Seat
 from bot.domain.profiles import Body
 from bot.domain.votes.rolls import find_top_organisation
-from bot.domain.votes.votes import Vote
+from bot.domain.votes.votes import Result, Vote
 from bot.facts.people import name_with_organisation
+from bot.facts.votes import find_shown_figures
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -71,6 +74,26 @@ def has_withdrawn(tx: Transaction, candidate: candidates.Candidate) -> bool:
     """Whether a candidate has withdrawn or left the organisation they stood for."""
     organisation = tx.people.member(candidate.member_id).organisation_id
     return candidate.consent is not candidates.Consent.ACCEPTED or organisation != candidate.organisation_id
+
+
+def list_ranked(tx: Transaction, election: Election, vote: Vote) -> list[candidates.Candidate]:
+    """The candidates of a vote whose place is stored, best first."""
+    keys = {option.key for option in vote.rule.options}
+    return candidates.sort_ranked(tx.elections.candidates(election.id), keys)
+
+
+def list_winners(tx: Transaction, vote: Vote) -> list[candidates.Candidate]:
+    """The candidates who have won a vote, whether or not they get a seat. Empty outside elections."""
+    if vote.result is Result.PASSED:
+        confirmed = tx.elections.confirmed_candidate(vote.id)
+        return [confirmed] if confirmed else []
+    election = tx.elections.of_vote(vote.id) if vote.result in (Result.DECIDED, Result.TIED) else None
+    if election is None:
+        return []
+    figures = find_shown_figures(tx, replace(vote, meeting_id=None))  # attendance takes long to read
+    if isinstance(figures, Contest):
+        return [c for c in tx.elections.candidates(election.id) if c.key in figures.count.winners]
+    return list_ranked(tx, election, vote)[: vote.rule.seats] if vote.result is Result.DECIDED else []
 
 
 def find_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> Cap:

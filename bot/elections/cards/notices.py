@@ -24,7 +24,7 @@ from bot.facts.elections import find_voting_units, list_current_votes, name_seat
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style
-from bot.votes.cards.results import render_winner
+from bot.votes.cards.winners import say_seat
 
 
 def _read_election(tx: Transaction, candidate: Candidate) -> Election:
@@ -171,7 +171,7 @@ def render_settled(
     if election is None or election.state is not ElectionState.SETTLED:
         return None
     candidates = tx.elections.candidates(election.id)
-    body: list[Element] = [render_winner(tx, candidate, speech) for candidate in candidates if candidate.seat]
+    body: list[Element] = [speech.paragraph(*say_seat(tx, c, speech)) for c in candidates if c.seat]
     buttons = [build_see_button(election, speech)]
     if empty := list_unfilled_seats(election, candidates):
         body.append(speech.text("Not filled: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, speech)))

@@ -16,7 +16,7 @@ from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_fact
 from bot.votes.cards import endorsements, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons, render_option_line
 from bot.votes.cards.quick_polls import offer_call_after_vote
-from bot.votes.cards.results import render_running_tally, render_winners, say_outcome
+from bot.votes.cards.results import render_outcome_with_seats, render_running_tally, say_outcome
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
 
 
@@ -53,8 +53,7 @@ def _render_open(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Itera
 
 def _render_counted(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
     yield from questions.render_link(choose_name(vote.rule.question, speech.language), speech)
-    yield speech.paragraph(*say_outcome(tx, vote, speech))
-    yield from render_winners(tx, vote, speech)
+    yield from render_outcome_with_seats(tx, vote, speech)
     yield from offer_call_after_vote(tx, vote, speech)
     yield from endorsements.render_subject(tx, vote, speech, url)
     yield Actions((questions.build_details_button(vote, speech),))

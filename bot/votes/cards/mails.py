@@ -10,7 +10,8 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Link, Style, Text, plain
 from bot.votes.cards import endorsements, own_ballots, questions
-from bot.votes.cards.results import name_outcome, render_winners, say_outcome
+from bot.votes.cards.results import name_outcome, render_outcome_with_seats
+from bot.votes.cards.winners import render_winners
 
 
 def adapt_request(
@@ -63,8 +64,7 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
         endorsements.name_endorsement(tx, vote, speech)
         or speech.words("{outcome}: {question}", outcome=outcome, question=question),
         speech.paragraph(question, style=Style.HEADING),
-        speech.paragraph(*say_outcome(tx, vote, speech)) if is_counted else None,
-        *render_winners(tx, vote, speech),
+        *(render_outcome_with_seats(tx, vote, speech) if is_counted else render_winners(tx, vote, speech)),
         # The person who cancels a vote sees this message first, while the ballots are still hidden.
         *(own_ballots.render_own_vote(tx, vote, member, speech) if is_counted else ()),
         *endorsements.render_worth(tx, vote, speech),

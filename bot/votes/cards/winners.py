@@ -1,0 +1,76 @@
+"""Who gets a seat through the vote of an election, and why a winner gets none."""
+
+from __future__ import annotations
+
+from bot.domain.elections.candidates import Candidate, Consent, cut_after_last_seat, list_unfilled_seats
+from bot.domain.elections.elections import Election, ElectionState
+from bot.domain.expecting import expect
+from bot.domain.votes.votes import Vote
+from bot.facts import elections as facts
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Element, Spans, Strong, Style
+
+
+def render_winners(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    """Who gets a seat through this vote, and who does not. Empty if it belongs to no election."""
+    election = tx.elections.of_vote(vote.id)
+    if election is None:
+        return []
+    lines: list[Element] = [speech.paragraph(*words) for words in _say_seats(tx, election, vote, speech)]
+    if election.state is not ElectionState.VOTING:
+        return lines or [speech.text("It fills no seat.")]
+    caveat = speech.text(
+        "The seats are taken once this is final. Withdrawals, and the limit for one "
+        "organisation, can still change who gets them.",
+        Style.MUTED,
+    )
+    return [*lines, caveat]
+
+
+def say_seat_changes(tx: Transaction, vote: Vote, speech: Speech) -> list[Spans]:
+    """What becomes of the seats. Empty if they go to the winners of the count."""
+    if all(winner.seat for winner in facts.list_winners(tx, vote)):
+        return []
+    return _say_seats(tx, expect(tx.elections.of_vote(vote.id)), vote, speech)
+
+
+def _say_seats(tx: Transaction, election: Election, vote: Vote, speech: Speech) -> list[Spans]:
+    winners = facts.list_winners(tx, vote)
+    if election.state is ElectionState.VOTING:
+        return [_say_no_seat(tx, winner, speech) for winner in winners if facts.has_withdrawn(tx, winner)]
+    ranked = facts.list_ranked(tx, election, vote) or winners
+    # A later offer fills no seat until the runner-up accepts it.
+    reached = cut_after_last_seat([c for c in ranked if c.consent not in (Consent.ASKED, Consent.DECLINED)])
+    sentences = [say_seat(tx, candidate, speech) for candidate in reached]
+    if without_successor := [winner for winner in winners if winner not in reached]:
+        sentences += [_say_no_seat(tx, winner, speech) for winner in without_successor]
+        sentences += _say_vacancies(tx, election, speech)
+    return sentences
+
+
+def say_seat(tx: Transaction, candidate: Candidate, speech: Speech) -> Spans:
+    """Which seat a candidate takes, or why the next one comes in."""
+    name = Strong(facts.name_candidate(tx, candidate))
+    if candidate.seat:
+        seat = facts.name_seat(tx, candidate.seat, speech)
+        return speech.say("{candidate} takes the seat {seat}.", candidate=name, seat=seat)
+    if facts.has_withdrawn(tx, candidate):
+        return speech.say("{candidate} has withdrawn, so the next in the ranking comes in.", candidate=name)
+    return speech.say(
+        "{candidate}: the organisation has all its seats already. The next in the ranking comes in.",
+        candidate=name,
+    )
+
+
+def _say_no_seat(tx: Transaction, winner: Candidate, speech: Speech) -> Spans:
+    name = Strong(facts.name_candidate(tx, winner))
+    if facts.has_withdrawn(tx, winner):
+        return speech.say("{candidate} has withdrawn and takes no seat.", candidate=name)
+    return speech.say("{candidate} takes no seat because of the limit on seats.", candidate=name)
+
+
+def _say_vacancies(tx: Transaction, election: Election, speech: Speech) -> list[Spans]:
+    slugs = list_unfilled_seats(election, tx.elections.candidates(election.id))
+    names = (facts.name_seat(tx, slug, speech) for slug in slugs)
+    return [speech.say("The seat {seat} stays vacant.", seat=name) for name in names]

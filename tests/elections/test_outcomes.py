@@ -1,0 +1,77 @@
+"""The result of an election says who gets the seat, also if that is not the winner of the count."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from bot.domain.expecting import expect
+from bot.facts.meetings import read_meeting
+from bot.meetings.cards.announcements import render_outcome
+from bot.meetings.cards.minutes_versions import draft_content
+from bot.ports import Transaction
+from tests.elections.electing import HARBOUR, Harbour
+from tests.meetings.noting import read
+from tests.rigs.office import WORDS
+
+
+@pytest.fixture
+def harbour(tmp_path: Path) -> Iterator[Harbour]:
+    """A network whose secretariat makes results final."""
+    file = tmp_path / "harbour.yaml"
+    file.write_text(Path(HARBOUR).read_text().replace("certified: no", "certified: yes"))
+    with Harbour(tmp_path, "abcdef", str(file)) as office:
+        yield office
+
+
+def elect_leaver(harbour: Harbour, candidates: str, voters: str) -> None:
+    """Everybody votes for “a”, who leaves before the close."""
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", *candidates))
+    harbour.rank(vote, **dict.fromkeys(voters, "a>b"))
+    harbour.does("clerk", "left a")
+    harbour.later(days=5)
+
+
+def make_final(harbour: Harbour, number: int = 1) -> None:
+    harbour.later(days=6)
+    assert "Final since" in harbour.does("clerk", f"certify {number}")
+    harbour.later(seconds=1)
+
+
+def read_outcome(tx: Transaction) -> str:
+    (reader,) = tx.people.find_by_name("clerk")
+    return read(expect(render_outcome(tx, read_meeting(tx, 1), reader, WORDS("en"))))
+
+
+def read_minutes(tx: Transaction) -> str:
+    return draft_content(tx, read_meeting(tx, 1), None, [WORDS("en")]).to_json()
+
+
+@pytest.mark.parametrize("voters", ["bcde", "bcdef"])
+def test_a_provisional_result_says_that_its_winner_has_withdrawn(harbour: Harbour, voters: str) -> None:
+    elect_leaver(harbour, "ab", voters)
+
+    for words in (harbour.do(read_outcome), harbour.reads("b", "result 1")):
+        assert "Chosen: a (Organisation a)." in words
+        assert words.count("a (Organisation a) has withdrawn and takes no seat.") == 1
+
+
+@pytest.mark.parametrize("voters", ["bcdef"])
+def test_the_outcome_names_the_runner_up_who_comes_in(harbour: Harbour, voters: str) -> None:
+    elect_leaver(harbour, "ab", voters)
+    make_final(harbour)
+
+    assert harbour.seats() == {"pilot": "b"}
+    assert "comes in. b (Organisation b) takes the seat Pilot." in harbour.do(read_outcome)
+    assert "(Organisation" not in harbour.do(read_minutes)
+
+
+def test_a_confirmation_says_which_seat_it_fills(harbour: Harbour) -> None:
+    harbour.opens(harbour.call("pilot until “in 2d” as confirmed", "a"))
+    harbour.says("b", "vote 1 yes")
+    harbour.later(days=5)
+    make_final(harbour)
+
+    assert "a (Organisation a) takes the seat Pilot." in harbour.reads("b", "result 1")
