@@ -19,7 +19,7 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote
 from bot.elections.prompts import ELECTION_DRAFTED
 from bot.elections.seating import give_seats, settle_if_over
-from bot.facts.elections import find_cap, has_withdrawn, list_current_votes
+from bot.facts.elections import find_cap, has_withdrawn, list_current_votes, list_ranked
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.facts.votes import find_shown_figures
 from bot.ports import Transaction
@@ -28,10 +28,21 @@ from bot.votes.opening import open_vote, read_profile
 
 
 def keep_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
-    """Stores the winners of a secret vote that has too few ballots to keep its figures."""
+    """Stores the winners of a secret vote that has too few ballots to keep its figures.
+
+    The losers get places only if that reveals nothing: there is one, or an earlier vote has ranked them all.
+    """
     election = tx.elections.of_vote(vote.id)
-    if election:
-        _store_places(tx, tx.elections.candidates(election.id), [(key,) for key in contest.count.winners], 1)
+    if election is None:
+        return
+    options = [option.key for option in vote.rule.options]
+    earlier = [candidate.key for candidate in list_ranked(tx, election, vote)]
+    were_ranked = len(earlier) == len(options)
+    winners = contest.count.winners
+    losers = [key for key in (earlier if were_ranked else options) if key not in winners]
+    known = [*winners, *losers] if were_ranked or len(losers) == 1 else winners
+    candidates = [c for c in tx.elections.candidates(election.id) if c.key in options]
+    _store_places(tx, candidates, [(key,) for key in known])
 
 
 def handle_no_result(tx: Transaction, vote: Vote, seals: Seals) -> bool:
@@ -106,9 +117,7 @@ def _fill_by_ranking(tx: Transaction, election: Election, vote: Vote, seals: Sea
     options = {option.key for option in vote.rule.options}
     candidates = {c.key: c for c in all_candidates if c.key in options and not c.seat}
     places = _find_places(tx, vote, candidates.values())
-    _store_places(
-        tx, all_candidates, places, min((c.place for c in candidates.values() if c.place), default=1)
-    )
+    _store_places(tx, candidates.values(), places)
     left = len(election.seats) - len([c for c in all_candidates if c.seat])
     gone = {key for key, candidate in candidates.items() if has_withdrawn(tx, candidate)}
     remaining = [[key for key in place if key not in gone] for place in places]
@@ -143,10 +152,13 @@ def _find_places(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -
     return [(key,) for _, key in stored]
 
 
-def _store_places(tx: Transaction, candidates: Iterable[Candidate], places: Places, first: int) -> None:
-    by_key = {c.key: c for c in candidates if c.key}
-    for number, key in enumerate((key for place in places for key in place), first):
-        tx.elections.change(by_key[key].id, place=number)
+def _store_places(tx: Transaction, candidates: Collection[Candidate], places: Places) -> None:
+    """Replaces the places of a vote's candidates. Those of a run-off begin at the place of the tie."""
+    first = min((c.place for c in candidates if c.place), default=1)
+    keys = (key for place in places for key in place)
+    numbers = {key: number for number, key in enumerate(keys, first)}
+    for candidate in candidates:
+        tx.elections.change(candidate.id, place=numbers.get(candidate.key))
 
 
 def _open_run_off(tx: Transaction, election: Election, vote: Vote, tied: Sequence[str], seals: Seals) -> None:

@@ -17,9 +17,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Seat
 from bot.domain.profiles import Body
 from bot.domain.votes.rolls import find_top_organisation
-from bot.domain.votes.votes import Result, Vote
+from bot.domain.votes.votes import Disclosure, Result, Vote
 from bot.facts.people import name_with_organisation
-from bot.facts.votes import find_shown_figures
+from bot.facts.votes import find_disclosure, find_shown_figures
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -94,6 +94,16 @@ def list_winners(tx: Transaction, vote: Vote) -> list[candidates.Candidate]:
     if isinstance(figures, Contest):
         return [c for c in tx.elections.candidates(election.id) if c.key in figures.count.winners]
     return list_ranked(tx, election, vote)[: vote.rule.seats] if vote.result is Result.DECIDED else []
+
+
+def has_secret_ranking(tx: Transaction, election: Election) -> bool:
+    """Whether a vote has chosen its winners with too few secret ballots to rank the others."""
+    return any(
+        vote.result is Result.DECIDED
+        and find_disclosure(tx, vote) is Disclosure.OUTCOME
+        and len(list_ranked(tx, election, vote)) < len(vote.rule.options)
+        for vote in list_current_votes(tx, election)
+    )
 
 
 def find_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> Cap:

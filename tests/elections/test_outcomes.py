@@ -21,7 +21,8 @@ from tests.rigs.office import WORDS
 def harbour(tmp_path: Path) -> Iterator[Harbour]:
     """A network whose secretariat makes results final."""
     file = tmp_path / "harbour.yaml"
-    file.write_text(Path(HARBOUR).read_text().replace("certified: no", "certified: yes"))
+    certified = Path(HARBOUR).read_text().replace("certified: no", "certified: yes")
+    file.write_text(certified.replace("kind: plurality", "kind: plurality\n    secrecy: sealed"))
     with Harbour(tmp_path, "abcdef", str(file)) as office:
         yield office
 
@@ -58,7 +59,7 @@ def test_a_provisional_result_says_that_its_winner_has_withdrawn(harbour: Harbou
         assert words.count("a (Organisation a) has withdrawn and takes no seat.") == 1
 
 
-@pytest.mark.parametrize("voters", ["bcdef"])
+@pytest.mark.parametrize("voters", ["bcde", "bcdef"])
 def test_the_outcome_names_the_runner_up_who_comes_in(harbour: Harbour, voters: str) -> None:
     elect_leaver(harbour, "ab", voters)
     make_final(harbour)
@@ -75,3 +76,52 @@ def test_a_confirmation_says_which_seat_it_fills(harbour: Harbour) -> None:
     make_final(harbour)
 
     assert "a (Organisation a) takes the seat Pilot." in harbour.reads("b", "result 1")
+
+
+def test_few_secret_ballots_do_not_rank_several_losers_and_the_messages_say_so(harbour: Harbour) -> None:
+    elect_leaver(harbour, "abc", "bcde")
+    make_final(harbour)
+
+    assert harbour.seats() == {}
+    assert [c.place for c in harbour.candidates(1).values()] == [1, None, None]
+    outcome, minutes = harbour.do(read_outcome), harbour.do(read_minutes)
+    for words in (outcome, minutes, harbour.told("clerk"), harbour.reads("clerk", "offer pilot")):
+        assert "the ranking stays secret" in words
+    assert "The seat Pilot stays vacant." in outcome
+    assert "No seat filled" in minutes
+    assert "(Organisation" not in minutes
+
+
+def test_nobody_is_runner_up_before_the_seats_are_given(harbour: Harbour) -> None:
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", "a", "b"))
+    harbour.rank(vote, **dict.fromkeys("abcd", "a"))
+    harbour.later(days=5)
+
+    assert "runner-up" not in harbour.reads("c", "election 1")
+
+
+def test_a_run_off_with_few_secret_ballots_seats_its_own_winner(harbour: Harbour) -> None:
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as counted", "a", "b", "c"))
+    harbour.rank(vote, a="a", b="a", c="b", d="b", e="c", f="c")
+    harbour.later(days=5)
+    make_final(harbour)
+    harbour.rank(harbour.votes(1)[0], a="b", b="b", c="b")
+    harbour.later(days=7)
+    make_final(harbour, 2)
+
+    assert harbour.seats() == {"pilot": "b"}
+
+
+def test_the_winner_of_a_cancelled_vote_keeps_no_place_after_its_rerun(harbour: Harbour) -> None:
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", "a", "b", "c"))
+    harbour.rank(vote, **dict.fromkeys("abcd", "a"))
+    harbour.later(days=5)
+    harbour.does("clerk", "void 1 The list of voters was wrong.")
+    harbour.does("clerk", "rerun 1 The list is correct now.")
+    harbour.does("clerk", "open 2")
+    harbour.rank(harbour.votes(1)[0], **dict.fromkeys("abcd", "b"))
+    harbour.later(days=5)
+    make_final(harbour, 2)
+
+    assert harbour.seats() == {"pilot": "b"}
+    assert harbour.candidates(1)["a"].place is None

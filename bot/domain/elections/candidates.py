@@ -8,7 +8,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from bot.domain.community import SeatEntry
-from bot.domain.elections.elections import Election, is_nominating
+from bot.domain.elections.elections import Election, ElectionState, is_nominating
 from bot.domain.elections.seats import Term, count_terms_in_a_row, is_in_constituency
 from bot.domain.people.organisations import Organisation
 
@@ -33,7 +33,7 @@ def determine_progress(election: Election, candidate: Candidate, now: datetime) 
         return Progress.WITHDRAWN
     if candidate.seat:
         return Progress.ELECTED if candidate.consent is Consent.ACCEPTED else Progress.OFFERED
-    if _is_runner_up(candidate):
+    if _is_runner_up(candidate) and election.state is not ElectionState.VOTING:
         return Progress.RUNNER_UP
     if not candidate.key and not is_nominating(election, now):
         return Progress.OUT

@@ -20,11 +20,11 @@ from bot.elections.cards.elections import (
     render_overview,
 )
 from bot.elections.cards.seats import name_seats
-from bot.facts.elections import find_voting_units, list_current_votes, name_seat
+from bot.facts.elections import find_voting_units, has_secret_ranking, list_current_votes, name_seat
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style
-from bot.votes.cards.winners import say_seat
+from bot.votes.cards.winners import SECRET_RANKING, say_seat
 
 
 def _read_election(tx: Transaction, candidate: Candidate) -> Election:
@@ -175,6 +175,8 @@ def render_settled(
     buttons = [build_see_button(election, speech)]
     if empty := list_unfilled_seats(election, candidates):
         body.append(speech.text("Not filled: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, speech)))
+        if has_secret_ranking(tx, election):
+            body.append(speech.text(SECRET_RANKING))
         group = tx.groups.get(election.group_id).slug
         args = (group, ",".join(empty))
         buttons.append(speech.button("Call an election", "call-election", *args))

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from bot.domain.elections.elections import Election
+from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
@@ -133,6 +133,8 @@ def _say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
         word = speech.words("Still open")
     elif not all(map(is_final, votes)):
         word = speech.words("Not final yet")
+    elif election.state is ElectionState.SETTLED and not people:
+        word = speech.words("No seat filled")
     else:
         word = speech.words("Elected") if people else speech.words("Not decided")
     return speech.say("{label}: {text}", label=Strong(word), text=people) if people else (Strong(word),)

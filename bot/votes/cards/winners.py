@@ -7,9 +7,11 @@ from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Vote
 from bot.facts import elections as facts
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style
+
+SECRET_RANKING = marked("With so few votes the ranking stays secret, so there is no runner-up.")
 
 
 def render_winners(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
@@ -73,4 +75,5 @@ def _say_no_seat(tx: Transaction, winner: Candidate, speech: Speech) -> Spans:
 def _say_vacancies(tx: Transaction, election: Election, speech: Speech) -> list[Spans]:
     slugs = list_unfilled_seats(election, tx.elections.candidates(election.id))
     names = (facts.name_seat(tx, slug, speech) for slug in slugs)
-    return [speech.say("The seat {seat} stays vacant.", seat=name) for name in names]
+    vacancies = [speech.say("The seat {seat} stays vacant.", seat=name) for name in names]
+    return [*vacancies, speech.say(SECRET_RANKING)] if facts.has_secret_ranking(tx, election) else vacancies
