@@ -2,19 +2,11 @@
 
 from __future__ import annotations
 
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
-from bot.elections.cards import candidates, notices, seats
+from bot.elections.cards import notices, seats
 from bot.facts.elections import find_voting_group
 from bot.facts.prompt_kinds import PromptKind
-from bot.phrases import Speech
+from bot.facts.prompts import renew_requests
 from bot.ports import Transaction
-from bot.views import Card
-
-
-def _render_call(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
-    election = tx.elections.get(prompt.subject_id)
-    return candidates.render_election(tx, election, speech) if election else None
 
 
 def _list_groups(tx: Transaction, election_id: int) -> tuple[int, ...]:
@@ -41,5 +33,17 @@ SEAT_OFFERED = PromptKind(
 TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True)
 
 ELECTION_CALLED = PromptKind(
-    "election-called", _render_call, waits=True, channels=_list_groups, skips_browser=True
+    "election-called",
+    notices.render_call,
+    afterwards=notices.render_call_over,
+    waits=True,
+    channels=_list_groups,
+    skips_browser=True,
 )
+
+
+def renew_nominations(tx: Transaction, election_id: int) -> None:
+    """Edits the private messages that ask people to nominate or to stand, once nobody can."""
+    renew_requests(tx, ELECTION_CALLED, election_id)
+    for candidate in tx.elections.candidates(election_id):
+        renew_requests(tx, NOMINATED, candidate.id)

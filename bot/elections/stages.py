@@ -20,11 +20,18 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.elections.cards.seats import name_seats
-from bot.elections.prompts import ELECTION_DRAFTED, NOMINEE_ANSWERED, NOT_STANDING
+from bot.elections.prompts import (
+    ELECTION_DRAFTED,
+    NOMINATED,
+    NOMINEE_ANSWERED,
+    NOT_STANDING,
+    SEAT_OFFERED,
+    renew_nominations,
+)
 from bot.elections.seating import begin_terms, give_seats, remind_of_term, settle_election, settle_if_over
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids, renew_requests, tell
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -45,6 +52,7 @@ def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> 
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
     tx.slots.touch(key, urgency=0)
+    renew_nominations(tx, election.id)
 
 
 def continue_election(
@@ -196,6 +204,7 @@ def report_answer(tx: Transaction, election: Election, candidate: Candidate, con
         readers |= set(list_secretary_ids(tx))
     key = join_key("answer", candidate.id, consent.value, tx.now)
     tell(tx, key, NOMINEE_ANSWERED, candidate.id, readers, candidate.seat)
+    renew_requests(tx, SEAT_OFFERED if candidate.seat else NOMINATED, candidate.id)
 
 
 def leave_elections(tx: Transaction, member_id: int, speeches: Speeches) -> None:

@@ -74,7 +74,7 @@ def renew_requests(
         messages = tx.messages.list_about(kind.names, subject_id)
     else:
         messages = tx.messages.list_to(readers, kind.names, subject_id)
-    recent = (message for message in messages if message.prompts[0].deadline > tx.now - RECENT)
+    recent = (one for one in messages if any(prompt.deadline > tx.now - RECENT for prompt in one.prompts))
     tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in recent])
 
 

@@ -15,6 +15,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards.elections import (
     build_answer_buttons,
+    build_nominate_button,
     build_see_button,
     name_election,
     render_overview,
@@ -29,6 +30,33 @@ from bot.votes.cards.winners import SECRET_RANKING, say_seat
 
 def _read_election(tx: Transaction, candidate: Candidate) -> Election:
     return expect(tx.elections.get(candidate.election_id))
+
+
+def render_call(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+    """Lists no candidates, so that a nomination does not edit everybody's message."""
+    election = tx.elections.get(prompt.subject_id)
+    if election is None or not is_nominating(election, tx.now):
+        return None
+    return speech.card(
+        name_election(tx, election, speech),
+        *render_overview(tx, election, speech),
+        build_see_button(election, speech),
+        build_nominate_button(election, speech),
+    )
+
+
+def render_call_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    election = expect(tx.elections.get(prompt.subject_id))
+    ending = (
+        speech.text("This election is cancelled.")
+        if election.state is ElectionState.CANCELLED
+        else speech.text(
+            "Nominations of election {number} are closed. They closed {at}.",
+            number=election.id,
+            at=election.closes_at,
+        )
+    )
+    return speech.card(name_election(tx, election, speech), ending, build_see_button(election, speech))
 
 
 def render_consent_request(

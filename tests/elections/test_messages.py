@@ -1,0 +1,74 @@
+"""What nominees and members read in private about an election, and when it is edited."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.domain.expecting import expect
+from bot.facts.prompts import REWRITTEN
+from bot.ports import Transaction
+from bot.prompts.kinds import render_afterwards, render_prompt
+from bot.views import Card
+from tests.elections.electing import Founded, Harbour
+from tests.meetings.noting import read
+from tests.rigs.office import WORDS
+from tests.rigs.outgoing import HERE, claimed
+
+
+@pytest.fixture
+def harbour(founded: Founded) -> Harbour:
+    """“b” is nominated, and “c” is in a chat but in no channel."""
+    office = founded("abc")
+    office.outside_channels = {"c"}
+    office.chats("c", "home")
+    office.call("pilot until “in 90d” as plain", "a")
+    office.says("a", "nominate 1 b")
+    return office
+
+
+def send_editable(tx: Transaction) -> None:
+    for number, delivery in enumerate(claimed(tx)):
+        tx.deliveries.mark_sent(delivery, delivery.prompt.member_id, f"message {number}", HERE)
+
+
+def read_edits(tx: Transaction) -> dict[str, Card]:
+    """The new cards of the messages that wait for an edit, by their kind."""
+    cards: dict[str, Card] = {}
+    for edit in (one.prompt for one in claimed(tx) if one.prompt.kind == REWRITTEN.name):
+        reader = tx.people.member(expect(edit.member_id))
+        for prompt in expect(tx.messages.get(edit.subject_id, reader.id)).prompts:
+            args = (tx, prompt, reader, WORDS("en"), "")
+            cards[prompt.kind] = expect(render_prompt(*args) or render_afterwards(*args))
+    return cards
+
+
+def test_the_private_announcement_says_nothing_that_an_answer_changes(harbour: Harbour) -> None:
+    announcement = harbour.told("c")
+
+    assert "[nominate 1]" in announcement
+    assert "has not answered" not in announcement
+
+
+@pytest.mark.parametrize("is_cancelled", [False, True])
+def test_the_end_of_nominations_takes_their_buttons_away(harbour: Harbour, is_cancelled: bool) -> None:
+    harbour.do(send_editable)
+    if is_cancelled:
+        harbour.does("clerk", "cancel-election 1 Wrong seat.")
+    else:
+        harbour.later(days=91)
+
+    edits = harbour.do(read_edits)
+    assert [button.command for button in edits["election-called"].buttons] == ["election"]
+    assert ("is cancelled" if is_cancelled else "are closed") in read(edits["election-called"])
+    assert not edits["nominated"].buttons
+
+
+@pytest.mark.parametrize("answer", ["accept", "decline"])
+def test_a_late_answer_edits_its_request_and_no_announcement(harbour: Harbour, answer: str) -> None:
+    harbour.do(send_editable)
+    harbour.later(days=70)
+    harbour.says("b", f"{answer} 1")
+
+    edits = harbour.do(read_edits)
+    assert f"You have {answer}" in read(edits["nominated"])
+    assert "election-called" not in edits
