@@ -8,10 +8,12 @@ from bot.domain.expecting import expect
 from bot.facts.prompts import REWRITTEN
 from bot.ports import Transaction
 from bot.prompts.kinds import render_afterwards, render_prompt
-from bot.views import Card
+from bot.requests import split_command
+from bot.views import Card, plain
+from bot.votes.cards.rule_words import say_rule
 from tests.elections.electing import Founded, Harbour
 from tests.meetings.noting import read
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, as_card
 from tests.rigs.outgoing import HERE, claimed
 
 
@@ -72,3 +74,32 @@ def test_a_late_answer_edits_its_request_and_no_announcement(harbour: Harbour, a
     edits = harbour.do(read_edits)
     assert f"You have {answer}" in read(edits["nominated"])
     assert "election-called" not in edits
+
+
+@pytest.mark.parametrize(
+    ("line", "question"),
+    [("I accept", "Stand in election 1?"), ("I decline", "Decline to stand in election 1?")],
+)
+def test_a_typed_answer_is_proposed_in_plain_words(harbour: Harbour, line: str, question: str) -> None:
+    harbour.do(send_editable)
+
+    reply = harbour.asks("b", *split_command(line), is_addressed=False)
+
+    assert as_card(reply.view).title == question
+
+
+def test_a_statement_is_shown_before_accepting_and_confirmed_afterwards(harbour: Harbour) -> None:
+    proposal = harbour.asks("b", *split_command("accept 1 happy to serve"), is_addressed=False)
+    assert "Statement: happy to serve" in read(as_card(proposal.view))
+
+    answer = read(as_card(harbour.agrees("b", proposal).view))
+    assert "Your statement is shown" in answer
+    assert "You can say why" not in answer
+
+
+def test_the_rule_for_one_seat_is_in_the_singular(harbour: Harbour) -> None:
+    harbour.says("b", "accept 1")
+    harbour.later(days=91)
+    (vote,) = harbour.votes(1)
+
+    assert "1 candidate is elected by" in plain(say_rule(vote.rule, 3, WORDS("en")))
