@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.domain.people.people import Platform
 from tests.prompts.prompted import Prompted
 from tests.rigs.recorder import Sent
 
@@ -51,10 +52,11 @@ def test_a_consensus_call_stops_asking_for_objections(with_ana: Prompted) -> Non
 
 
 def test_an_early_voter_hears_once_that_the_vote_is_cancelled(with_ana: Prompted) -> None:
+    with_ana.connect({(Platform.SLACK, "T1"): with_ana.platform}, lambda: with_ana.now.timestamp())  # noqa: PLW0108 - the time changes
     with_ana.wants_fewer = False
     with_ana.person("ben", "B", "delegate")
     with_ana.opens("Buy tents?")
-    with_ana.says("ben", "vote 1 yes")
+    with_ana.chats("ben", "vote 1 yes")
     with_ana.does("clerk", "void 1 We got tents.")
     with_ana.later(days=1)
 
