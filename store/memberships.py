@@ -23,6 +23,11 @@ class Memberships(Subject):
         """Memberships in force now, oldest first."""
         return [_read_membership(row) for row in self._sql.rows(_members_of, group_id=group_id)]
 
+    def list_joined_before(self, group_id: int, at: datetime) -> set[int]:
+        """The ids of a group's current people who have been in it since before an instant."""
+        query = select(memberships.c.member_id).filter_by(group_id=group_id, until=None)
+        return set(self._sql.execute(query.where(memberships.c.since < at)).scalars())
+
     def list_officers(self, group_id: int) -> Sequence[Membership]:
         """The same without representatives, of whom there can be thousands."""
         return [

@@ -29,9 +29,7 @@ def _list_weeks(tx: Transaction) -> Iterator[Deadline]:
 
 
 def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
-    people = {
-        m.member_id for m in tx.memberships.of_group(deadline.subject_id) if m.since < deadline.runs_from
-    }
+    people = tx.memberships.list_joined_before(deadline.subject_id, deadline.runs_from)
     if not people:
         return
     week = collect_week(tx, deadline.subject_id, deadline.at)

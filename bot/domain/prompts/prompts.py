@@ -133,7 +133,7 @@ def schedule_reader(
     """
     moved = sorted(
         (
-            (occasion, _find_decent(occasion.at, deadline, zone, hours) if hours else occasion.at)
+            (occasion, find_decent(occasion.at, deadline, zone, hours) if hours else occasion.at)
             for occasion in occasions
         ),
         key=lambda pair: (pair[1], pair[0].at),
@@ -163,7 +163,7 @@ def drop_covered(dues: Sequence[Due], sent: Sequence[datetime]) -> tuple[Due, ..
 
 
 @lru_cache(maxsize=10_000)
-def _find_decent(at: datetime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
+def find_decent(at: datetime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
     """The nearest hour that suits the reader, earlier if possible. At night only if no daytime is left."""
     earlier = find_latest_decent(at, zone, hours)
     earliest = max(deadline.runs_from, deadline.held_until)
