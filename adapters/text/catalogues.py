@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from gettext import c2py
 from importlib.resources import files
 from importlib.resources.abc import Traversable
-from itertools import chain
-
-from babel.messages.catalog import Catalog
-from babel.messages.pofile import read_po
 
 from adapters.text import times
+from adapters.text.po_files import Translation, read_plural_rule, read_translations
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
@@ -42,10 +39,12 @@ def load_speeches() -> Speeches:
     own = {language: _read_vocabulary(language) for language in files}
     shipped = {}
     for language, file in files.items():
-        catalogue = _read_catalogue(file)
+        source = file.read_text("utf-8")
+        plural_rule = read_plural_rule(source)
+        translations = list(read_translations(source))
         speech = Speech(
             language,
-            Texts(catalogue),
+            Texts(plural_rule, translations),
             join_vocabularies(own[language], *(own[other] for other in own if other != language)),
             partial(format_day, language=language),
             partial(times.format_month, language=language),
@@ -54,12 +53,15 @@ def load_speeches() -> Speeches:
             partial(times.format_near_day, language=language),
             read_markdown,
         )
-        for_people = replace(speech, catalogue=Texts(catalogue, *_read_people_wording(language)))
+        reworded = Texts(plural_rule, translations + _read_people_wording(language))
+        for_people = replace(speech, catalogue=reworded)
         shipped[language] = replace(speech, for_people=for_people)
 
     def find_speech(language: Language) -> Speech:
+        if language in shipped:
+            return shipped[language]
         primary = language.replace("_", "-").partition("-")[0].casefold()
-        return shipped.get(language) or shipped.get(primary) or shipped[SOURCE]
+        return shipped.get(primary) or shipped[SOURCE]
 
     return find_speech
 
@@ -77,15 +79,10 @@ def _read_vocabulary(language: Language) -> Vocabulary:
     return read_vocabulary(words, examples)
 
 
-def _read_catalogue(file: Traversable) -> Catalog:
-    with file.open("rb") as source:
-        return read_po(source)
-
-
-def _read_people_wording(language: Language) -> list[Catalog]:
+def _read_people_wording(language: Language) -> list[Translation]:
     """The sentences that a community of people reads instead of those about organisations."""
     file = files("bot") / "locales" / "people" / f"{language}.po"
-    return [_read_catalogue(file)] if file.is_file() else []
+    return list(read_translations(file.read_text("utf-8"))) if file.is_file() else []
 
 
 class Texts:
@@ -94,22 +91,23 @@ class Texts:
     The standard library only reads compiled catalogues, and compiling takes as long as reading the source.
     """
 
-    def __init__(self, catalog: Catalog, *overriding: Catalog) -> None:
-        self._form = c2py(catalog.plural_expr)
-        self._texts: dict[tuple[str | None, str], str] = {}
+    def __init__(self, plural_rule: str, translations: Iterable[Translation]) -> None:
+        self._form = c2py(plural_rule)
+        self._texts: dict[str, str] = {}
+        self._in_context: dict[tuple[str, str], str] = {}
         self._singulars: dict[str, str] = {}
         self._plurals: dict[str, Sequence[str]] = {}
-        for message in chain(catalog, *overriding):
-            if message.fuzzy or not message.string or not all(message.string):
-                continue
-            if isinstance(message.id, str):
-                self._texts[message.context, message.id] = str(message.string)
+        for context, message, forms, has_plural in translations:
+            if has_plural:
+                self._plurals[message] = forms
+                self._singulars[message] = forms[self._form(1)]
+            elif context is None:
+                self._texts[message] = forms[0]
             else:
-                self._plurals[message.id[0]] = message.string
-                self._singulars[message.id[0]] = message.string[self._form(1)]
+                self._in_context[context, message] = forms[0]
 
     def gettext(self, message: str) -> str:
-        return self._texts.get((None, message)) or self._singulars.get(message, message)
+        return self._texts.get(message) or self._singulars.get(message, message)
 
     def ngettext(self, one: str, many: str, count: int) -> str:
         if texts := self._plurals.get(one):
@@ -117,4 +115,4 @@ class Texts:
         return one if count == 1 else many
 
     def pgettext(self, context: str, message: str) -> str:
-        return self._texts.get((context, message), message)
+        return self._in_context.get((context, message), message)
