@@ -7,8 +7,9 @@ import time
 from contextlib import AsyncExitStack
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from adapters import community, demo
+from adapters import community
 from adapters.clock import Clock, list_occurrences
 from adapters.community import CommunityErrors
 from adapters.encryption.key_folder import KeyFolder, KeysFolderUnusable
@@ -38,7 +39,7 @@ from bot.phrases import Speeches
 from bot.ports import Store, Transaction
 from bot.sending import PatientStore, Sender
 from bot.service.all_commands import all_commands
-from bot.service.dispatch import Dispatcher
+from bot.service.dispatch import Dispatch, Dispatcher
 from bot.service.duties import Duties
 from bot.service.erasure import erase_due_people
 from bot.tools.webhook_calls import WebhookCaller
@@ -51,6 +52,9 @@ from store import (
     StoreInUse,
 )
 from store.engine.inline import InlineStore, set_aside
+
+if TYPE_CHECKING:
+    from adapters.demo import Demo, Stage
 
 log = logging.getLogger("plenary")
 
@@ -86,6 +90,8 @@ class Program(Maintenance):
 
     def demo(self, port: int) -> None:
         """Runs `serve` on this machine only, with an invented community and a clock that can be moved."""
+        from adapters import demo  # noqa: PLC0415 - a real server does without it
+
         configure_logging(logging.WARNING)
         require_free("--port", "127.0.0.1", port)
         print("Starting the demonstration.", flush=True)  # noqa: T201
@@ -116,10 +122,10 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
             )
         )  # fmt: skip
 
-        stage = demo.Stage(store, dispatch, speeches, clock) if isinstance(store, InlineStore) else None
+        stage, demo_pages = _build_demo(store, dispatch, speeches, clock)
         platforms = await open_platforms(settings, store, dispatch, speeches, stack, clock.now)
         web = WebApp(
-            store, dispatch, speeches, url, settings.board, demo.Demo(stage) if stage else None,
+            store, dispatch, speeches, url, settings.board, demo_pages,
             mails=settings.mails, installs=platforms.installing, signer=seals.signer,
         )  # fmt: skip
 
@@ -147,6 +153,18 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
         for running in (webhooks, duties.rosters, duties.couriers, scheduler):
             stack.push_async_callback(running.stop)
         await serve_http(Front(platforms.gates, web.asgi, Readiness(store)), host, port, start, web.close)
+
+
+def _build_demo(
+    store: Store, dispatch: Dispatch, speeches: Speeches, clock: Clock
+) -> tuple[Stage | None, Demo | None]:
+    """The stage and the pages of the demonstration, if the store belongs to one."""
+    if not isinstance(store, InlineStore):
+        return None, None
+    from adapters import demo  # noqa: PLC0415 - a real server does without it
+
+    stage = demo.Stage(store, dispatch, speeches, clock)
+    return stage, demo.Demo(stage)
 
 
 async def _do_duties(duties: Duties) -> None:

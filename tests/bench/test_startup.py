@@ -16,7 +16,9 @@ from tests.standins.teams import FakeTeams
 
 VOTERS = 2
 HEAVY = {
+    "adapters.demo",
     "alembic",
+    "babel.messages",
     "botbuilder",
     "botframework",
     "docx",
