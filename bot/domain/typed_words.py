@@ -68,11 +68,11 @@ class Slips:
         self._calm: dict[str, set[str]] = defaultdict(set)
         for word in self._known:
             self._calm[_drop_repeats(word)].add(word)
-        self._shortened: dict[str, set[str]] = defaultdict(set)
+        self._shortened: dict[str, list[str]] = defaultdict(list)
         for word in self._known:
             if len(word) >= SHORTEST_MENDED and word.isalpha() and word not in exact:
                 for short in _list_shortened(word):
-                    self._shortened[short].add(word)
+                    self._shortened[short].append(word)
 
     def find_near(self, word: str) -> set[str]:
         if word in self._known or not word.isalpha():
