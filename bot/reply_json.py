@@ -71,6 +71,8 @@ def _list_content(kind: type) -> tuple[str, ...] | None:
 def to_json(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
     """A view or a part of one, as values that JSON can hold."""
     kind: type = type(value)
+    if kind is str:  # most values are
+        return value
     if (names := _list_content(kind)) is not None:
         written = (name for name in names if name not in _IF_SET or getattr(value, name))
         pairs = {name: to_json(getattr(value, name)) for name in written}

@@ -21,7 +21,7 @@ LONGEST_VERSION = 1500
 
 def note_seen(ctx: Context) -> None:
     """Notes what is stored before a handler runs, so that its question overwrites no later change."""
-    if SEEN in ctx.request.args.by_name or ctx.request.args.fields:
+    if ctx.command.stored is None or SEEN in ctx.request.args.by_name or ctx.request.args.fields:
         return
     with suppress(Refusal):  # the handler refuses in its own words
         if saved := read_saved(replace(ctx, asked=set())):
