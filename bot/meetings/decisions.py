@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.domain.keys import Key
@@ -12,8 +11,7 @@ from bot.domain.meetings.minutes import Part
 from bot.domain.text_limits import check_text
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import name_entry_version
-from bot.meetings.cards.minutes_corrections import apply_correction, write_part
-from bot.meetings.cards.minutes_decisions import read_decisions, reword_decisions
+from bot.meetings.cards.minutes_decisions import read_decisions
 from bot.meetings.cards.minutes_versions import Content
 from bot.meetings.minutes import follow_changed_entry
 from bot.ports import Transaction
@@ -37,7 +35,9 @@ def record_rewordings(tx: Transaction, meeting: Meeting, before: Content, after:
         text = _find_new_words(before, after, decision.reference)
         if text and text != decision.text:
             corrected = correct_entry(tx, decision, check_text(text), by)
-            content = _follow_decision(content, decision, corrected)
+            up_to_date = _list_reworded_languages(before, after, decision.reference)
+            content = content.with_decision(decision.reference, corrected.text, up_to_date)
+            content = _note_version(content, decision, corrected)
     return content
 
 
@@ -46,8 +46,8 @@ def _find_new_words(before: Content, after: Content, reference: str) -> str | No
     wordings = []
     for card in before.parts[Part.DECISIONS]:
         recorded = dict(read_decisions(card)).get(reference)
-        was = _read_words(before, card.language, reference)
-        now = _read_words(after, card.language, reference)
+        was = before.read_decision(reference, card.language)
+        now = after.read_decision(reference, card.language)
         if recorded is None or now == recorded:
             return None
         if was == recorded:
@@ -55,16 +55,23 @@ def _find_new_words(before: Content, after: Content, reference: str) -> str | No
     return next(iter(wordings), None)
 
 
-def _read_words(content: Content, language: Language, reference: str) -> str | None:
-    text = write_part(content.part(Part.DECISIONS, language))
-    card = apply_correction(content.find_drafted(Part.DECISIONS, language), text)
-    return dict(read_decisions(card)).get(reference)
+def _list_languages(content: Content) -> list[Language]:
+    return [card.language for card in content.parts[Part.DECISIONS]]
 
 
-def _follow_decision(content: Content, before: Entry, after: Entry) -> Content:
+def _list_reworded_languages(before: Content, after: Content, reference: str) -> list[Language]:
+    codes = _list_languages(before)
+    return [
+        code
+        for code in codes
+        if after.read_decision(reference, code) != before.read_decision(reference, code)
+    ]
+
+
+def _note_version(content: Content, before: Entry, after: Entry) -> Content:
     renamed = {name_entry_version(before): name_entry_version(after)}
     return replace(
-        _set_drafted(content, {after.reference: after.text}),
+        content,
         entries=content.entries and sorted(renamed.get(name, name) for name in content.entries),
         reworded=content.reworded | {(after.reference, after.version)},
     )
@@ -72,20 +79,9 @@ def _follow_decision(content: Content, before: Entry, after: Entry) -> Content:
 
 def prepare_undoing(tx: Transaction, meeting: Meeting, content: Content) -> Content:
     """The same text, as a correction of the words that decisions had before the minutes reworded them."""
-    originals = {}
     for decision in list_decisions(tx, meeting):
         for wording in reversed(tx.decisions.earlier_wordings(decision.id)):
             if (decision.reference, wording.number + 1) not in content.reworded:
                 break
-            originals[decision.reference] = wording.text
-    return _set_drafted(content, originals)
-
-
-def _set_drafted(content: Content, texts: Mapping[str, str]) -> Content:
-    """Changes the drafted words of decisions. The minutes read as before in every language."""
-    cards = [reword_decisions(card, texts) for card in content.parts[Part.DECISIONS]]
-    changed = replace(content, parts={**content.parts, Part.DECISIONS: cards})
-    for card in cards:
-        text = write_part(content.part(Part.DECISIONS, card.language))
-        changed = changed.with_lines(Part.DECISIONS, card.language, text.splitlines())
-    return changed
+            content = content.with_decision(decision.reference, wording.text, _list_languages(content))
+    return content

@@ -4,9 +4,13 @@ from __future__ import annotations
 
 import pytest
 
+from bot.domain.meetings.minutes import Part
 from bot.facts.decisions import list_decisions
+from bot.meetings.cards.minutes_corrections import list_lines
 from bot.meetings.cards.minutes_versions import read_content
+from bot.views import Button
 from tests.meetings.noting import HeldMeeting, read
+from tests.rigs.office import as_form
 
 pytestmark = pytest.mark.slow
 
@@ -72,3 +76,46 @@ def test_undoing_takes_back_only_what_was_corrected_in_the_minutes(minuted: Held
 
     assert list_recorded(minuted) == ["We meet in Lima."]
     assert all("Dakar" not in read(minuted.edition(language=code)) for code in ("en", "fr", "es"))
+
+
+def list_minuted(held: HeldMeeting, language: str) -> list[str]:
+    held.says("clerk", "note 1 draft")
+    return list_lines(read_content(held.note().latest.content).part(Part.DECISIONS, language))
+
+
+def list_uncorrected(held: HeldMeeting) -> list[str]:
+    return [language for _, language in read_content(held.note().latest.content).uncorrected]
+
+
+def test_an_outdated_translation_gives_way_and_is_asked_for_again(minuted: HeldMeeting) -> None:
+    minuted.says("clerk", "decide 1 “Buy three forklifts”")
+    correct(minuted, "1.1. Rendez-vous à Nairobi.\n1.2. Acheter trois\nchariots", "fr", translation="yes")
+
+    minuted.office.fills("clerk", "correct-decision", {"entry": "1.2", "text": "Buy two forklifts"})
+
+    assert list_minuted(minuted, "fr") == ["1.1. Rendez-vous à Nairobi.", "1.2. Buy two forklifts"]
+    assert list_uncorrected(minuted) == ["fr"]
+    correct(minuted, "1.1. Rendez-vous à Nairobi.\n1.2. Acheter deux chariots", "fr")
+    assert list_uncorrected(minuted) == []
+    assert list_recorded(minuted) == ["We meet in Nairobi.", "Buy two forklifts"]
+
+
+def test_a_translation_also_gives_way_to_words_that_are_added_in_the_minutes(minuted: HeldMeeting) -> None:
+    correct(minuted, "1.1. La prochaine réunion sera au Kenya.", "fr", translation="yes")
+
+    correct(minuted, "1.1. We never meet in Nairobi.")
+
+    assert list_minuted(minuted, "fr") == ["1.1. We never meet in Nairobi."]
+    assert list_uncorrected(minuted) == ["fr"]
+
+
+def test_a_decision_that_has_changed_its_language_twice_is_listed_once(minuted: HeldMeeting) -> None:
+    correct(minuted, "1.1. Tenir le prochain cours à Goma", "fr")
+    correct(minuted, "1.1. Hold the next course in Goma")
+
+    minuted.office.fills("clerk", "correct-decision", {"entry": "1.1", "text": "Hold it in Kisangani"})
+
+    assert list_minuted(minuted, "en") == ["1.1. Hold it in Kisangani"]
+    form = as_form(minuted.office.chats_form("clerk", Button("", "correct", ("1", "decisions", "en"))))
+    correct(minuted, "1.1. Hold it in Kisangani", **dict(form.args))
+    assert list_uncorrected(minuted) == []

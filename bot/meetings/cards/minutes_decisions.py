@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.domain.meetings.rewording import Lines, pair_lines
@@ -25,17 +25,34 @@ def read_decisions(card: Card) -> list[tuple[str, str]]:
     return decisions
 
 
-def reword_decisions(drafted: Card, texts: Mapping[str, str]) -> Card:
-    """The drafted part with these texts, which are given by reference."""
+def reword_decision(card: Card, reference: str, text: str) -> Card:
+    """The part with this text for a decision. An empty text removes the decision."""
+    owners = _list_references(card.body)
+    body = [element for element, owner in zip(card.body, owners, strict=True) if owner != reference]
+    if text:
+        body.insert(_find_place(owners, reference), Text((Strong(reference), ". ", text), card.language))
+    return replace(card, body=tuple(body))
 
-    def reword(element: Element) -> Element:
-        match element:
-            case Text(spans=(Strong(text=reference), *_)) if reference in texts:
-                return replace(element, spans=(Strong(reference), ". ", texts[reference]))
-            case _:
-                return element
 
-    return replace(drafted, body=tuple(map(reword, drafted.body)))
+def _list_references(body: Iterable[Element]) -> list[str]:
+    """The decision that each element belongs to, or ""."""
+    references = []
+    current = ""
+    for element in body:
+        if not isinstance(element, Text) or element.style is Style.MUTED:
+            current = ""
+        elif found := _REFERENCE.match(plain(element.spans)):
+            current = found[1]
+        references.append(current)
+    return references
+
+
+def _find_place(references: Sequence[str], reference: str) -> int:
+    """Where a decision is, or else where its number belongs."""
+    if reference in references:
+        return references.index(reference)
+    later = (at for at, other in enumerate(references) if (len(other), other) > (len(reference), reference))
+    return next(later, len(references))
 
 
 def restore_references(own: Lines, drafted: Lines) -> list[str]:

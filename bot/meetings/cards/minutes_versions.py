@@ -3,16 +3,25 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.meetings.rewording import Change, Wording, follow_facts, list_displaced, strikes_words
 from bot.domain.spelling import canonical_json
+from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
-from bot.meetings.cards.minutes_corrections import apply_correction, list_headings, list_lines, write_part
-from bot.meetings.cards.minutes_decisions import restore_references
+from bot.meetings.cards.minutes_corrections import (
+    apply_correction,
+    digest_text,
+    list_headings,
+    list_lines,
+    tidy_lines,
+    write_part,
+)
+from bot.meetings.cards.minutes_decisions import read_decisions, restore_references, reword_decision
 from bot.meetings.cards.minutes_headings import identify_items, list_written_items, renew_headings
 from bot.meetings.cards.minutes_parts import ORDER, render_minutes_part
 from bot.meetings.cards.minutes_summary import read_summary, render_outcomes
@@ -114,6 +123,43 @@ class Content:
             del corrections[which, language]
         return replace(self, corrections=corrections)
 
+    def read_decision(self, reference: str, language: Language) -> str:
+        """The present words of a decision; "" if it has no line."""
+        return dict(read_decisions(self._render_decisions(language))).get(reference, "")
+
+    def _render_decisions(self, language: Language) -> Card:
+        wording = self.read_wording(Part.DECISIONS, language)
+        lines = restore_references(wording.present, wording.drafted)
+        return apply_correction(self.find_drafted(Part.DECISIONS, language), "\n".join(lines))
+
+    def with_decision(self, reference: str, text: str, up_to_date: Collection[Language] = ()) -> Content:
+        """Gives a decision its recorded text. Languages that are `up_to_date` keep their own words.
+
+        In the others the text replaces a translation, and the secretariat is asked for a new one.
+        """
+        cards = [reword_decision(card, reference, text) for card in self.parts[Part.DECISIONS]]
+        content = replace(self, parts={**self.parts, Part.DECISIONS: cards})
+        for drafted in self.parts[Part.DECISIONS]:
+            language = drafted.language
+            present = self._render_decisions(language)
+            if language not in up_to_date:
+                present = reword_decision(present, reference, text)
+                recorded = ("", text, dict(read_decisions(drafted)).get(reference, ""))
+                own = tidy_lines(self.read_decision(reference, language))
+                if text and own not in map(tidy_lines, recorded):
+                    content = _ask_for_translation(content, f"{reference}. {text}", language)
+            content = content.with_lines(Part.DECISIONS, language, list_lines(present))
+        return content
+
+
+def _ask_for_translation(content: Content, decision: str, language: Language) -> Content:
+    marks = {(language, digest_text(line)) for line in decision.splitlines()}
+    return replace(
+        content,
+        untranslated=content.untranslated | marks,
+        uncorrected=content.uncorrected | {(Part.DECISIONS, language)},
+    )
+
 
 def _choose_card(cards: Sequence[Card], language: Language) -> Card:
     return next((card for card in cards if card.language == language), cards[0])
@@ -157,6 +203,7 @@ def draft_content(
     )
     if minutes is None:
         return content
+    before = _follow_decisions(before, list_decisions(tx, meeting))
     languages = {speech.language for speech in spoken}
     corrections = {key: text for key, text in before.corrections.items() if key[1] not in languages}
     for language in languages & {language for _, language in before.corrections}:
@@ -172,6 +219,16 @@ def draft_content(
         typed_names=before.typed_names,
         reworded=before.reworded,
     )
+
+
+def _follow_decisions(before: Content, decisions: Iterable[Entry]) -> Content:
+    """The last version with the present text of each of its decisions."""
+    drafted = dict(read_decisions(before.parts[Part.DECISIONS][0]))
+    content = before
+    for decision in decisions:
+        if drafted.get(decision.reference, decision.text) != decision.text:
+            content = content.with_decision(decision.reference, decision.text)
+    return content
 
 
 def _identify_items(tx: Transaction, meeting: Meeting, before: Content, speech: Speech) -> dict[str, str]:

@@ -139,13 +139,19 @@ def _find_limit(text: str) -> int:
     return max(LONGEST, len(text) + GROWTH)
 
 
+def _awaits_translation(ctx: Context, content: Content, part: Part) -> bool:
+    """Whether the form is for a part that needs a translation. Saving it unchanged says that it is right."""
+    return part is _read_part(ctx) and (part, _read_language(ctx)) in content.uncorrected
+
+
 def _read_saved(ctx: Context) -> Saved:
     """One part, or each part that has a text. Very long ones are corrected on the page."""
     ctx.authorise(Action.ADMINISTER)
     _, content = _find_open_minutes(ctx)
     language = _read_language(ctx)
     if part := _read_part(ctx):
-        return Saved({f"text-{part}": write_part(content.part(part, language))})
+        text = write_part(content.part(part, language))
+        return Saved({f"text-{part}": text}, is_draft=_awaits_translation(ctx, content, part))
     texts = {f"text-{which}": write_part(card) for which, card in content.list_parts(language)}
     sent = ctx.request.args.fields
     return Saved({name: text for name, text in texts.items() if 0 < len(text) <= LONGEST or name in sent})
@@ -163,7 +169,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
     shown = {**values, "language": language}
     part = _read_part(ctx)
-    if part is None or (part, language) not in content.uncorrected:
+    if part is None or not _awaits_translation(ctx, content, part):
         return _build_boxes_form(ctx, minutes, shown, boxes)
     form = _build_boxes_form(ctx, minutes, {_ONLY.name: _YES, **shown}, boxes)
     wording = ctx.speech.excerpt(" ".join(list_corrected_lines(content, part)), GROWTH)
@@ -209,7 +215,7 @@ def correct_parts(ctx: Context) -> Reply:
     changes = {
         part: tidy_lines(text) or AS_DRAFTED
         for part, text in sent.items()
-        if _is_changed(fields, part, content.part(part, language))
+        if _is_changed(fields, part, content.part(part, language)) or _awaits_translation(ctx, content, part)
     }
     return _save_corrections(ctx, minutes, content, language, changes)
 
