@@ -45,3 +45,11 @@ def check_text(text: str, limit: int = LIMIT) -> str:
     if not text.strip():
         raise Refusal("Write something first.")
     return check_length(text, limit, phrase("Too long: {length} characters of {limit}. Make it shorter."))
+
+
+def check_words(text: str, limit: int = LIMIT) -> str:
+    """Like `check_text`, but also refuses a text without a letter or digit, such as “-”."""
+    checked = check_text(text, limit)
+    if not any(map(str.isalnum, checked)):
+        raise Refusal("This text has no words.", remedy="Write the whole text as it should read.")
+    return checked

@@ -8,7 +8,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
-from bot.domain.text_limits import check_text
+from bot.domain.text_limits import check_words
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import name_entry_version
 from bot.meetings.cards.minutes_decisions import read_decisions
@@ -34,7 +34,7 @@ def record_rewordings(tx: Transaction, meeting: Meeting, before: Content, after:
     for decision in list_decisions(tx, meeting):
         text = _find_new_words(before, after, decision.reference)
         if text and text != decision.text:
-            corrected = correct_entry(tx, decision, check_text(text), by)
+            corrected = correct_entry(tx, decision, check_words(text), by)
             up_to_date = _list_reworded_languages(before, after, decision.reference)
             content = content.with_decision(decision.reference, corrected.text, up_to_date)
             content = _note_version(content, decision, corrected)
