@@ -13,7 +13,7 @@ from bot.facts.votes import find_circumstances, read_vote
 from bot.meetings.cards.briefing_message import describe_tasks
 from tests.meetings.planning import DAY, HOUR, now_is
 from tests.rigs.club import Club
-from tests.rigs.office import HOME, WORDS, Office
+from tests.rigs.office import HOME, WORDS, Office, add_delegate
 from tests.rigs.reading import reads
 from tests.rigs.timely import Timely
 
@@ -241,6 +241,8 @@ def test_a_person_who_had_declined_is_expected_once_they_are_marked(tmp_path: Pa
         club.says("clerk", f"attendance {spring.id} ana online")
 
         assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.ONLINE}
+        club.says("clerk", f"attendance {spring.id} ana absent")
+        assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.NO}
 
 
 def test_after_the_meeting_the_roll_may_be_corrected(
@@ -268,3 +270,27 @@ def test_who_votes_during_a_session_is_present_for_a_rule_that_counts_presence(t
         vote = bot.do(lambda tx: read_vote(tx, 1))
         assert vote.result is Result.PASSED
         assert bot.do(lambda tx: find_circumstances(tx, vote)).present == 1
+
+
+def test_a_corrected_mark_takes_back_only_the_sign_up_that_it_made(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
+    office.now = now_is(office).starts_at
+    before = answered(office)
+    reads(office, "clerk", f"attendance 1 Harbour, Aid and Co, Ridge Relief, {HOME} in")
+
+    answer = reads(office, "clerk", f"attendance 1 Harbour, Aid and Co, Ridge Relief, {HOME} absent")
+
+    assert answered(office) == before | {organisations["Harbour, Aid and Co"]: Attendance.NO}
+    assert "I have also taken back the sign-up of Harbour, Aid and Co." in answer
+
+
+def test_a_sign_up_by_a_mark_stays_once_somebody_has_checked_in(office: Office, meeting: Meeting) -> None:
+    home, _ = office.do(lambda tx: add_delegate(tx, "Alba", "Alba Aid", "ngo"))
+    office.now = meeting.starts_at
+    reads(office, "clerk", "attendance 1 Alba Aid in")
+    reads(office, "Alba", "attend 1 in")
+
+    reads(office, "clerk", "attendance 1 Alba Aid absent")
+
+    assert answered(office)[home] is Attendance.IN

@@ -13,18 +13,19 @@ from bot.commands.forms import build_form, name_act
 from bot.commands.registry import Router
 from bot.commands.values import resolve_values
 from bot.domain.keys import Key
-from bot.domain.meetings.attendance import Presence, list_coming
-from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.meetings.sessions import Session
+from bot.domain.meetings.attendance import PRESENCES, Presence, list_coming, list_present
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import EARLY, Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text, read_number
-from bot.facts.meetings import find_session_number
+from bot.facts.hall import list_marks_with_voters
+from bot.facts.meetings import find_session_number, list_attendees
 from bot.meetings.cards.attendance import list_roll_options, render_roll
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
-from bot.meetings.commands.sign_ups import register_organisation
+from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
 from bot.requests import Args, Reply
 from bot.views import Button, Choice, Form, Several, Strong, Style, Text, plain
@@ -39,6 +40,8 @@ MOST_IN_FORM = 100
 SPINE = 12
 """Characters of a name on the button for a part of the list."""
 _AROUND_NAME = ' \t\n"“”«»\u00a0'
+_ROLL_CALL = "roll-call"
+_WAYS = {presence: way for way, presence in PRESENCES.items()}
 _PART = "part"
 """The hidden field that says which part of the list a form shows."""
 
@@ -90,25 +93,42 @@ def attendance(ctx: Context) -> Reply:
             session=session.id,
             how=how.value,
         )
-    newcomers = _sign_up_newcomers(ctx, meeting, organisations, how)
+    changed = _follow_marks(ctx, meeting, organisations, how)
     ctx.exact["session"] = str(find_session_number(ctx.tx, session))
-    return _show_roll(ctx, meeting, session, _describe_marks(ctx, organisations, newcomers, how))
+    return _show_roll(ctx, meeting, session, _describe_marks(ctx, organisations, changed, how))
 
 
-def _sign_up_newcomers(
+def _follow_marks(
     ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], how: Presence
 ) -> list[Organisation]:
-    """Signs up those who are there without a sign-up, so that they can vote, and returns them."""
+    """Signs up those who are there, so that they can vote, or takes that back. Returns whom it changed."""
     if how is Presence.ABSENT:
-        return []
-    way = Attendance.IN if how is Presence.IN else Attendance.ONLINE
-    coming = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id)))
-    newcomers = [organisation for organisation in organisations if organisation.id not in coming]
-    for organisation in newcomers:
-        register_organisation(ctx, meeting, organisation, way)
-        if organisation.person_id is not None:  # their earlier “no” would keep the meeting's news from them
-            ctx.tx.sign_ups.answer(meeting.id, organisation.id, way, organisation.person_id)
-    return newcomers
+        mistaken = _list_mistaken_sign_ups(ctx, meeting)
+        changed = [
+            one for one in organisations if one.id in mistaken and not _expects_people(ctx, meeting, one)
+        ]
+    else:
+        coming = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id)))
+        changed = [one for one in organisations if one.id not in coming]
+    for organisation in changed:
+        register_organisation(ctx, meeting, organisation, _WAYS[how], source=_ROLL_CALL)
+        if organisation.person_id is not None:  # their own answer decides whether they get the meeting's news
+            ctx.tx.sign_ups.answer(meeting.id, organisation.id, _WAYS[how], organisation.person_id)
+    return changed
+
+
+def _list_mistaken_sign_ups(ctx: Context, meeting: Meeting) -> set[int]:
+    """The organisations that a mark has signed up, and that were at no session."""
+    events = ctx.tx.log.list_since(REGISTERED, meeting.starts_at - EARLY)
+    own = (event.payload for event in events if event.payload and event.subject == Key.MEETING.of(meeting.id))
+    sources = {int(facts["organisation"]): facts.get("source") for facts in own}
+    coming = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
+    present = list_present(list_marks_with_voters(ctx.tx, meeting))
+    return {one for one in coming if sources.get(one) == _ROLL_CALL} - present
+
+
+def _expects_people(ctx: Context, meeting: Meeting, organisation: Organisation) -> bool:
+    return not organisation.is_person and bool(list_attendees(ctx.tx, meeting, organisation.id))
 
 
 def _find_session(ctx: Context, meeting: Meeting) -> Session:
@@ -240,18 +260,26 @@ def _refuse_unknown(ctx: Context, words: str) -> Refusal:
 
 
 def _describe_marks(
-    ctx: Context, marked: Sequence[Organisation], newcomers: Sequence[Organisation], how: Presence
+    ctx: Context, marked: Sequence[Organisation], changed: Sequence[Organisation], how: Presence
 ) -> list[Text]:
     def join(organisations: Sequence[Organisation]) -> str:
         return ctx.speech.join_some([o.name for o in organisations[:MOST_NAMED]], len(organisations))
 
     way = Strong(ctx.speech.name("presence", how.value))
     lines = [ctx.speech.text("Marked as {how}: {names}.", how=way, names=join(marked))]
-    if newcomers:
+    if changed and how is Presence.ABSENT:
+        lines.append(
+            ctx.speech.text(
+                "I have also taken back the sign-up of {names}. "
+                "This does not change who can vote in the open votes.",
+                names=join(changed),
+            )
+        )
+    elif changed:
         lines.append(
             ctx.speech.text(
                 "I have also signed up {names}. This does not change who can vote in the open votes.",
-                names=join(newcomers),
+                names=join(changed),
             )
         )
     return lines

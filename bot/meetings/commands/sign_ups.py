@@ -44,6 +44,7 @@ from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, pl
 
 router = Router()
 
+REGISTERED = "registered"
 MOST_OTHERS = 2
 """How many other meetings the form offers."""
 
@@ -196,10 +197,10 @@ def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: 
 
 
 def register_organisation(
-    ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance
+    ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance, **facts: str
 ) -> None:
     ctx.tx.sign_ups.register(meeting.id, organisation.id, how, ctx.member.id)
-    ctx.log("registered", Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value)
+    ctx.log(REGISTERED, Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value, **facts)
     asked = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
     renew_requests(ctx.tx, REGISTRATION, meeting.id, asked)
 
