@@ -24,6 +24,7 @@ from bot.domain.meetings.agenda import Progress, can_be_edited, find_progress, i
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
 from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_background
+from bot.facts.meeting_day import list_organisations_then
 from bot.facts.meetings import (
     find_own_answer,
     find_phases,
@@ -177,12 +178,14 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
 
 
 def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
-    answers = Counter(registration.attendance for registration in tx.sign_ups.registrations(meeting.id))
+    registrations = tx.sign_ups.registrations(meeting.id)
+    answers = Counter(registration.attendance for registration in registrations)
+    everybody = list_organisations_then(tx, meeting) | {one.organisation_id for one in registrations}
     silent = list_unregistered(tx, meeting)
     ways = (f"{len(ids)} {way}" for way, ids in group_sign_ups(tx, meeting, visit.speech).items() if ids)
     return {
         "coming": answers.total() - answers[Attendance.NO],
-        "all": answers.total() + len(silent),
+        "all": len(everybody),
         "ways": ", ".join(ways),
         "silent": [organisation.name for organisation in silent if visit.runs and meeting.is_ahead(tx.now)],
     }

@@ -7,7 +7,9 @@ from datetime import UTC, datetime, timedelta
 import vobject
 
 from adapters.web.pages.meeting import find_day_around
+from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.sessions import Session, Sitting
+from bot.ports import Transaction
 from tests.adapters.web.rig import Page, Website, website
 from tests.adapters.web.story import CAST
 from tests.rigs.finding import find_in
@@ -126,3 +128,24 @@ def test_a_session_is_drawn_in_the_middle_of_a_day_or_alone_where_it_is_longer()
 
     assert window(4 * HOUR) == (start - 10 * HOUR, start + 14 * HOUR)
     assert window(30 * HOUR) == (start, start + 30 * HOUR)
+
+
+def test_a_past_meeting_shows_the_figures_of_its_day(site: Website) -> None:
+    def hold_meeting(tx: Transaction) -> int:
+        meeting = tx.meetings.add("Past", tx.now - 50 * HOUR, tx.now - 48 * HOUR, "UTC", "past")
+        (session,) = tx.sessions.of_meeting(meeting.id)
+        tx.attendance.mark(session.id, 1, Presence.IN, 1, member_id=1)
+        return meeting.id
+
+    def add_organisation(tx: Transaction) -> None:
+        late = tx.organisations.add("Late Aid", "ngo", votes=True)
+        tx.log.append("organisation-added", f"organisation:{late.id}", {"organisation": late.id}, None)
+
+    address = f"/meetings/{site.run(hold_meeting)}"
+    figures = find_in(site.visitor().get(address).text, r"(\d+ of \d+ organisations)")
+
+    site.run(add_organisation)
+
+    page = site.visitor().get(address)
+    assert figures in page.text
+    assert "1 person took part." in page.text
