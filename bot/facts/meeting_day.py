@@ -72,4 +72,4 @@ def _find_end(meeting: Meeting) -> datetime:
 
 def _list_events(tx: Transaction, kinds: Sequence[str], since: datetime) -> list[Event]:
     """Leaves out the events that an erasure has emptied."""
-    return [event for event in tx.log.list_kinds_since(kinds, since) if event.payload]
+    return [event for event in tx.log.list_since(since, *kinds) if event.payload]

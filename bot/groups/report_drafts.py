@@ -28,7 +28,7 @@ def find_saved(tx: Transaction, group: Group, meeting: Meeting) -> SavedReport |
 
 
 def read_sent(tx: Transaction, report: Update) -> SavedReport:
-    edits = tx.log.list_since("report-edited", report.posted_at)
+    edits = tx.log.list_since(report.posted_at, "report-edited")
     times = (edit.at for edit in edits if edit.subject == Key.UPDATE.of(report.id))
     return SavedReport(report.content, report.member_id, max(times, default=report.posted_at), is_draft=False)
 

@@ -170,7 +170,7 @@ def _count_minutes(wait: timedelta) -> int:
 
 
 def _find_refused_timers(tx: Transaction) -> Iterator[Problem]:
-    for event in tx.log.list_since("timer-refused", tx.now - RECENT):
+    for event in tx.log.list_since(tx.now - RECENT, "timer-refused"):
         yield Problem(
             "timer-refused",
             event.subject.removeprefix("timer:"),
@@ -180,7 +180,7 @@ def _find_refused_timers(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_copies(tx: Transaction) -> Iterator[Problem]:
-    for event in tx.log.list_since(COPY_FOUND, tx.now - RECENT):
+    for event in tx.log.list_since(tx.now - RECENT, COPY_FOUND):
         since, until = (datetime.fromisoformat(event.payload[name]) for name in ("since", "until"))
         yield Problem(
             "copy",

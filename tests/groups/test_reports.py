@@ -283,7 +283,7 @@ def test_the_log_says_whether_a_report_or_an_update_was_withdrawn_or_hidden(
 
     room.office.does(name, typed)
 
-    assert len(room.office.do(lambda tx: tx.log.list_since(event, tx.now - DAY))) == 1
+    assert len(room.office.do(lambda tx: tx.log.list_since(tx.now - DAY, event))) == 1
 
 
 def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: Room) -> None:

@@ -67,7 +67,7 @@ def list_choices(office: Office, number: int = 1) -> list[str]:
 
 def read_entry(office: Office, kind: str) -> Mapping[str, Any]:
     """The content of the record's only entry of this kind, which must be about vote 1."""
-    (event,) = office.do(lambda tx: tx.log.list_since(kind, tx.now - 9 * WINDOW))
+    (event,) = office.do(lambda tx: tx.log.list_since(tx.now - 9 * WINDOW, kind))
     assert event.subject == "vote:1"
     return event.payload
 

@@ -286,7 +286,7 @@ def _comes_again(
     if rules.is_slip(left, ctx.now):
         return True
     # Only the log remembers an item that was left within a minute.
-    starts = ctx.tx.log.list_since("item-begun", meeting.starts_at - EARLY)
+    starts = ctx.tx.log.list_since(meeting.starts_at - EARLY, "item-begun")
     was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
     return rules.is_going_back(items, left, begun, was_visited=was_visited)
 

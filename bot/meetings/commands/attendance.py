@@ -119,7 +119,7 @@ def _follow_marks(
 
 def _list_mistaken_sign_ups(ctx: Context, meeting: Meeting) -> set[int]:
     """The organisations that a mark has signed up, and that were at no session."""
-    events = ctx.tx.log.list_since(REGISTERED, meeting.starts_at - EARLY)
+    events = ctx.tx.log.list_since(meeting.starts_at - EARLY, REGISTERED)
     own = (event.payload for event in events if event.payload and event.subject == Key.MEETING.of(meeting.id))
     sources = {int(facts["organisation"]): facts.get("source") for facts in own}
     coming = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
