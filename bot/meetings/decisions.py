@@ -9,7 +9,7 @@ from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
 from bot.domain.text_limits import check_words
-from bot.facts.decisions import list_decisions
+from bot.facts.decisions import list_decisions, list_recorded_decisions
 from bot.facts.minutes import name_entry_version
 from bot.meetings.cards.minutes_decisions import read_decisions
 from bot.meetings.cards.minutes_versions import Content
@@ -28,21 +28,39 @@ def correct_entry(tx: Transaction, before: Entry, text: str, by: int) -> Entry:
     return entry
 
 
-def record_rewordings(tx: Transaction, meeting: Meeting, before: Content, after: Content, by: int) -> Content:
-    """Corrects the decisions that `after` has reworded, and returns it with their new versions."""
+def record_rewordings(
+    tx: Transaction, meeting: Meeting, before: Content, after: Content, language: Language, by: int
+) -> Content:
+    """Corrects or withdraws the decisions that `after` has changed, and returns it with their versions."""
     content = after
-    for decision in list_decisions(tx, meeting):
-        text = _find_new_words(before, after, decision.reference)
-        if text and text != decision.text:
+    deleted = list_deleted(tx, meeting, before, after, language)
+    for decision in list_recorded_decisions(tx, meeting):
+        if decision in deleted:
+            corrected = correct_entry(tx, decision, "", by)
+            up_to_date = []
+        elif (text := _find_new_words(before, after, decision, language)) and text != decision.text:
             corrected = correct_entry(tx, decision, check_words(text), by)
             up_to_date = _list_reworded_languages(before, after, decision.reference)
-            content = content.with_decision(decision.reference, corrected.text, up_to_date)
-            content = _note_version(content, decision, corrected)
+        else:
+            continue
+        content = content.with_decision(decision.reference, corrected.text, up_to_date)
+        content = _note_version(content, decision, corrected)
     return content
 
 
-def _find_new_words(before: Content, after: Content, reference: str) -> str | None:
+def list_deleted(
+    tx: Transaction, meeting: Meeting, before: Content, after: Content, language: Language
+) -> list[Entry]:
+    """The decisions whose lines a correction has deleted."""
+    listed = (one for one in list_decisions(tx, meeting) if before.read_decision(one.reference, language))
+    return [one for one in listed if not after.read_decision(one.reference, language)]
+
+
+def _find_new_words(before: Content, after: Content, decision: Entry, language: Language) -> str | None:
     """None while a language still has the recorded words, because the others then translate them."""
+    reference = decision.reference
+    if decision.is_withdrawn:
+        return after.read_decision(reference, language)
     wordings = []
     for card in before.parts[Part.DECISIONS]:
         recorded = dict(read_decisions(card)).get(reference)
@@ -69,17 +87,17 @@ def _list_reworded_languages(before: Content, after: Content, reference: str) ->
 
 
 def _note_version(content: Content, before: Entry, after: Entry) -> Content:
-    renamed = {name_entry_version(before): name_entry_version(after)}
-    return replace(
-        content,
-        entries=content.entries and sorted(renamed.get(name, name) for name in content.entries),
-        reworded=content.reworded | {(after.reference, after.version)},
-    )
+    """Notes that the minutes have made this version, so that it needs no new draft."""
+    entries = content.entries
+    if entries is not None and (before.is_withdrawn or name_entry_version(before) in entries):
+        others = [name for name in entries if name != name_entry_version(before)]
+        entries = others if after.is_withdrawn else sorted([*others, name_entry_version(after)])
+    return replace(content, entries=entries, reworded=content.reworded | {(after.reference, after.version)})
 
 
 def prepare_undoing(tx: Transaction, meeting: Meeting, content: Content) -> Content:
     """The same text, as a correction of the words that decisions had before the minutes reworded them."""
-    for decision in list_decisions(tx, meeting):
+    for decision in list_recorded_decisions(tx, meeting):
         for wording in reversed(tx.decisions.earlier_wordings(decision.id)):
             if (decision.reference, wording.number + 1) not in content.reworded:
                 break

@@ -119,3 +119,45 @@ def test_a_decision_that_has_changed_its_language_twice_is_listed_once(minuted: 
     form = as_form(minuted.office.chats_form("clerk", Button("", "correct", ("1", "decisions", "en"))))
     correct(minuted, "1.1. Hold it in Kisangani", **dict(form.args))
     assert list_uncorrected(minuted) == []
+
+
+def test_a_deleted_line_withdraws_its_decision_until_that_is_undone(minuted: HeldMeeting) -> None:
+    minuted.says("clerk", "decide 1 “Buy three forklifts”")
+    correct(minuted, "1.1. Rendez-vous au Kenya.\n1.2. Acheter trois chariots", "fr", translation="yes")
+
+    answer = minuted.says("clerk", "correct 1 decisions en 1.2. Buy three forklifts")
+
+    assert list_recorded(minuted) == ["Buy three forklifts"]
+    assert "Decision 1.1 is withdrawn." in answer
+    assert "We meet" not in minuted.says("Alba", "search Nairobi") + minuted.says("Alba", "decisions 1")
+    assert list_minuted(minuted, "fr") == ["1.2. Acheter trois chariots"]
+
+    correct(minuted, "-")
+
+    assert list_recorded(minuted) == ["We meet in Nairobi.", "Buy three forklifts"]
+    assert list_minuted(minuted, "fr") == ["1.1. We meet in Nairobi.", "1.2. Acheter trois chariots"]
+
+
+def test_a_decision_that_is_withdrawn_during_the_round_needs_no_second_round(held: HeldMeeting) -> None:
+    held.says("clerk", "decide 1 “Buy three forklifts”")
+    held.circulate()
+    correct(held, "1.2. Buy three forklifts")
+    held.passes(days=10)
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert held.note().number
+    assert "Nairobi" not in read(held.edition()) + held.says("Alba", "decisions 1")
+
+
+def test_a_translation_cannot_have_a_deleted_line(minuted: HeldMeeting) -> None:
+    minuted.says("clerk", "decide 1 “Buy three forklifts”")
+    fields = {"meeting": "1", "language": "fr", "text-decisions": "1.2. Trois chariots", "translation": "yes"}
+
+    assert "Decision 1.1 is missing" in minuted.office.fills("clerk", "correct-parts", fields)
+
+
+@pytest.mark.parametrize("start", ["", "1.1 ", "1.1: ", "1.1."])
+def test_a_lost_or_mistyped_reference_withdraws_nothing(minuted: HeldMeeting, start: str) -> None:
+    correct(minuted, f"{start}Dakar will host us.")
+
+    assert list_recorded(minuted) == ["Dakar will host us."]

@@ -188,7 +188,7 @@ def describe_vote(reader: Reader, vote: Vote) -> schemas.Decision | None:
 
 def describe_decision(reader: Reader, entry: Entry) -> schemas.Decision | None:
     """A decision taken in the room; None if the token is not a member's."""
-    if not entry.is_decision or not reader.is_member:
+    if not entry.is_decision or entry.is_withdrawn or not reader.is_member:
         return None
     return schemas.Decision(
         id=f"room-{entry.id}",

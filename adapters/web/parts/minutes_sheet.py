@@ -9,12 +9,12 @@ from adapters.web.visits import Audience, Content
 from bot.commands.seen_values import write_seen
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Version, can_take
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Part, Version, can_take
 from bot.facts.decisions import list_decisions
 from bot.groups.cards.reports import name_state
 from bot.meetings.cards import minutes as cards
 from bot.meetings.cards import minutes_versions
-from bot.meetings.cards.minutes_corrections import read_item_number, write_part
+from bot.meetings.cards.minutes_corrections import read_item_number, write_hint, write_part
 from bot.meetings.cards.minutes_languages import build_translation_buttons, render_uncorrected
 from bot.meetings.cards.minutes_parts import list_minuted_items, write_item_heading
 from bot.meetings.cards.minutes_public import select_edition
@@ -112,7 +112,12 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "badge": (speech.words(word), tone),
         "sections": sections,
         "parts": [
-            {"name": part.value, "card": one, "text": write_part(one)}
+            {
+                "name": part.value,
+                "card": one,
+                "text": write_part(one),
+                "hint": write_hint(speech, has_decisions=part is Part.DECISIONS),
+            }
             for part, one in (content.list_parts(speech.language) if corrects else ())
         ],
         "items": items,

@@ -46,6 +46,11 @@ class Entry:
         return self.kind is EntryKind.DECISION
 
     @property
+    def is_withdrawn(self) -> bool:
+        """Whether it is a decision whose line was deleted from the minutes."""
+        return self.is_decision and not self.text
+
+    @property
     def reference(self) -> str:
         """Its name when typed: "1.3" is number 3 of meeting 1."""
         return f"{self.meeting_id}.{self.number}"

@@ -11,6 +11,7 @@ from itertools import pairwise
 from bot.domain.meetings.rewording import pair_lines
 from bot.domain.spelling import hash_text
 from bot.meetings.cards.minutes_persons import hide_persons
+from bot.phrases import Speech
 from bot.views import Card, Element, Prose, Spans, Style, Text, plain
 
 _NUMBER = re.compile(r"(\d+)\. ")
@@ -19,6 +20,16 @@ _NUMBER = re.compile(r"(\d+)\. ")
 def write_part(card: Card) -> str:
     """The text of a part for a form, without its tables and without the names of people."""
     return "\n".join(_list_paragraphs(card))
+
+
+def write_hint(speech: Speech, *, has_decisions: bool) -> str:
+    """Says what a form for a correction changes."""
+    if has_decisions:
+        return speech.words(
+            "A decision that you reword or delete changes everywhere. "
+            "To undo your corrections, write only “-”."
+        )
+    return speech.words("This changes the text, not the tables. To undo your corrections, write only “-”.")
 
 
 def list_lines(card: Card) -> list[str]:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from bot.domain.meetings.rewording import Lines, pair_lines
+from bot.domain.meetings.rewording import Lines, Wording, pair_lines
 from bot.views import Card, Element, Strong, Style, Text, plain
 
 _REFERENCE = re.compile(r"(\d+\.\d+)\. ")
@@ -63,3 +63,20 @@ def restore_references(own: Lines, drafted: Lines) -> list[str]:
         if found and not _REFERENCE.match(own[place]) and not any(found[1] in line for line in own):
             lines[place] = found[0] + own[place]
     return lines
+
+
+def repair_references(typed: Lines, wording: Wording) -> list[str]:
+    """Gives a reference back to a line that has mistyped it, or that has taken the place of its line."""
+    before = wording.present
+    lines = restore_references(typed, wording.drafted)
+    for at, found in enumerate(map(_REFERENCE.match, before)):
+        if found is None or any(line.startswith(found[0]) for line in lines):
+            continue
+        mistyped = re.compile(rf"^{re.escape(found[1])}\b[.:)\s]*")
+        new = [place for place, line in enumerate(lines) if line not in before and not _REFERENCE.match(line)]
+        replacement = at if at in new and len(lines) == len(before) else None
+        place = next((place for place in new if mistyped.match(lines[place])), replacement)
+        if place is not None:
+            words = mistyped.sub("", lines[place])
+            lines[place] = found[0] + words if words else ""
+    return [line for line in lines if line]

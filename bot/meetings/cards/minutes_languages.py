@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.rewording import carry_correction
 from bot.meetings.cards.minutes_corrections import digest_text, list_lines
-from bot.meetings.cards.minutes_decisions import restore_references
+from bot.meetings.cards.minutes_decisions import repair_references
 from bot.meetings.cards.minutes_parts import TITLES
 from bot.meetings.cards.minutes_versions import Content
 from bot.phrases import Speech
@@ -34,7 +34,7 @@ def correct_part(
     source = content.read_wording(part, language)
     lines = source.drafted if text is None else text.splitlines()
     if part is Part.DECISIONS:
-        lines = restore_references(lines, source.drafted)
+        lines = repair_references(lines, source)
     corrected = content.with_lines(part, language, lines)
     foreign = {line for line in source.present if (language, digest_text(line)) in content.untranslated}
     marks = set(content.untranslated)

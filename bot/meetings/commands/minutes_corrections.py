@@ -21,11 +21,13 @@ from bot.domain.titled_links import has_title, spell_out
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import read_minutes_state
 from bot.meetings.cards import minutes_persons
+from bot.meetings.cards.decisions import render_withdrawn
 from bot.meetings.cards.minutes_corrections import (
     digest_text,
     find_passage,
     list_lines,
     tidy_lines,
+    write_hint,
     write_part,
 )
 from bot.meetings.cards.minutes_languages import (
@@ -37,7 +39,7 @@ from bot.meetings.cards.minutes_languages import (
 )
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
-from bot.meetings.decisions import prepare_undoing, record_rewordings
+from bot.meetings.decisions import list_deleted, prepare_undoing, record_rewordings
 from bot.meetings.jobs import open_job_form
 from bot.meetings.minutes import keep_version
 from bot.phrases import marked
@@ -180,8 +182,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def _build_boxes_form(
     ctx: Context, minutes: Minutes, values: Mapping[str, str], boxes: Sequence[Paragraph]
 ) -> Form:
+    has_decisions = any(box.name == f"text-{Part.DECISIONS}" for box in boxes)
     intro: list[Element] = [
-        ctx.muted("This changes the text, not the tables. To undo your corrections, write only “-”."),
+        ctx.speech.paragraph(write_hint(ctx.speech, has_decisions=has_decisions), style=Style.MUTED),
         link_minutes(minutes.meeting_id, ctx.speech, ctx.url),
     ]
     if read_minutes_state(ctx.tx, minutes) is MinutesState.CIRCULATED:
@@ -322,8 +325,15 @@ def _save_corrections(
         own = None if checked == AS_DRAFTED else tidy_lines(checked)
         done = correct_part(done, part, language, own, is_translation=is_translation)
     content = done.content
+    deleted = list_deleted(ctx.tx, meeting, before, content, language)
+    if deleted and is_translation:
+        raise Refusal(
+            "Decision {number} is missing in your translation.",
+            number=deleted[0].reference,
+            remedy="Begin each decision with its number.",
+        )
     if rewords_decisions:
-        content = record_rewordings(ctx.tx, meeting, before, content, ctx.member.id)
+        content = record_rewordings(ctx.tx, meeting, before, content, language, ctx.member.id)
     corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
     new_text: list[Element] = []
     if ctx.text("text") and ctx.text("part"):  # a typed correction is shown as it reads now
@@ -338,6 +348,7 @@ def _save_corrections(
     return ctx.done(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=corrected.latest.number),
+        *(render_withdrawn(decision, ctx.speech) for decision in deleted),
         *new_text,
         _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
         *_say_other_languages(ctx, before, done, others),
