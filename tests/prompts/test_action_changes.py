@@ -14,3 +14,7 @@ def test_the_former_owner_gets_a_message(with_ana: Prompted) -> None:
 
     (told,) = [sent for sent in with_ana.later(hours=1) if sent.user == "ana"]
     assert told.text == "Your action 1\nBook the hall\nIt is no longer yours."
+
+
+def test_a_dash_does_not_become_an_action(with_ana: Prompted) -> None:
+    assert "This text has no words" in with_ana.does("clerk", "action “-” ana in 30d")
