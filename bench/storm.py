@@ -57,6 +57,8 @@ async def _cast(heading: str, folder: Path, vote: OpenVote, voters: int, reminde
                 shown = min(at for at, text in sink.messages if turnout in text)
                 memory = server.read_memory("VmHWM")
     require(count_rows(find_database(folder), "ballots") == voters, "ballots are missing")
+    if reminder:
+        require(count_rows(find_database(folder), "deliveries") > 0, "nobody got the reminder")
     return [
         Figure(heading, "per second", [len(requests) / run.seconds], at_least=200),
         Figure(heading, "99 of 100 are answered within, s", [run.quantile(0.99)], at_most=1),
@@ -66,7 +68,10 @@ async def _cast(heading: str, folder: Path, vote: OpenVote, voters: int, reminde
 
 
 async def _plan_meeting(url: str) -> None:
-    """Adds a meeting in six days for which nobody has signed up."""
+    """Adds a meeting in six days for which nobody has signed up.
+
+    It begins before the seeded one ends, because its reminders would otherwise wait for that end.
+    """
 
     def add(tx: Transaction) -> None:
         begins = tx.now + timedelta(days=6)
