@@ -301,7 +301,7 @@ def test_the_form_to_sign_up_begins_with_the_next_meeting_and_has_no_session(pre
 @pytest.mark.parametrize(
     ("line", "name", "value"),
     [
-        ("Ana Reyes will draft the budget by 18 Sept", "person", "#4"),
+        ("Ana Reyes will draft the budget by 18 Sept", "person", "Ana Reyes"),
         ("Links: https://drive.example.org/a", "links", "https://drive.example.org/a"),
     ],
 )
