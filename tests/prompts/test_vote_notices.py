@@ -61,3 +61,25 @@ def test_an_early_voter_hears_once_that_the_vote_is_cancelled(with_ana: Prompted
     with_ana.later(days=1)
 
     assert len(read_inbox(with_ana, "ben")) == 1
+
+
+def test_each_extension_keeps_its_reason(extended: Prompted) -> None:
+    extended.does("clerk", "extend 1 by 1 day because Floods")
+
+    _, first, second = read_inbox(extended, "ana")
+
+    assert "Many are away." in first.text
+    assert "Floods" in second.text
+
+
+def test_the_messages_about_a_call_follow_an_objection_and_its_withdrawal(with_ana: Prompted) -> None:
+    with_ana.person("ben", "B", "delegate")
+    with_ana.open_motion("clerk", "training “Buy tents?” as consensus-call")
+    with_ana.later(hours=1)
+
+    with_ana.does("ben", "object 1 They leak.")
+    assert all("stopped the clock" in message.text for message in read_inbox(with_ana, "ana"))
+    assert "Object" in list_labels(with_ana, "ana")
+
+    with_ana.does("ben", "retract 1")
+    assert not any("stopped the clock" in message.text for message in read_inbox(with_ana, "ana"))

@@ -22,6 +22,7 @@ class Progress(StrEnum):
     """nominated, but not on the ballot when nominations closed"""
     WITHDRAWN = "withdrawn"
     RUNNER_UP = "runner-up"
+    NOT_ELECTED = "not-elected"
     OFFERED = "offered"
     """was offered a vacant seat and has not answered"""
     ELECTED = "elected"
@@ -35,6 +36,8 @@ def determine_progress(election: Election, candidate: Candidate, now: datetime) 
         return Progress.ELECTED if candidate.consent is Consent.ACCEPTED else Progress.OFFERED
     if _is_runner_up(candidate) and election.state is not ElectionState.VOTING:
         return Progress.RUNNER_UP
+    if candidate.key and election.state is ElectionState.SETTLED:
+        return Progress.NOT_ELECTED
     if not candidate.key and not is_nominating(election, now):
         return Progress.OUT
     if candidate.consent is Consent.ASKED:

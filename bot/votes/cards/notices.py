@@ -17,7 +17,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions
 from bot.votes.cards.ballots import build_ballot_buttons
-from bot.votes.cards.consensus import render_stopped_clock
+from bot.votes.cards.consensus import render_stopped_call, render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.remarks import name_author, quote_doubt
 from bot.votes.cards.results import say_outcome
@@ -48,8 +48,9 @@ def render_extension(
 ) -> Card | None:
     vote = facts.find_open_vote(tx, prompt.subject_id)
     steps = facts.list_extensions(tx, vote) if vote else ()
-    if vote is None or not steps:
+    if vote is None or not steps or facts.find_call(tx, vote).objections:
         return None
+    step = steps[int(prompt.unit or 0) - 1]  # without its number, the latest
     acting = tx.voters.find_unit_of(vote, member.id)
     silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
     see = speech.button("See the vote", "vote", str(vote.id))
@@ -58,7 +59,7 @@ def render_extension(
         speech.words("Vote {number} closes later", number=vote.id),
         speech,
         speech.text("It now closes {at}.", at=vote.closes_at),
-        speech.text("Reason: {reason}", Style.MUTED, reason=steps[-1].reason),
+        speech.text("Reason: {reason}", Style.MUTED, reason=step.reason),
         *questions.render_question(tx, vote, speech, url)[1:],
         *(own_ballots.render_own_ballot(tx, vote, *acting, member, speech) if acting else ()),
         *(build_ballot_buttons(vote, speech).buttons if silent else (see,)),
@@ -148,6 +149,14 @@ def render_vote_over(tx: Transaction, prompt: Prompt, _member: Member, speech: S
     else:
         fate = speech.text("It needs nothing from you now, and closes {at}.", at=vote.closes_at)
     return speech.card(name_question(vote.rule, speech), fate, build_details_button(vote, speech))
+
+
+def render_call_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
+    """Replaces the call for objections. While one has stopped the clock, others can still read and object."""
+    vote = facts.find_open_vote(tx, prompt.subject_id)
+    if vote is None:
+        return render_vote_over(tx, prompt, member, speech, url)
+    return render_stopped_call(tx, vote, member, speech, url)
 
 
 def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:

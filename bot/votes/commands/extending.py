@@ -127,5 +127,6 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, 
         tx.slots.touch(Key.ELECTION.of(election.id))
     update_messages(tx, vote.id)
     occurrence = join_key(EXTENDED.name, vote.id, closes_at)
-    tell(tx, occurrence, EXTENDED, vote.id, readers, deadline=closes_at)
+    number = len(facts.list_extensions(tx, vote))
+    tell(tx, occurrence, EXTENDED, vote.id, readers, str(number), deadline=closes_at)
     replan_prompts(tx)
