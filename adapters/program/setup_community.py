@@ -26,8 +26,7 @@ LONGEST_SLUG = 30
 
 _COMMUNITY = """\
 # Your community. Edit this file, check it with “plenary community check {file}”, and restart Plenary.
-# docs/community-file.md describes all keys: more languages, seats, and your own rules for votes.
-# Everybody can see how members vote. For secret votes, add a profile with “secrecy: sealed”.
+# docs/community-file.md describes all keys: more languages, seats, and rules for votes, such as secret ones.
 community: "{slug}"
 name: {name}
 zone: {zone}
