@@ -19,9 +19,11 @@ def list_recorded(held: HeldMeeting) -> list[str]:
     return [entry.text for entry in held.office.do(lambda tx: list_decisions(tx, held.first))]
 
 
-def correct(held: HeldMeeting, text: str, language: str = "en", **more: str) -> None:
+def correct(held: HeldMeeting, text: str, language: str = "en", **more: str) -> str:
     fields = {"meeting": "1", "language": language, "text-decisions": text, **more}
-    assert "This is version" in held.office.fills("clerk", "correct-parts", fields)
+    answer = held.office.fills("clerk", "correct-parts", fields)
+    assert "This is version" in answer
+    return answer
 
 
 @pytest.mark.parametrize(
@@ -125,7 +127,9 @@ def test_a_deleted_line_withdraws_its_decision_until_that_is_undone(minuted: Hel
     minuted.says("clerk", "decide 1 “Buy three forklifts”")
     correct(minuted, "1.1. Rendez-vous au Kenya.\n1.2. Acheter trois chariots", "fr", translation="yes")
 
-    answer = minuted.says("clerk", "correct 1 decisions en 1.2. Buy three forklifts")
+    question = minuted.office.chats("clerk", "correct 1 decisions en “1.2. Buy three forklifts”")
+    assert "We meet in Nairobi." in read(question)
+    answer = read(minuted.office.presses("clerk", question, "Save the correction"))
 
     assert list_recorded(minuted) == ["Buy three forklifts"]
     assert "Decision 1.1 is withdrawn." in answer
@@ -161,3 +165,43 @@ def test_a_lost_or_mistyped_reference_withdraws_nothing(minuted: HeldMeeting, st
     correct(minuted, f"{start}Dakar will host us.")
 
     assert list_recorded(minuted) == ["Dakar will host us."]
+
+
+ENGLISH = ["1.1. We meet in Nairobi.", "1.2. Buy three forklifts"]
+FRENCH = ["1.1. Rendez-vous au Kenya.", "1.2. Acheter trois chariots"]
+
+
+@pytest.fixture
+def translated(minuted: HeldMeeting) -> HeldMeeting:
+    minuted.says("clerk", "decide 1 “Buy three forklifts”")
+    correct(minuted, "\n".join(FRENCH), "fr", translation="yes")
+    return minuted
+
+
+def test_a_change_of_a_translation_says_that_the_decision_stays(translated: HeldMeeting) -> None:
+    answer = correct(translated, f"{FRENCH[0]}\n1.2. Acheter six chariots", "fr")
+
+    assert list_minuted(translated, "en") == ENGLISH
+    assert "The decision still says: " in answer
+    assert "Buy three forklifts" in answer
+
+
+@pytest.mark.parametrize(("text", "language"), [("\n".join(reversed(ENGLISH)), "en"), ("-", "es")])
+def test_translations_stay_if_no_decision_changes(translated: HeldMeeting, text: str, language: str) -> None:
+    correct(translated, "1.1. Nos vemos en Kenia.\n1.2. Tres carretillas", "es", translation="yes")
+
+    correct(translated, text, language)
+
+    assert list_minuted(translated, "fr") == FRENCH
+
+
+def test_an_added_decision_is_recorded_until_that_is_undone(translated: HeldMeeting) -> None:
+    correct(translated, "\n".join([*ENGLISH, "1.9. Hire a guard"]))
+    assert list_recorded(translated)[2:] == ["Hire a guard"]
+
+    correct(translated, f"{ENGLISH[0]}\n1.2 Buy four forklifts\n1.3. Hire a guard")
+    assert list_minuted(translated, "fr") == [FRENCH[0], "1.2. Buy four forklifts", "1.3. Hire a guard"]
+
+    correct(translated, "-")
+    assert list_minuted(translated, "en") == ENGLISH
+    assert len(list_recorded(translated)) == len(ENGLISH)

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.rewording import carry_correction
 from bot.meetings.cards.minutes_corrections import digest_text, list_lines
-from bot.meetings.cards.minutes_decisions import repair_references
 from bot.meetings.cards.minutes_parts import TITLES
 from bot.meetings.cards.minutes_versions import Content
 from bot.phrases import Speech
@@ -33,8 +32,6 @@ def correct_part(
     content = done.content
     source = content.read_wording(part, language)
     lines = source.drafted if text is None else text.splitlines()
-    if part is Part.DECISIONS:
-        lines = repair_references(lines, source)
     corrected = content.with_lines(part, language, lines)
     foreign = {line for line in source.present if (language, digest_text(line)) in content.untranslated}
     marks = set(content.untranslated)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.meetings.decisions import Entry
@@ -123,31 +123,29 @@ class Content:
             del corrections[which, language]
         return replace(self, corrections=corrections)
 
-    def read_decision(self, reference: str, language: Language) -> str:
-        """The present words of a decision; "" if it has no line."""
-        return dict(read_decisions(self._render_decisions(language))).get(reference, "")
+    def read_decisions(self, language: Language) -> dict[str, str]:
+        """The present words of the decisions, by reference. Lines with the same one are joined."""
+        texts: dict[str, str] = {}
+        for reference, text in read_decisions(self._render_decisions(language)):
+            texts[reference] = f"{texts[reference]}\n{text}" if reference in texts else text
+        return texts
 
     def _render_decisions(self, language: Language) -> Card:
         wording = self.read_wording(Part.DECISIONS, language)
         lines = restore_references(wording.present, wording.drafted)
         return apply_correction(self.find_drafted(Part.DECISIONS, language), "\n".join(lines))
 
-    def with_decision(self, reference: str, text: str, up_to_date: Collection[Language] = ()) -> Content:
-        """Gives a decision its recorded text. Languages that are `up_to_date` keep their own words.
-
-        In the others the text replaces a translation, and the secretariat is asked for a new one.
-        """
+    def with_decision(self, reference: str, text: str) -> Content:
+        """Gives a decision its recorded text. If that replaces a translation, a new one is asked for."""
         cards = [reword_decision(card, reference, text) for card in self.parts[Part.DECISIONS]]
         content = replace(self, parts={**self.parts, Part.DECISIONS: cards})
         for drafted in self.parts[Part.DECISIONS]:
             language = drafted.language
-            present = self._render_decisions(language)
-            if language not in up_to_date:
-                present = reword_decision(present, reference, text)
-                recorded = ("", text, dict(read_decisions(drafted)).get(reference, ""))
-                own = tidy_lines(self.read_decision(reference, language))
-                if text and own not in map(tidy_lines, recorded):
-                    content = _ask_for_translation(content, f"{reference}. {text}", language)
+            present = reword_decision(self._render_decisions(language), reference, text)
+            recorded = ("", text, dict(read_decisions(drafted)).get(reference, ""))
+            own = tidy_lines(self.read_decisions(language).get(reference, ""))
+            if text and own not in map(tidy_lines, recorded):
+                content = _ask_for_translation(content, f"{reference}. {text}", language)
             content = content.with_lines(Part.DECISIONS, language, list_lines(present))
         return content
 

@@ -12,6 +12,7 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.left_out import say_left_out
 from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.policy import Action
 from bot.domain.prose import Run
@@ -21,7 +22,7 @@ from bot.domain.titled_links import has_title, spell_out
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import read_minutes_state
 from bot.meetings.cards import minutes_persons
-from bot.meetings.cards.decisions import render_withdrawn
+from bot.meetings.cards.decisions import render_original, render_withdrawn
 from bot.meetings.cards.minutes_corrections import (
     digest_text,
     find_passage,
@@ -39,8 +40,8 @@ from bot.meetings.cards.minutes_languages import (
 )
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
-from bot.meetings.decisions import list_deleted, prepare_undoing, record_rewordings
 from bot.meetings.jobs import open_job_form
+from bot.meetings.minuted_decisions import DecisionChanges
 from bot.meetings.minutes import keep_version
 from bot.phrases import marked
 from bot.requests import Reply
@@ -312,28 +313,18 @@ def _save_corrections(
 ) -> Reply:
     if not changes:
         raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
-    too_long = phrase("The text is too long: {length} characters of {limit}.")
     before = content
-    meeting = read_meeting(ctx.tx, minutes.meeting_id)
     is_translation = ctx.text(_ONLY.name) == _YES
-    rewords_decisions = Part.DECISIONS in changes and not is_translation
-    if rewords_decisions and changes[Part.DECISIONS] == AS_DRAFTED:
-        content = prepare_undoing(ctx.tx, meeting, content)
-    done = Corrected(content)
-    for part, text in changes.items():
-        checked = check_length(text, _find_limit(write_part(content.find_drafted(part, language))), too_long)
-        own = None if checked == AS_DRAFTED else tidy_lines(checked)
-        done = correct_part(done, part, language, own, is_translation=is_translation)
+    texts = {part: _check_text(text, content.find_drafted(part, language)) for part, text in changes.items()}
+    meeting = read_meeting(ctx.tx, minutes.meeting_id)
+    decisions = DecisionChanges(ctx.tx, meeting, content, language, ctx.member.id)
+    if Part.DECISIONS in texts:
+        decisions.apply(texts.pop(Part.DECISIONS), is_translation=is_translation)
+        _confirm_withdrawing(ctx, decisions.withdrawn)
+    done = Corrected(decisions.content)
+    for part, text in texts.items():
+        done = correct_part(done, part, language, text, is_translation=is_translation)
     content = done.content
-    deleted = list_deleted(ctx.tx, meeting, before, content, language)
-    if deleted and is_translation:
-        raise Refusal(
-            "Decision {number} is missing in your translation.",
-            number=deleted[0].reference,
-            remedy="Begin each decision with its number.",
-        )
-    if rewords_decisions:
-        content = record_rewordings(ctx.tx, meeting, before, content, language, ctx.member.id)
     corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
     new_text: list[Element] = []
     if ctx.text("text") and ctx.text("part"):  # a typed correction is shown as it reads now
@@ -348,7 +339,8 @@ def _save_corrections(
     return ctx.done(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=corrected.latest.number),
-        *(render_withdrawn(decision, ctx.speech) for decision in deleted),
+        *(render_withdrawn(decision, ctx.speech) for decision in decisions.withdrawn),
+        *(render_original(decision, ctx.speech) for decision in decisions.translated),
         *new_text,
         _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
         *_say_other_languages(ctx, before, done, others),
@@ -356,6 +348,24 @@ def _save_corrections(
         ctx.button("Read it", "note", number),
         *build_translation_buttons(minutes.meeting_id, {*touched, *content.uncorrected}, ctx.speech),
     )
+
+
+def _check_text(text: str, drafted: Card) -> str | None:
+    """The lines of a correction; None for the drafted ones."""
+    too_long = phrase("The text is too long: {length} characters of {limit}.")
+    checked = check_length(text, _find_limit(write_part(drafted)), too_long)
+    return None if checked == AS_DRAFTED else tidy_lines(checked)
+
+
+def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry]) -> None:
+    """A typed text replaces all decisions, and its writer has not seen them in a box."""
+    if withdrawn and ctx.text("text"):
+        ctx.confirm(
+            ctx.speech.words("Withdraw the decisions that your text leaves out?"),
+            *(ctx.speech.paragraph(f"{one.reference}. {one.text}") for one in withdrawn),
+            yes=ctx.speech.words("Save the correction"),
+            erases=True,
+        )
 
 
 def _say_other_languages(
