@@ -29,6 +29,7 @@ def open_first_form(stage: Stage, line: str) -> dict[str, str]:
         ),
         ("cancel the charter vote because Eva gave us one", "", "Eva gave us one"),
         ("give the charter vote 3 more days", "3 more days", ""),
+        ("extend vote 1 by 2 days because of the strike", "2 days", "the strike"),
         ("close vote 1 because everyone has voted", "", "everyone has voted"),
     ],
 )
