@@ -16,7 +16,7 @@ from bot.ports.messenger import Connection
 from bot.ports.rosters import Entrance, RosterPage, RosterReader
 from bot.requests import Reply, Request
 from bot.sending import Messengers
-from bot.service.dispatch import Dispatch
+from bot.service.dispatch import Dispatch, NotForUs
 from bot.views import Card
 
 T = TypeVar("T")
@@ -57,6 +57,9 @@ def measure_dispatch(dispatch: Dispatch) -> Dispatch:
             reply = await dispatch(request)
             outcome = "refused" if reply.refused else "done"
             return reply
+        except NotForUs:
+            outcome = "done"
+            raise
         finally:
             REQUESTS.labels(platform, outcome).inc()
             SECONDS.labels(platform).observe(time.perf_counter() - started)

@@ -83,6 +83,8 @@ class Handlers:
 
     async def _dispatch_press(self, workspace: Workspace, request: Request) -> Reply:
         if request.command in FIRST_PRESSES:
+            with suppress(NeedsProfile):
+                return await self._dispatch(replace(request, offers_profile=True))
             request = replace(request, hints=await workspace.people.get_hints(request.identity.user))
         return await self._dispatch(request)
 

@@ -23,6 +23,13 @@ def invent_name(platform: Platform, speeches: Speeches, language: str) -> str:
     return speeches(language).words("Somebody on {platform}", platform=name)
 
 
+def is_newcomer(sender: KnownPerson, speeches: Speeches) -> bool:
+    """Whether somebody is no member yet, or has no name."""
+    member = sender.member
+    is_nameless = member.name == invent_name(sender.identity.key.platform, speeches, member.language)
+    return is_nameless or not member.is_in_community
+
+
 def rename_ids(tx: Transaction, speeches: Speeches) -> None:
     """Gives a readable name to everybody whose name is only the id of an account."""
     for identity in tx.accounts.list_without_name():

@@ -25,7 +25,7 @@ from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.home.commands.start import add_introduction
 from bot.home.listed_commands import is_listed
-from bot.people.identities import identify_sender
+from bot.people.identities import identify_sender, is_newcomer
 from bot.people.picked import introduce_picked
 from bot.phrases import Speech, Speeches, fit_speeches
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction, WouldWrite
@@ -72,7 +72,7 @@ class NotForUs(Exception):
 
 
 class NeedsProfile(NotForUs):
-    """Somebody new replies to an update. The platform sends it again with their profile and `is_first`."""
+    """Somebody new presses a button or replies to an update. The platform sends it again with a profile."""
 
 
 @dataclass(frozen=True)
@@ -315,6 +315,8 @@ class Dispatcher:
         is_passive = request.unasked or request.is_link
         sender = _find_speaker(tx, request) if is_passive else identify_sender(tx, request, self.speeches)
         member = sender.member
+        if request.offers_profile and is_newcomer(sender, self.speeches):
+            raise NeedsProfile
         commands = self.registry.fit(tx.community)
         speeches = fit_speeches(self.speeches, tx.community)
         return Context(
