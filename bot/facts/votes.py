@@ -256,7 +256,8 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
     if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
         if vote.closed_at is None:
             present |= list_voters_in_hall(tx, read_meeting(tx, vote.meeting_id))
-        for event in tx.log.list_since(vote.closed_at, VOTE_CLOSED) if vote.closed_at else ():
+        closings = tx.log.list_since(vote.closed_at, VOTE_CLOSED) if vote.closed_at else ()
+        for event in closings:
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                 return int(event.payload["present"])
     return len(

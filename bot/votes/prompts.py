@@ -266,9 +266,10 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
     outdated = [
         (message, message.prompts[0].unit) for message in tx.messages.list_about(VOTE.names, vote_id, cast)
     ]
-    for unit in cast if facts.list_extensions(tx, vote) else ():
-        voters = [member_id for member_id, _ in tx.voters.of_unit(vote, unit)]
-        outdated += [(message, unit) for message in tx.messages.list_to(voters, EXTENDED.names, vote_id)]
+    if facts.list_extensions(tx, vote):
+        for unit in cast:
+            voters = [member_id for member_id, _ in tx.voters.of_unit(vote, unit)]
+            outdated += [(message, unit) for message in tx.messages.list_to(voters, EXTENDED.names, vote_id)]
     tx.deliveries.plan(
         [build_rewriting(message, Key.VOTE.of(vote_id, cast[unit]), tx.now) for message, unit in outdated]
     )
