@@ -15,7 +15,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.meetings.search import PieceKind
 from store.archive import Archive
 from store.schema.groups import call_absences, call_presences, call_series, calls
-from store.statements.queries import read_row
+from store.statements.queries import among, read_row
 from store.statements.subject import Subject
 
 _TAKES_PLACE = calls.c.cancelled_at.is_(None)
@@ -69,7 +69,8 @@ class Calls(Subject):
 
     def list_coming(self, group_ids: Collection[int]) -> Sequence[Call]:
         """The calls of these groups that are neither over nor cancelled, the earliest first."""
-        return self._read(calls.c.group_id.in_(group_ids), calls.c.ends_at > self._sql.now, _TAKES_PLACE)
+        rows = self._sql.rows(_coming, ids=tuple(group_ids), now=self._sql.now)
+        return [read_row(Call, row) for row in rows]
 
     def list_held(self, group_id: int, since: datetime) -> Sequence[Call]:
         """The calls of a group that have taken place since an instant, the earliest first."""
@@ -145,8 +146,7 @@ class Calls(Subject):
         Archive(self._sql).add_or_update(PieceKind.CALL, call.id, words, call.starts_at, call.group_id)
 
     def _read(self, *conditions: ColumnElement[bool]) -> list[Call]:
-        query = select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)
-        return self._list(partial(read_row, Call), query)
+        return self._list(partial(read_row, Call), _select_calls(*conditions))
 
 
 def _presence() -> Select[Any]:
@@ -159,3 +159,11 @@ def _held() -> Select[Any]:
     ended = calls.c.ends_at > bindparam("since"), calls.c.ends_at <= bindparam("now")
     query = select(calls).where(calls.c.group_id == bindparam("group"), *ended, _TAKES_PLACE)
     return query.order_by(calls.c.starts_at, calls.c.id)
+
+
+def _select_calls(*conditions: ColumnElement[bool]) -> Select[Any]:
+    return select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)
+
+
+def _coming() -> Select[Any]:
+    return _select_calls(among(calls.c.group_id, "ids"), calls.c.ends_at > bindparam("now"), _TAKES_PLACE)

@@ -77,7 +77,7 @@ def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -
         _add_first_mandate(sql, group)
     for seat in file.seats:
         if sql.execute(select(seats.c.id).where(seats.c.slug == seat.slug)).first() is None:
-            body = select(groups.c.id).where(groups.c.slug == seat.body).scalar_subquery()
+            body = sql.execute(select(groups.c.id).where(groups.c.slug == seat.body)).scalar_one()
             sql.insert(seats, slug=seat.slug, group_id=body)
 
 

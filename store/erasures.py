@@ -8,7 +8,7 @@ from functools import partial
 from itertools import islice
 from typing import Any
 
-from sqlalchemy import Column, ColumnElement, Text, delete, exists, or_, select, type_coerce, update
+from sqlalchemy import Column, ColumnElement, Select, Text, delete, exists, or_, select, type_coerce, update
 
 from bot.domain.people.delegations import organisation_unit, represent_self
 from bot.domain.people.name_spellings import Spellings
@@ -49,7 +49,7 @@ class Erasures(Subject):
 
     def list_pending(self) -> Sequence[Erasure]:
         """Scheduled erasures, by due date."""
-        return self._list(_read_erasure, select(erasures).filter_by(done_at=None).order_by(erasures.c.due_at))
+        return [*map(_read_erasure, self._sql.rows(_pending))]
 
     def is_known(self, member_id: int) -> bool:
         """Whether the member exists and is not erased."""
@@ -161,3 +161,7 @@ def _clear_rolls(sql: Sql, member_id: int, label: str) -> None:
 def names_member(payload: Column[Any], member_id: int) -> ColumnElement[bool]:
     """Whether a column of JSON has the member's number under the key `member`."""
     return or_(*(type_coerce(payload, Text).contains(f'"member":{member_id}{end}') for end in ",}"))
+
+
+def _pending() -> Select[Any]:
+    return select(erasures).filter_by(done_at=None).order_by(erasures.c.due_at)

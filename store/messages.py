@@ -14,7 +14,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.ports.outgoing import Message
 from store.deliveries import read_prompt
 from store.schema.meetings import meeting_moves, meetings
-from store.schema.outgoing import deliveries
+from store.schema.outgoing import SENT, deliveries
 from store.statements.queries import among
 from store.statements.subject import Subject
 
@@ -115,7 +115,7 @@ def _sent_of_kinds() -> Select[Any]:
 def _select_messages(*which: ColumnElement[bool]) -> Select[Any]:
     """Sent prompts with the number of their message."""
     sent = (
-        deliveries.c.state == "sent",
+        SENT,
         deliveries.c.reference != "",
         deliveries.c.platform.is_not(None),
     )

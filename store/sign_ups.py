@@ -7,7 +7,17 @@ from dataclasses import asdict
 from functools import partial
 from typing import Any
 
-from sqlalchemy import ColumnElement, CompoundSelect, Select, bindparam, delete, literal, select, union_all
+from sqlalchemy import (
+    ColumnElement,
+    CompoundSelect,
+    Delete,
+    Select,
+    bindparam,
+    delete,
+    literal,
+    select,
+    union_all,
+)
 
 from bot.domain.meetings.meetings import Attendance, Registration
 from store.schema.meetings import registrations, sign_ups
@@ -39,8 +49,7 @@ class SignUps(Subject):
 
     def answer(self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int) -> None:
         """Stores whether one person comes, and replaces their earlier answer."""
-        own = (sign_ups.c.meeting_id == meeting_id, sign_ups.c.member_id == member_id)
-        self._sql.execute(delete(sign_ups).where(*own))
+        self._sql.run(_delete_answer, meeting=meeting_id, member=member_id)
         answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(answer))
 
@@ -61,6 +70,10 @@ def _registered() -> Select[Any]:
         registrations.c.meeting_id == bindparam("meeting"),
         registrations.c.organisation_id == bindparam("organisation_id"),
     )
+
+
+def _delete_answer() -> Delete:
+    return delete(sign_ups).filter_by(meeting_id=bindparam("meeting"), member_id=bindparam("member"))
 
 
 def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:

@@ -7,12 +7,13 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Select, delete, func, select
+from sqlalchemy import Select, bindparam, delete, func, select
 
 from bot.domain.tools.webhooks import News, Webhook
 from bot.ports.webhooks import Call, RecordEntry
 from store.schema.record import events
 from store.schema.tools import NEWS, webhooks
+from store.schema.types import Instant
 from store.statements.queries import is_free, read_row, update_leased
 from store.statements.subject import Subject
 
@@ -22,7 +23,7 @@ class Webhooks(Subject):
 
     def add(self, address: str, news: Collection[News], secret: str, member_id: int) -> Webhook:
         """Adds a webhook that gets news from now on; `secret` is sealed."""
-        latest = select(func.coalesce(func.max(events.c.number), -1)).scalar_subquery()
+        latest = self._sql.execute(select(func.coalesce(func.max(events.c.number), -1))).scalar_one()
         new = {"address": address, "news": sorted(news), "secret": secret, "member_id": member_id}
         times = {"made_at": self._sql.now, "next_at": self._sql.now}
         return _read_webhook(self._sql.add(webhooks, **new, **times, heard=latest, attempts=0, trouble=""))
@@ -49,12 +50,12 @@ class Webhooks(Subject):
 
     def list_waiting(self) -> Sequence[int]:
         """Webhooks for which there may be news and that are not leased."""
-        return [row.id for row in self._sql.execute(self._select_ready()).all() if self._find_next_entry(row)]
+        return [row.id for row in self._sql.rows(_ready, now=self._sql.now) if self._find_next_entry(row)]
 
     def claim(self, webhook_id: int, time: timedelta) -> Call | None:
         """Leases a webhook with its next entry; None if there is none, or another process has the lease."""
-        ready = self._select_ready().where(webhooks.c.id == webhook_id).with_for_update(skip_locked=True)
-        row = self._sql.execute(ready).first()
+        ready = _ready().where(webhooks.c.id == webhook_id).with_for_update(skip_locked=True)
+        row = self._sql.execute(ready, {"now": self._sql.now}).first()
         entry = self._find_next_entry(row) if row else None
         if row is None or entry is None:
             return None
@@ -72,12 +73,6 @@ class Webhooks(Subject):
         since = call.webhook.trouble_since or self._sql.now
         self._settle(call, next_at=next_at, trouble=trouble, trouble_since=since)
 
-    def _select_ready(self) -> Select[Any]:
-        now = self._sql.now
-        return (
-            select(webhooks).where(webhooks.c.next_at <= now, is_free(now, webhooks)).order_by(webhooks.c.id)
-        )
-
     def _find_next_entry(self, row: Any) -> RecordEntry | None:  # noqa: ANN401 - a row
         """The first entry after the webhook's place that may be news."""
         columns = (events.c.number, events.c.kind, events.c.subject, events.c.at, events.c.leaf)
@@ -91,3 +86,8 @@ class Webhooks(Subject):
 
 def _read_webhook(row: Any) -> Webhook:  # noqa: ANN401 - a row
     return read_row(Webhook, row, news=tuple(map(News, row.news)))
+
+
+def _ready() -> Select[Any]:
+    now = bindparam("now", type_=Instant)
+    return select(webhooks).where(webhooks.c.next_at <= now, is_free(now, webhooks)).order_by(webhooks.c.id)

@@ -75,7 +75,9 @@ When a prompt is due, it gets a connection (platform and tenant) and an urgency.
 later; that time moves if a platform has problems, while `due_at` stays.
 """
 
+# If the state is a parameter, SQLite plans a query again at every run to see whether these indexes apply.
 NEW = text("state = 'new'")
+SENT = text("state = 'sent'")
 partial_index("ix_deliveries_new", deliveries.c.due_at, where=NEW)
 partial_index(
     "ix_deliveries_turn",

@@ -1,7 +1,7 @@
 """SQLAlchemy statements that are compiled once and run on the driver's cursor, which is much faster.
 
-Prepare only what a hall presses at once (a ballot, an answer to a poll, a check-in, and the request under
-them), and queries that run in a loop: over people, organisations, groups or votes, or while a sender waits.
+Prepare only what a hall presses at once (a ballot, a check-in, a sign-up, and the request under them), and
+queries that run in a loop: over people, organisations, groups or votes, or while the server waits for work.
 Write every other statement into the method that uses it.
 """
 

@@ -10,6 +10,7 @@ from typing import Any, Self, TypeVar
 from sqlalchemy import (
     Boolean,
     ColumnElement,
+    Executable,
     FunctionElement,
     Grouping,
     Table,
@@ -82,6 +83,22 @@ def prepare_find(table: Table) -> Build:
 @cache
 def prepare_insert(table: Table, *columns: str) -> Build:
     return lambda: insert_or(table).values({name: bindparam(name) for name in columns})
+
+
+@cache
+def build_insert(table: Table) -> Insert:
+    """Takes its columns from the parameters. Building it for each row would take longer than running it."""
+    return insert_or(table)
+
+
+@cache
+def build_returning_insert(table: Table) -> Executable:
+    return insert(table).returning(table)
+
+
+@cache
+def build_upsert(table: Table, key: tuple[str, ...], *columns: str) -> Insert:
+    return upsert(table, key, **{name: bindparam(name) for name in columns})
 
 
 def update_row(table: Table, row_id: int) -> Update:

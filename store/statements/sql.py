@@ -7,29 +7,21 @@ from collections.abc import Callable, Hashable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Protocol, TypeVar
 
-from sqlalchemy import (
-    Connection,
-    CursorResult,
-    Executable,
-    FunctionElement,
-    Result,
-    Select,
-    Table,
-    insert,
-    select,
-)
+from sqlalchemy import Connection, CursorResult, Executable, FunctionElement, Result, Select, Table, select
 from sqlalchemy.ext.compiler import compiles
 
 from bot.ports import WouldWrite
 from store.schema.types import Instant
 from store.statements.prepared import Build, Statements
 from store.statements.queries import (
+    build_insert,
+    build_returning_insert,
+    build_upsert,
     insert_or,
     prepare_find,
     prepare_insert,
     prepare_lease,
     update_row,
-    upsert,
 )
 
 T = TypeVar("T")
@@ -181,16 +173,16 @@ class Sql:
         return None if row is None else read(row)
 
     def insert(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
-        """Adds a row."""
-        self.execute(insert(table).values(values))
+        """Adds a row of plain values."""
+        self.execute(build_insert(table), values)
 
     def insert_prepared(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
-        """The same for a row of plain values that a whole hall adds at once."""
+        """The same for a row that a whole hall adds at once."""
         self.run(prepare_insert(table, *values), **values)
 
     def add(self, table: Table, /, **values: Any) -> Any:  # noqa: ANN401 - columns of any type, and a row
         """Adds a row and returns it, with its number."""
-        return self.execute(insert(table).values(values).returning(table)).one()
+        return self.execute(build_returning_insert(table), values).one()
 
     def insert_if_new(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """Adds a row, unless there is one with the same key."""
@@ -198,7 +190,7 @@ class Sql:
 
     def upsert(self, table: Table, key: Sequence[str], /, **values: Any) -> None:  # noqa: ANN401 - see above
         """Adds a row, or replaces the values of the one with the same key."""
-        self.execute(upsert(table, key, **values))
+        self.execute(build_upsert(table, tuple(key), *values), values)
 
     def update(self, table: Table, row_id: int, /, **values: Any) -> None:  # noqa: ANN401 - see above
         """Changes the row with this number."""

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import re
+import sqlite3
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import psycopg
 import pytest
@@ -102,6 +105,25 @@ def test_sqlite_reads_only_the_rows_of_the_person_who_acts(
     engine.dispose()
 
     assert [(step, text) for step, text in walks if BRIEFINGS not in " ".join(text.split())] == []
+
+
+def test_sqlite_plans_the_queries_of_a_press_only_once(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    path = tmp_path / "plenary.db"
+    statements = record_statements(f"sqlite:///{path}", tmp_path, monkeypatch)
+    # SQLite may also plan again for the value of a limit or a pattern.
+    queries = [text for text in statements if text.startswith("SELECT") and not re.search("LIMIT|LIKE", text)]
+    on_planning = Mock(return_value=sqlite3.SQLITE_OK)
+    with closing(sqlite3.connect(path)) as connection:
+        connection.set_authorizer(on_planning)
+        for text in queries:
+            connection.execute(text, statements[text]).fetchall()
+            on_planning.reset_mock()
+
+            connection.execute(text, statements[text]).fetchall()
+
+            assert not on_planning.called, text
 
 
 def list_steps(plan: dict[str, Any]) -> Iterator[dict[str, Any]]:
