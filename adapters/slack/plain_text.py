@@ -66,6 +66,8 @@ def _write_spans(spans: Spans, place: Place) -> str:
 
 def _write_span(span: Span, place: Place) -> str:
     match span:
+        case str():
+            return span
         case Typed():
             return place.typed(span.text)
         case Moment():

@@ -52,37 +52,32 @@ class Spare:
         return fits
 
 
-def measure_spare(body: Sequence[Element], room: Room, *, has_table: bool) -> Spare:
-    blocks = room.blocks - sum(map(_count_blocks, body))
-    return Spare(blocks, room.characters - sum(map(_weigh_element, body)), has_table)
-
-
-def fit_elements(body: Sequence[Element], room: Room) -> tuple[tuple[Element, ...], bool]:
-    """Returns the part of `body` that fits, in its order, and whether that is everything."""
-    if _fits(body, room):
-        return tuple(body), True
-    blocks, characters, whole = room.blocks, room.characters, True
+def fit_elements(body: tuple[Element, ...], room: Room) -> tuple[tuple[Element, ...], Room]:
+    """Returns the part of `body` that fits, in its order, and the room that it leaves."""
+    if left := _measure_rest(body, room):
+        return body, left
+    blocks = room.blocks
+    characters = room.characters
     kept: dict[int, Element] = {}
     for at in sorted(range(len(body)), key=lambda at: not isinstance(body[at], Actions)):
         element = _shorten(body[at], Room(blocks, characters))
-        whole = whole and element == body[at]
         if element is not None:
             kept[at] = element
             blocks -= _count_blocks(element)
             characters -= _weigh_element(element)
-    return tuple(kept[at] for at in sorted(kept)), whole
+    return tuple(kept[at] for at in sorted(kept)), Room(blocks, characters)
 
 
-def _fits(body: Sequence[Element], room: Room) -> bool:
-    """Whether everything fits, which is true for nearly every card."""
+def _measure_rest(body: Sequence[Element], room: Room) -> Room | None:
+    """The room that is left if everything fits, as it does on nearly every card."""
     blocks, characters = room.blocks, room.characters
     for element in body:
         weight = _weigh_element(element)
         blocks -= _count_blocks(element)
         characters -= weight
         if not _is_whole(element, weight):
-            return False
-    return blocks >= 0 and characters >= 0
+            return None
+    return Room(blocks, characters) if blocks >= 0 and characters >= 0 else None
 
 
 def _is_whole(element: Element, weight: int) -> bool:
