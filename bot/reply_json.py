@@ -6,6 +6,7 @@ import json
 from dataclasses import fields, is_dataclass
 from datetime import datetime
 from functools import cache
+from types import NoneType
 from typing import Any
 
 from bot import views
@@ -50,6 +51,7 @@ _HOW_SHOWN = frozenset(
 answer."""
 _IF_SET = frozenset({"folded", "is_heading", "is_question", "is_row", "others"})
 """Fields that are only written if they are set, for the same reasons."""
+_PLAIN = frozenset({str, int, bool, NoneType})
 
 
 def encode_reply(reply: Reply) -> str:
@@ -71,12 +73,15 @@ def _list_content(kind: type) -> tuple[str, ...] | None:
 def to_json(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
     """A view or a part of one, as values that JSON can hold."""
     kind: type = type(value)
-    if kind is str:  # most values are
+    if kind in _PLAIN:  # most values are
         return value
     if (names := _list_content(kind)) is not None:
-        written = (name for name in names if name not in _IF_SET or getattr(value, name))
-        pairs = {name: to_json(getattr(value, name)) for name in written}
-        return {"is": kind.__name__, **pairs}
+        pairs = {"is": kind.__name__}
+        for name in names:
+            part = getattr(value, name)
+            if part or name not in _IF_SET:
+                pairs[name] = to_json(part)
+        return pairs
     match value:
         case tuple():
             return [to_json(item) for item in value]

@@ -32,6 +32,8 @@ class Remains:
 
 def note_left_out(ctx: Context, reply: Reply) -> Reply:
     """The reply with a line about everything that is not kept."""
+    if ctx.request.written is None and LEFT_OUT not in ctx.request.args.by_name:
+        return reply
     view = reply.view
     notes = tuple(_write_notes(ctx, _find_remains(ctx, _list_kept(ctx, reply)), is_refused=reply.refused))
     if not notes:

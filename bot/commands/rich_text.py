@@ -100,6 +100,8 @@ def _shape_value(ctx: Context, param: Param, words: str) -> str:
 
 def _find_untyped(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
     """Values that need no words: a pasted table is a text, and a link or file is a title and an address."""
+    if ctx.request.written is None and "link" not in raw:
+        return {}
     written = ctx.request.written or Written("", ())
     params = [param for param, _ in ctx.command.positional]
     if text := next((param for param in params if param.shaped and param.name not in raw), None):

@@ -287,7 +287,9 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
 
 
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
-    organisation, presence = ctx.own_organisation(), PRESENCES[how]
+    organisation = ctx.own_organisation()
+    presence = PRESENCES[how]
+    name = name_session(session, find_session_number(ctx.tx, session), ctx.speech)
     comes = how is not Attendance.NO
     is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)
     if is_new or (comes and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)):
@@ -300,7 +302,6 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         session=session.id,
         how=presence.value,
     )
-    name = name_session(session, find_session_number(ctx.tx, session), ctx.speech)
     ctx.propose(
         ctx.speech.words("Check in at {meeting}?", meeting=meeting),
         ctx.speech.paragraph(*join_facts((name,), (ctx.speech.name("presence", presence.value),))),
