@@ -8,9 +8,9 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
+from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Saved, Takes
 from bot.commands.context import Context, Value
-from bot.commands.parsing import write_tokens
 from bot.commands.proposals import EDIT
 from bot.commands.seen_values import SEEN, write_seen
 from bot.commands.values import replace_mentions, resolve_values

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from difflib import get_close_matches
 
+from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
-from bot.commands.parsing import write_tokens
 from bot.domain.community import Names, choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.commands.parsing import write_tokens
+from bot.commands.button_tokens import write_tokens
 from bot.commands.proposals import EDIT
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform

@@ -12,10 +12,11 @@ from pathlib import Path
 import pytest
 
 from adapters.text.prose import read_markdown
+from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Takes
 from bot.commands.fitting import FREE
 from bot.commands.params import write_example
-from bot.commands.parsing import NameLength, place_words, write_tokens
+from bot.commands.parsing import NameLength, place_words
 from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
