@@ -35,7 +35,7 @@ TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True)
 ELECTION_CALLED = PromptKind(
     "election-called",
     notices.render_call,
-    afterwards=notices.render_call_over,
+    afterwards=notices.render_election_call_over,
     waits=True,
     channels=_list_groups,
     skips_browser=True,

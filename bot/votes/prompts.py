@@ -180,7 +180,7 @@ SUGGESTED = PromptKind(
 CALLED = PromptKind(
     "called",
     consensus.render_call,
-    afterwards=notices.render_call_over,
+    afterwards=notices.render_consensus_call_over,
     topic=_name_topic,
     waits=True,
     awake=_list_in_session,

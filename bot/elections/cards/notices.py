@@ -45,7 +45,9 @@ def render_call(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
     )
 
 
-def render_call_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_election_call_over(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card:
     election = expect(tx.elections.get(prompt.subject_id))
     ending = (
         speech.text("This election is cancelled.")

@@ -151,7 +151,9 @@ def render_vote_over(tx: Transaction, prompt: Prompt, _member: Member, speech: S
     return speech.card(name_question(vote.rule, speech), fate, build_details_button(vote, speech))
 
 
-def render_call_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
+def render_consensus_call_over(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+) -> Card:
     """Replaces the call for objections. While one has stopped the clock, others can still read and object."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
     if vote is None:
