@@ -100,12 +100,25 @@ class Line:
                 break
         return 0, ""
 
-    def split_reason(self) -> tuple[str, str]:
-        """The words before and after “because”, which has two words in French, or else the first comma."""
+    def split_at_because(self, *, loosely: bool = False) -> tuple[str, str]:
+        """The words before and after “because”, which has two words in French.
+
+        `loosely`, words such as “since” count too, although they can also begin a date.
+        """
         keywords = self.fitter.registry.keywords
+        synonyms = self.vocabulary.words("because") if loosely else ()
         for at, size in product(range(len(self.words) - 1), (2, 1)):
-            if keywords.get(" ".join(self.texts[at : at + size])) == "because":
-                return self.before(at).rstrip(" ,"), self.text[self.words[at + size - 1].end :].strip()
+            phrase = " ".join(self.texts[at : at + size])
+            if keywords.get(phrase) == "because" or phrase in synonyms:
+                reason = self.text[self.words[at + size - 1].end :]
+                return self.before(at).rstrip(" ,"), reason.strip(" ,:").strip()
+        return self.text, ""
+
+    def split_reason(self) -> tuple[str, str]:
+        """The words before and after “because”, or else the first comma."""
+        wish, reason = self.split_at_because()
+        if reason:
+            return wish, reason
         wish, _, reason = self.text.partition(", ")
         is_value = self.fitter.is_date(reason[:LONGEST_READ], moves=True)  # “until Friday, 5 pm”
         return (self.text, "") if is_value else (wish, reason.strip())

@@ -122,3 +122,26 @@ def test_a_proposal_names_another_year(stage: Stage) -> None:
     line = "group training extend under SAG 4 until 2030-12-31"
 
     assert "31 Dec 2030" in stage.types("secretary", line).text
+
+
+@pytest.mark.parametrize(
+    ("ending", "reason"),
+    [
+        ("because of the cost", "the cost"),
+        ("because: nobody read it", "nobody read it"),
+        ("parce que c'est trop cher", "c'est trop cher"),
+    ],
+)
+def test_a_ballot_and_a_wish_have_the_same_reason(stage: Stage, ending: str, reason: str) -> None:
+    proposal = as_card(stage.types("delegate", f"I'm voting no on 1 {ending}").reply.view)
+
+    assert proposal.buttons[1].args[-1] == reason
+    assert open_first_form(stage, f"cancel vote 1 {ending}")["reason"] == reason
+
+
+def test_since_begins_only_the_reason_of_a_ballot(stage: Stage) -> None:
+    proposal = as_card(stage.types("delegate", "I'm voting no on 1 since nobody read it").reply.view)
+    fields = open_first_form(stage, "cancel vote 1, nobody voted since Monday")
+
+    assert proposal.buttons[1].args[-1] == "nobody read it"
+    assert fields["reason"] == "nobody voted since Monday"

@@ -60,7 +60,8 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
     is_plain = len(line.text.partition(". ")[0].split()) <= _LONGEST_CHOICE or line.has("because")
     choices = _guess_choices(line, loosely=is_own and (has_options or (intention == "ballot" and is_plain)))
     if choices and not (line.is_unclear or line.has_odd_number):
-        return offer_ballots(choices, line.ctx, _find_reason(line))
+        _, reason = line.split_at_because(loosely=True)
+        return offer_ballots(choices, line.ctx, reason)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
@@ -68,13 +69,6 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
     return (
         Reading("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
     )
-
-
-def _find_reason(line: Line) -> str:
-    """The end of the line after “because”."""
-    because = line.vocabulary.words("because")
-    at = next((at for at, word in enumerate(line.texts) if word in because), None)
-    return "" if at is None else line.text[line.words[at].end :].strip(" ,:")
 
 
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
