@@ -38,6 +38,7 @@ from bot.ports.timers import TimerKind
 from bot.views import Spans, plain
 from bot.votes.opening import schedule_vote
 from bot.votes.options import yes_no_options
+from bot.votes.prompts import update_messages
 
 
 def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> None:
@@ -190,8 +191,18 @@ def withdraw_candidate(tx: Transaction, election: Election, candidate: Candidate
     tx.slots.touch(Key.ELECTION.of(election.id))
     if election.state is ElectionState.VOTING:
         _redraft_without(tx, election, candidate, speeches)
+        _update_results(tx, election, candidate)
     report_answer(tx, election, candidate, Consent.WITHDRAWN)
     return early
+
+
+def _update_results(tx: Transaction, election: Election, withdrawn: Candidate) -> None:
+    """Edits the messages about each vote that the candidate has won."""
+    for vote in facts.list_current_votes(tx, election):
+        if any(winner.id == withdrawn.id for winner in facts.list_winners(tx, vote)):
+            tx.slots.touch(Key.VOTE.of(vote.id))
+            tx.slots.touch(Key.RESULT.of(vote.id))
+            update_messages(tx, vote.id, "withdrawn", withdrawn.id)
 
 
 def report_answer(tx: Transaction, election: Election, candidate: Candidate, consent: Consent) -> None:

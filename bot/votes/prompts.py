@@ -275,9 +275,12 @@ def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
     )
 
 
-def update_messages(tx: Transaction, vote_id: int) -> None:
-    """Edits every private message that shows the state of a vote, once for each step of its history."""
-    occasion = Key.VOTE.of(vote_id, len(tx.vote_history.steps(vote_id)))
+def update_messages(tx: Transaction, vote_id: int, *change: str | int) -> None:
+    """Edits every private message that shows the state of a vote, once for each step of its history.
+
+    `change` names an occasion that is not in that history.
+    """
+    occasion = Key.VOTE.of(vote_id, len(tx.vote_history.steps(vote_id)), *change)
     messages = tx.messages.list_about([kind.name for kind in _SHOWING_STATE], vote_id)
     tx.deliveries.plan([build_rewriting(message, occasion, tx.now) for message in messages])
 

@@ -4,17 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.expecting import expect
-from bot.facts.prompts import REWRITTEN
-from bot.ports import Transaction
-from bot.prompts.kinds import render_afterwards, render_prompt
 from bot.requests import split_command
-from bot.views import Card, plain
+from bot.views import plain
 from bot.votes.cards.rule_words import say_rule
-from tests.elections.electing import Founded, Harbour
+from tests.elections.electing import Founded, Harbour, read_edits, send_editable
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS, as_card
-from tests.rigs.outgoing import HERE, claimed
 
 
 @pytest.fixture
@@ -26,22 +21,6 @@ def harbour(founded: Founded) -> Harbour:
     office.call("pilot until “in 90d” as plain", "a")
     office.says("a", "nominate 1 b")
     return office
-
-
-def send_editable(tx: Transaction) -> None:
-    for number, delivery in enumerate(claimed(tx)):
-        tx.deliveries.mark_sent(delivery, delivery.prompt.member_id, f"message {number}", HERE)
-
-
-def read_edits(tx: Transaction) -> dict[str, Card]:
-    """The new cards of the messages that wait for an edit, by their kind."""
-    cards: dict[str, Card] = {}
-    for edit in (one.prompt for one in claimed(tx) if one.prompt.kind == REWRITTEN.name):
-        reader = tx.people.member(expect(edit.member_id))
-        for prompt in expect(tx.messages.get(edit.subject_id, reader.id)).prompts:
-            args = (tx, prompt, reader, WORDS("en"), "")
-            cards[prompt.kind] = expect(render_prompt(*args) or render_afterwards(*args))
-    return cards
 
 
 def test_the_private_announcement_says_nothing_that_an_answer_changes(harbour: Harbour) -> None:

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
 from bot.domain.expecting import expect
+from bot.domain.people.people import Platform
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.announcements import render_outcome
 from bot.meetings.cards.minutes_versions import draft_content
 from bot.ports import Transaction
-from tests.elections.electing import HARBOUR, Harbour
+from bot.requests import ConversationKey
+from bot.service.live_cards import render_notice
+from tests.elections.electing import HARBOUR, Harbour, read_edits, send_editable
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS
 
@@ -125,3 +129,49 @@ def test_the_winner_of_a_cancelled_vote_keeps_no_place_after_its_rerun(harbour: 
 
     assert harbour.seats() == {"pilot": "b"}
     assert harbour.candidates(1)["a"].place is None
+
+
+@pytest.fixture
+def provisional(harbour: Harbour) -> Harbour:
+    """“a” has won, and the messages with the result are sent."""
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", "a", "b"))
+    harbour.rank(vote, **dict.fromkeys("bcdef", "a>b"))
+    harbour.later(days=5)
+    harbour.do(send_editable)
+    harbour.later(minutes=1)
+    harbour.do(send_editable)
+    return harbour
+
+
+@pytest.mark.parametrize(("name", "line"), [("a", "decline 1"), ("clerk", "left a")])
+def test_a_sent_result_says_at_once_that_its_winner_has_withdrawn(
+    provisional: Harbour, name: str, line: str
+) -> None:
+    provisional.does(name, line)
+
+    assert "has withdrawn and takes no seat" in read(provisional.do(read_edits)["own-result"])
+
+
+def test_the_withdrawal_of_a_loser_edits_no_result(provisional: Harbour) -> None:
+    assert "Your withdrawal is noted" in provisional.does("b", "decline 1")
+
+    assert "own-result" not in provisional.do(read_edits)
+
+
+def send_slots(tx: Transaction) -> dict[str, str]:
+    """Sends the outdated channel messages, and returns their texts by key."""
+    slots = tx.slots.claim((Platform.WEB, "web"), 10, timedelta(minutes=1))
+    for slot in slots:
+        tx.slots.mark_sent(slot, slot.key, tx.now)
+    return {slot.key: read(render_notice(tx, slot.key, ("en",), WORDS, "")) for slot in slots}
+
+
+@pytest.mark.parametrize("key", ["vote:1", "result:1"])
+def test_a_channel_says_at_once_that_the_winner_has_withdrawn(provisional: Harbour, key: str) -> None:
+    place = ConversationKey(Platform.WEB, "web", "b", personal=True)
+    provisional.do(lambda tx: tx.slots.show(key, expect(tx.conversations.get(place)).id))
+    provisional.do(send_slots)
+
+    provisional.does("clerk", "left a")
+
+    assert "has withdrawn and takes no seat" in provisional.do(send_slots)[key]
