@@ -82,3 +82,20 @@ def test_the_rule_for_one_seat_is_in_the_singular(harbour: Harbour) -> None:
     (vote,) = harbour.votes(1)
 
     assert "1 candidate is elected by" in plain(say_rule(vote.rule, 3, WORDS("en")))
+
+
+@pytest.mark.parametrize(
+    ("name", "line"), [("b", "accept 1"), ("b", "decline 1"), ("clerk", "offer pilot next")]
+)
+def test_an_offer_of_a_seat_stops_asking_once_it_is_over(founded: Founded, name: str, line: str) -> None:
+    harbour = founded("abcde")
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", "a", "b", "c"))
+    harbour.rank(vote, a="a", b="a", c="a", d="b>c", e="b>c")
+    harbour.later(days=5)
+    harbour.confirms("clerk", "seat pilot vacant gave up")
+    harbour.says("clerk", "offer pilot")
+    harbour.do(send_editable)
+
+    harbour.does(name, line)
+
+    assert not harbour.do(read_edits)["seat-offered"].buttons

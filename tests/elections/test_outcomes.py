@@ -175,3 +175,18 @@ def test_a_channel_says_at_once_that_the_winner_has_withdrawn(provisional: Harbo
     provisional.does("clerk", "left a")
 
     assert "has withdrawn and takes no seat" in provisional.do(send_slots)[key]
+
+
+@pytest.mark.parametrize(("ruling", "ending"), [("accepted", "Cancelled."), ("rejected", "Chosen: a")])
+def test_the_notice_of_a_challenge_follows_the_ruling(provisional: Harbour, ruling: str, ending: str) -> None:
+    provisional.member("judge", "chair")
+    assert "challenges the result" in provisional.does("b", "challenge 1 We could not vote.")
+    provisional.later(minutes=1)
+    provisional.do(send_editable)
+
+    provisional.does("judge", f"ruling 1 {ruling} We have checked the roll.")
+    provisional.later(minutes=1)
+
+    notice = provisional.do(read_edits)["challenged"]
+    assert ending in read(notice)
+    assert "ruling" not in [button.command for button in notice.buttons]

@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.facts.votes import read_vote
+from bot.ports import Transaction
+from bot.views import plain
+from bot.votes.cards.results import name_badge
 from tests.meetings.noting import HeldMeeting
+from tests.rigs.office import WORDS
 from tests.rigs.room import words
 
 CHALLENGED = "The result is challenged."
@@ -39,3 +44,17 @@ def test_people_who_did_not_vote_hear_that_a_challenge_has_cancelled_the_result(
     held.office.confirms("chair", "ruling 1 accepted The link was wrong.")
 
     assert held.messages("result")["bob"].title.startswith("Cancelled")
+
+
+def read_badge(tx: Transaction) -> str:
+    return plain(name_badge(tx, read_vote(tx, 1), WORDS("en")))
+
+
+def test_the_badge_says_challenged_until_the_challenge_is_rejected(held: HeldMeeting) -> None:
+    held.office.now -= timedelta(days=6)
+
+    held.says("Alba", "challenge 1 We could not vote.")
+    assert held.office.do(read_badge) == "Challenged"
+
+    held.office.confirms("chair", "ruling 1 rejected Everybody could vote.")
+    assert held.office.do(read_badge) == "Passed."

@@ -13,12 +13,14 @@ import pytest
 from prometheus_client import REGISTRY
 
 from adapters.program import metrics, readiness
-from adapters.program.metrics import count_messages, measure_backlog
+from adapters.program.metrics import count_messages, measure_backlog, measure_dispatch
 from adapters.program.readiness import LATE, SILENT, Readiness
 from adapters.program.server import require_free
 from adapters.program.settings import SettingsErrors
 from bot.domain.people.people import Platform
-from bot.ports import Gone, Throttled, Uncertain
+from bot.ports import Gone, Overloaded, Throttled, Uncertain
+from bot.requests import ConversationKey, IdentityKey, Reply, Request
+from bot.service.dispatch import NotForUs
 from tests.rigs.hand import Hand
 from tests.rigs.waiting import comes
 from tests.store.scene import START, Database
@@ -160,6 +162,24 @@ def test_messages_are_counted_by_what_came_of_them() -> None:
 
     after = [sample("plenary_messages_total", platform="slack", outcome=o) for o in outcomes]
     assert [b - a for a, b in zip(before, after, strict=True)] == [1] * 5
+
+
+@pytest.mark.parametrize(("error", "increase"), [(NotForUs, 0), (Overloaded, 1)])
+def test_a_request_that_is_not_for_us_does_not_count_as_busy(error: type[Exception], increase: int) -> None:
+    sender = IdentityKey(Platform.SLACK, "T1", "U1")
+    channel = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
+    before = sample("plenary_requests_total", platform="slack", outcome="busy")
+
+    async def dispatch(_request: Request) -> Reply:
+        raise error
+
+    async def ask() -> None:
+        await measure_dispatch(dispatch)(Request("1", sender, channel))
+
+    with pytest.raises(error):
+        asyncio.run(ask())
+
+    assert sample("plenary_requests_total", platform="slack", outcome="busy") == before + increase
 
 
 def test_errors_in_the_log_are_counted_by_part() -> None:
