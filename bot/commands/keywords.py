@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.command import Command, Param, Takes
@@ -59,12 +59,18 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
         is_value = placed and placed[-1].value_at == at and placed[-1].param.takes is not Takes.FLAG
         if is_value or args.is_quoted(at) or not any(map(str.isalnum, token)):  # French “pompe ? jusqu’à”
             continue
-        for after in (at + 2, at + 1):  # French “parce que” is one keyword
-            keyword = keywords.get(fold_text(" ".join(args.tokens[at : min(after, places.stop)])), "")
-            if param := by_keyword.pop(keyword, None):
-                placed.append(Keyword(at, after, param))
+        for size, phrase in list_openings(args.tokens[at : min(at + 3, places.stop)]):
+            if param := by_keyword.pop(keywords.get(phrase, ""), None):
+                placed.append(Keyword(at, at + size, param))
                 break
     return placed
+
+
+def list_openings(words: Sequence[str]) -> Iterator[tuple[int, str]]:
+    """The beginnings of some words that may be a keyword, with their sizes: “parce que”, then “parce”."""
+    if fold_text(" ".join(words[1:3])) != "of course":  # this “of” does not belong to “because of”
+        yield 2, fold_text(" ".join(words[:2]))
+    yield 1, fold_text(words[0])
 
 
 LONGEST_ITEM = 75

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import product
 
 from bot.commands.fitting import Attempt, Fitter
+from bot.commands.keywords import list_openings
 from bot.commands.values import name_meetings
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
@@ -107,11 +107,11 @@ class Line:
         """
         keywords = self.fitter.registry.keywords
         synonyms = self.vocabulary.words("because") if loosely else ()
-        for at, size in product(range(len(self.words) - 1), (2, 1)):
-            phrase = " ".join(self.texts[at : at + size])
-            if keywords.get(phrase) == "because" or phrase in synonyms:
-                reason = self.text[self.words[at + size - 1].end :]
-                return self.before(at).rstrip(" ,"), reason.strip(" ,:").strip()
+        for at in range(len(self.words) - 1):
+            for size, phrase in list_openings(self.texts[at : at + 3]):
+                if keywords.get(phrase) == "because" or phrase in synonyms:
+                    reason = self.text[self.words[at + size - 1].end :]
+                    return self.before(at).rstrip(" ,"), reason.strip(" ,:").strip()
         return self.text, ""
 
     def split_reason(self) -> tuple[str, str]:

@@ -128,6 +128,7 @@ def test_a_proposal_names_another_year(stage: Stage) -> None:
     ("ending", "reason"),
     [
         ("because of the cost", "the cost"),
+        ("because of course it is late", "of course it is late"),
         ("because: nobody read it", "nobody read it"),
         ("parce que c'est trop cher", "c'est trop cher"),
     ],
