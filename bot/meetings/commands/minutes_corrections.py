@@ -1,28 +1,20 @@
-"""Corrects the wording of the minutes. Each form begins with the present text."""
+"""The commands and forms that correct the minutes. Each form begins with the present text."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.left_out import say_left_out
 from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
-from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.minutes import Minutes, MinutesState, Part
 from bot.domain.policy import Action
-from bot.domain.prose import Run
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.text_limits import check_length
-from bot.domain.titled_links import has_title, spell_out
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import read_minutes_state
-from bot.meetings.cards import minutes_persons
-from bot.meetings.cards.decisions import render_original, render_withdrawn
 from bot.meetings.cards.minutes_corrections import (
     digest_text,
     find_passage,
@@ -31,30 +23,25 @@ from bot.meetings.cards.minutes_corrections import (
     write_hint,
     write_part,
 )
-from bot.meetings.cards.minutes_languages import (
-    Corrected,
-    build_translation_buttons,
-    correct_part,
-    list_corrected_lines,
-    render_uncorrected,
-)
+from bot.meetings.cards.minutes_languages import list_corrected_lines
 from bot.meetings.cards.minutes_versions import Content, draft_content, read_content
 from bot.meetings.commands.minutes import MEETING, find_minutes, refuse_settled
+from bot.meetings.commands.minutes_saving import (
+    AS_DRAFTED,
+    GROWTH,
+    LONGEST,
+    TRANSLATION,
+    YES,
+    find_limit,
+    save_corrections,
+)
 from bot.meetings.jobs import open_job_form
-from bot.meetings.minuted_decisions import DecisionChanges
-from bot.meetings.minutes import keep_version
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Card, Element, Form, Paragraph, Prose, Style, Text
+from bot.views import Card, Element, Form, Paragraph, Style
 from bot.votes.cards.endorsements import link_minutes
 
 router = Router()
-
-LONGEST = 3000
-"""Code points of a part's text. A part that is drafted nearly that long, or longer, may grow by `GROWTH`."""
-GROWTH = 1000
-AS_DRAFTED = "-"
-"""Typed to restore the drafted text."""
 
 
 def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -71,15 +58,6 @@ _KEYS = (
     replace(MEETING, key=True),
     Param("part", Takes.WORD, "Part", optional=True, key=True, options=offer_names("note part", Part)),
     Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages),
-)
-_YES = "yes"
-_ONLY = Param(
-    "translation",
-    Takes.WORD,
-    "Other languages",
-    optional=True,
-    hint="Without this, I make the same change there.",
-    options=lambda ctx: [(_YES, ctx.speech.words("Leave them: this is a translation"))],
 )
 
 
@@ -100,7 +78,7 @@ def correct(ctx: Context) -> Reply:
     language = _read_language(ctx)
     if part and ctx.text("text"):
         ctx.exact["language"] = language
-        return _save_corrections(ctx, minutes, content, language, {part: ctx.text("text")})
+        return save_corrections(ctx, minutes, content, language, {part: ctx.text("text")})
     if any(f"text-{which}" in ctx.request.args.fields for which in Part):
         _refuse_overtaken(ctx, content, language)
         return correct_parts(ctx)
@@ -138,10 +116,6 @@ def _read_current_content(ctx: Context, minutes: Minutes) -> Content:
     return draft_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), minutes, speeches)
 
 
-def _find_limit(text: str) -> int:
-    return max(LONGEST, len(text) + GROWTH)
-
-
 def _awaits_translation(ctx: Context, content: Content, part: Part) -> bool:
     """Whether the form is for a part that needs a translation. Saving it unchanged says that it is right."""
     return part is _read_part(ctx) and (part, _read_language(ctx)) in content.uncorrected
@@ -167,14 +141,14 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     language = _read_language(ctx)
     cards = {f"text-{part}": content.part(part, language) for part in Part if f"text-{part}" in values}
     boxes = tuple(
-        Paragraph(name, card.title, values[name], optional=True, limit=_find_limit(write_part(card)))
+        Paragraph(name, card.title, values[name], optional=True, limit=find_limit(write_part(card)))
         for name, card in cards.items()
     )
     shown = {**values, "language": language}
     part = _read_part(ctx)
     if part is None or not _awaits_translation(ctx, content, part):
         return _build_boxes_form(ctx, minutes, shown, boxes)
-    form = _build_boxes_form(ctx, minutes, {_ONLY.name: _YES, **shown}, boxes)
+    form = _build_boxes_form(ctx, minutes, {TRANSLATION.name: YES, **shown}, boxes)
     wording = ctx.speech.excerpt(" ".join(list_corrected_lines(content, part)), GROWTH)
     model = [ctx.speech.text("The correction to translate: {text}", text=wording)] if wording else []
     return replace(form, intro=(*model, *form.intro))
@@ -192,7 +166,7 @@ def _build_boxes_form(
         intro.append(ctx.speech.text("If you correct it, everybody who can vote gets a message."))
     params = [param for param in ctx.command.params if param.key]
     if len(ctx.tx.community.languages) > 1:
-        params.append(_ONLY)
+        params.append(TRANSLATION)
     form = build_form(ctx, replace(ctx.command, params=tuple(params)), values, tuple(intro))
     return replace(form, inputs=(*boxes, *form.inputs))
 
@@ -204,7 +178,11 @@ def _build_boxes_form(
     never_asks=True,  # its form says who gets a message
     summary="Correct the minutes",
     example="correct-parts 1",
-    params=(*_KEYS, *(Param(f"text-{part}", Takes.TEXT, "Text", optional=True) for part in Part), _ONLY),
+    params=(
+        *_KEYS,
+        *(Param(f"text-{part}", Takes.TEXT, "Text", optional=True) for part in Part),
+        TRANSLATION,
+    ),
     submit="Save the correction",
     stored=_read_saved,
     form=_build_form,
@@ -221,7 +199,7 @@ def correct_parts(ctx: Context) -> Reply:
         for part, text in sent.items()
         if _is_changed(fields, part, content.part(part, language)) or _awaits_translation(ctx, content, part)
     }
-    return _save_corrections(ctx, minutes, content, language, changes)
+    return save_corrections(ctx, minutes, content, language, changes)
 
 
 def _find_passage(ctx: Context, card: Card) -> tuple[str, range]:
@@ -247,7 +225,7 @@ def _build_passage_form(ctx: Context, values: Mapping[str, str]) -> Form:
     language = _read_language(ctx)
     heading, _ = _find_passage(ctx, content.part(Part.AGENDA, language))
     text = values.get("text", "")
-    box = Paragraph("text", heading, text, optional=True, limit=_find_limit(text))
+    box = Paragraph("text", heading, text, optional=True, limit=find_limit(text))
     return _build_boxes_form(ctx, minutes, {**values, "language": language}, (box,))
 
 
@@ -263,7 +241,7 @@ def _build_passage_form(ctx: Context, values: Mapping[str, str]) -> Form:
         Param("number", Takes.NUMBER, "Item", key=True),
         _KEYS[2],
         Param("text", Takes.TEXT, "Text", optional=True),
-        _ONLY,
+        TRANSLATION,
     ),
     title="Correct the minutes",
     submit="Save the correction",
@@ -286,7 +264,7 @@ def correct_passage(ctx: Context) -> Reply:
     lines = list_lines(card)
     text = "\n".join([*lines[: places.start], *own, *lines[places.stop :]])
     changes = {Part.AGENDA: text} if text != write_part(card) else {}
-    return _save_corrections(ctx, minutes, content, language, changes)
+    return save_corrections(ctx, minutes, content, language, changes)
 
 
 def _is_changed(fields: Mapping[str, str], part: Part, present: Card) -> bool:
@@ -306,96 +284,3 @@ def _refuse_overtaken(ctx: Context, content: Content, language: str) -> None:
                 part=card.title,
                 remedy="Open it again and repeat your change.",
             ).offer("Correct it", "correct", ctx.text("meeting"), part.value, language)
-
-
-def _save_corrections(
-    ctx: Context, minutes: Minutes, content: Content, language: str, changes: Mapping[Part, str]
-) -> Reply:
-    if not changes:
-        raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
-    before = content
-    is_translation = ctx.text(_ONLY.name) == _YES
-    texts = {part: _check_text(text, content.find_drafted(part, language)) for part, text in changes.items()}
-    meeting = read_meeting(ctx.tx, minutes.meeting_id)
-    decisions = DecisionChanges(ctx.tx, meeting, content, language, ctx.member.id)
-    if Part.DECISIONS in texts:
-        decisions.apply(texts.pop(Part.DECISIONS), is_translation=is_translation)
-        _confirm_withdrawing(ctx, decisions.withdrawn)
-    done = Corrected(decisions.content)
-    for part, text in texts.items():
-        done = correct_part(done, part, language, text, is_translation=is_translation)
-    content = done.content
-    corrected = keep_version(ctx.tx, minutes.meeting_id, content, ctx.member.id)
-    new_text: list[Element] = []
-    if ctx.text("text") and ctx.text("part"):  # a typed correction is shown as it reads now
-        card = content.part(next(iter(changes)), language)
-        new_text = [
-            ctx.speech.paragraph(card.title, style=Style.HEADING),
-            *minutes_persons.name_persons(ctx.tx, card.body),
-        ]
-    others = {code: name for code, name in list_languages(ctx) if code != language}
-    touched = ((min(changes), code) for code in done.untranslated | done.left_out)
-    number = str(minutes.meeting_id)
-    return ctx.done(
-        "Corrected",
-        ctx.speech.text("This is version {number}.", number=corrected.latest.number),
-        *(render_withdrawn(decision, ctx.speech) for decision in decisions.withdrawn),
-        *(render_original(decision, ctx.speech) for decision in decisions.translated),
-        *new_text,
-        _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
-        *_say_other_languages(ctx, before, done, others),
-        *render_uncorrected(content, ctx.speech),
-        ctx.button("Read it", "note", number),
-        *build_translation_buttons(minutes.meeting_id, {*touched, *content.uncorrected}, ctx.speech),
-    )
-
-
-def _check_text(text: str, drafted: Card) -> str | None:
-    """The lines of a correction; None for the drafted ones."""
-    too_long = phrase("The text is too long: {length} characters of {limit}.")
-    checked = check_length(text, _find_limit(write_part(drafted)), too_long)
-    return None if checked == AS_DRAFTED else tidy_lines(checked)
-
-
-def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry]) -> None:
-    """A typed text replaces all decisions, and its writer has not seen them in a box."""
-    if withdrawn and ctx.text("text"):
-        ctx.confirm(
-            ctx.speech.words("Withdraw the decisions that your text leaves out?"),
-            *(ctx.speech.paragraph(f"{one.reference}. {one.text}") for one in withdrawn),
-            yes=ctx.speech.words("Save the correction"),
-            erases=True,
-        )
-
-
-def _say_other_languages(
-    ctx: Context, before: Content, done: Corrected, others: Mapping[str, str]
-) -> Iterator[Text]:
-    names: dict[str, list[str]] = defaultdict(list)
-    for code, name in others.items():
-        if all(before.part(part, code) == done.content.part(part, code) for part in Part):
-            names[marked("It says the same as before in: {languages}.")].append(name)
-        elif code in done.untranslated:
-            names[marked("I put your words, untranslated, into: {languages}.")].append(name)
-        elif code in done.left_out:
-            names[marked("I could make only some of your changes in: {languages}.")].append(name)
-        else:
-            names[marked("I made the same change in: {languages}.")].append(name)
-    for sentence, languages in names.items():
-        yield ctx.speech.text(sentence, languages=", ".join(languages))
-
-
-def _name_lost_links(ctx: Context, parts: Iterable[tuple[Card, Card]]) -> Text | None:
-    """A corrected part is plain text, so a note that was reworded there loses what is behind its titles."""
-    lost = [
-        ctx.speech.words("the link {link}", link=spell_out(link))
-        for before, after in parts
-        for link in _list_titled_links(before)
-        if link not in _list_titled_links(after) and link.url not in write_part(after)
-    ]
-    return say_left_out(ctx, lost) if lost else None
-
-
-def _list_titled_links(card: Card) -> list[Run]:
-    lines = (line for element in card.body if isinstance(element, Prose) for line in element.lines)
-    return [run for line in lines for run in line.runs if has_title(run)]
