@@ -1,8 +1,9 @@
-"""Records decisions, and corrects decisions and notes."""
+"""Records and corrects decisions and notes."""
 
 from __future__ import annotations
 
 from bot.domain.keys import Key
+from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry, EntryKind
 from bot.facts.prompts import renew_requests
 from bot.meetings.announcements import OUTCOME
@@ -14,20 +15,26 @@ from bot.ports import Transaction
 def add_decision(tx: Transaction, meeting_id: int, text: str, by: int, item_id: int | None = None) -> Entry:
     entry = tx.decisions.add(meeting_id, EntryKind.DECISION, text, by, item_id)
     show_to_community(tx, Key.DECISION.of(entry.id))
-    _follow_entry(tx, entry, "room-decided", by)
+    _follow_entry(tx, entry, "room-decided", Key.DECISION.of(entry.id), by)
+    return entry
+
+
+def add_discussion(tx: Transaction, item: Item, text: str, by: int) -> Entry:
+    entry = tx.decisions.add(item.meeting_id, EntryKind.DISCUSSION, text, by, item.id)
+    _follow_entry(tx, entry, "discussion-noted", Key.ITEM.of(item.id), by)
     return entry
 
 
 def correct_entry(tx: Transaction, before: Entry, text: str, by: int) -> Entry:
     entry = tx.decisions.correct(before.id, text, by)
     tx.slots.touch(Key.DECISION.of(entry.id))
-    _follow_entry(tx, entry, f"{entry.kind}-corrected", by)
+    _follow_entry(tx, entry, f"{entry.kind}-corrected", Key.DECISION.of(entry.id), by)
     return entry
 
 
-def _follow_entry(tx: Transaction, entry: Entry, event: str, by: int) -> None:
+def _follow_entry(tx: Transaction, entry: Entry, event: str, subject: str, by: int) -> None:
     follow_changed_entry(tx, entry.meeting_id)
     if entry.is_decision:
         renew_requests(tx, OUTCOME, entry.meeting_id)
     facts = {"number": entry.reference, "text": tx.log.quote(entry.text, by)}
-    tx.log.append(event, Key.DECISION.of(entry.id), facts, by)
+    tx.log.append(event, subject, facts, by)
