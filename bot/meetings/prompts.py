@@ -98,5 +98,5 @@ ACTION_DUE = Reminder(
 SIGNED_OFF = PromptKind("signed-off", render_signed_off)
 MINUTES_STEP = PromptKind("note", render_next_step)
 MINUTES_CORRECTED = PromptKind(
-    "note-corrected", minutes.render_corrected, afterwards=minutes.render_call_over
+    "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending
 )
