@@ -32,6 +32,8 @@ class DecisionChanges:
     withdrawn: list[Entry] = field(default_factory=list)
     translated: list[Entry] = field(default_factory=list)
     """the decisions that stay, because their changed line is a translation although nobody said so"""
+    doubtful: list[Entry] = field(default_factory=list)
+    """the decisions as they were, if words that may be a translation have replaced them"""
 
     def apply(self, text: str | None, *, is_translation: bool) -> None:
         """Gives the part this text, or with None the drafted one."""
@@ -73,6 +75,8 @@ class DecisionChanges:
             elif old and new and self._is_translation(decision, old, new):
                 self.translated.append(decision)
             else:
+                if old and new and self._may_be_translation(old, new):
+                    self.doubtful.append(decision)
                 self._change(decision, new and check_words(new))
         for text in filter(None, added):
             self._show(add_decision(self.tx, self.meeting.id, check_words(text), self.by))
@@ -83,6 +87,11 @@ class DecisionChanges:
             return True
         is_awaited = (self.language, _digest_line(decision)) in self.content.untranslated
         return is_awaited and not pair_lines([old], [new])
+
+    def _may_be_translation(self, old: str, new: str) -> bool:
+        """A decision's language is unknown, so only a small change in the first language is beyond doubt."""
+        first, *others = self.tx.community.languages
+        return bool(others) and (self.language != first or not pair_lines([old], [new]))
 
     def _undo(self) -> None:
         """Gives the decisions the words that they had before corrections of the minutes changed them."""

@@ -8,9 +8,11 @@ from bot.domain.meetings.minutes import Part
 from bot.facts.decisions import list_decisions
 from bot.meetings.cards.minutes_corrections import list_lines
 from bot.meetings.cards.minutes_versions import read_content
+from bot.reply_json import encode_reply
+from bot.requests import Args, Reply, split_command
 from bot.views import Button
 from tests.meetings.noting import HeldMeeting, read
-from tests.rigs.office import as_form
+from tests.rigs.office import as_form, read_untouched
 
 pytestmark = pytest.mark.slow
 
@@ -19,9 +21,13 @@ def list_recorded(held: HeldMeeting) -> list[str]:
     return [entry.text for entry in held.office.do(lambda tx: list_decisions(tx, held.first))]
 
 
-def correct(held: HeldMeeting, text: str, language: str = "en", **more: str) -> str:
+def submit(held: HeldMeeting, text: str, language: str = "en", **more: str) -> Reply:
     fields = {"meeting": "1", "language": language, "text-decisions": text, **more}
-    answer = held.office.fills("clerk", "correct-parts", fields)
+    return held.office.asks("clerk", "correct-parts", Args.from_form(fields))
+
+
+def correct(held: HeldMeeting, text: str, language: str = "en", **more: str) -> str:
+    answer = encode_reply(held.office.agrees("clerk", submit(held, text, language, **more)))
     assert "This is version" in answer
     return answer
 
@@ -205,3 +211,48 @@ def test_an_added_decision_is_recorded_until_that_is_undone(translated: HeldMeet
     correct(translated, "-")
     assert list_minuted(translated, "en") == ENGLISH
     assert len(list_recorded(translated)) == len(ENGLISH)
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+@pytest.mark.parametrize("is_translation", [False, True])
+def test_plenary_asks_before_an_unmarked_translation_replaces_a_decision(
+    minuted: HeldMeeting, is_typed: bool, is_translation: bool
+) -> None:
+    typed = split_command(f"correct 1 decisions fr “{FRENCH[0]}”")
+    question = minuted.office.asks("clerk", *typed) if is_typed else submit(minuted, FRENCH[0], "fr")
+    assert list_recorded(minuted) == ["We meet in Nairobi."]
+    assert "We meet in Nairobi." in encode_reply(question)
+    form = as_form(question.view)
+    (choice,) = form.inputs
+
+    minuted.office.fills(
+        "clerk", form.command, {**read_untouched(form), choice.name: "yes" if is_translation else ""}
+    )
+
+    assert list_minuted(minuted, "fr") == FRENCH[:1]
+    assert list_minuted(minuted, "en") == (ENGLISH if is_translation else FRENCH)[:1]
+
+
+@pytest.mark.parametrize(
+    ("original", "text", "language", "asks"),
+    [
+        ("Acheter trois chariots", "Buy three forklifts", "en", True),
+        ("Budget 2027: 5000 EUR", "Presupuesto 2027: 5000 EUR", "es", True),
+        ("Buy three forklifts", "Buy two forklifts", "en", False),
+    ],
+)
+def test_only_a_small_change_in_the_first_language_needs_no_question(
+    minuted: HeldMeeting, original: str, text: str, language: str, asks: bool
+) -> None:
+    minuted.office.fills("clerk", "correct-decision", {"entry": "1.1", "text": original})
+
+    assert submit(minuted, f"1.1. {text}", language).is_question is asks
+
+
+def test_the_question_about_a_translation_also_names_a_missing_decision(minuted: HeldMeeting) -> None:
+    minuted.says("clerk", "decide 1 “Buy three forklifts”")
+
+    question = encode_reply(submit(minuted, FRENCH[0], "fr"))
+
+    assert "We meet in Nairobi." in question
+    assert "Buy three forklifts" in question

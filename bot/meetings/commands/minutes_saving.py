@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.left_out import say_left_out
 from bot.commands.params import list_languages
 from bot.domain.meetings.decisions import Entry
@@ -58,12 +60,13 @@ def save_corrections(
     if not changes:
         raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
     before = content
-    is_translation = ctx.text(TRANSLATION.name) == YES
+    is_translation = ctx.request.args.by_name.get(TRANSLATION.name) == YES
     texts = {part: _check_text(text, content.find_drafted(part, language)) for part, text in changes.items()}
     meeting = read_meeting(ctx.tx, minutes.meeting_id)
     decisions = DecisionChanges(ctx.tx, meeting, content, language, ctx.member.id)
     if Part.DECISIONS in texts:
         decisions.apply(texts.pop(Part.DECISIONS), is_translation=is_translation)
+        _confirm_replacing(ctx, decisions)
         _confirm_withdrawing(ctx, decisions.withdrawn)
     done = Corrected(decisions.content)
     for part, text in texts.items():
@@ -101,12 +104,33 @@ def _check_text(text: str, drafted: Card) -> str | None:
     return None if checked == AS_DRAFTED else tidy_lines(checked)
 
 
+def _render_decisions(ctx: Context, decisions: Iterable[Entry]) -> list[Text]:
+    return [ctx.speech.paragraph(f"{one.reference}. {one.text}") for one in decisions]
+
+
+def _confirm_replacing(ctx: Context, decisions: DecisionChanges) -> None:
+    """Plenary asks only once, so this question also names the decisions that would be withdrawn."""
+    if not decisions.doubtful:
+        return
+    form = build_form(ctx, replace(ctx.command, params=(TRANSLATION,)), {})
+    ctx.confirm(
+        ctx.speech.words("Is this a translation?"),
+        ctx.speech.text("If so, mark it below. Otherwise your text replaces this in every language:"),
+        *_render_decisions(ctx, decisions.doubtful),
+        ctx.speech.text("Your text also withdraws:") if decisions.withdrawn else None,
+        *_render_decisions(ctx, decisions.withdrawn),
+        yes=ctx.speech.words("Save the correction"),
+        erases=True,
+        inputs=form.inputs,
+    )
+
+
 def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry]) -> None:
     """A typed text replaces all decisions, and its writer has not seen them in a box."""
     if withdrawn and ctx.text("text"):
         ctx.confirm(
             ctx.speech.words("Withdraw the decisions that your text leaves out?"),
-            *(ctx.speech.paragraph(f"{one.reference}. {one.text}") for one in withdrawn),
+            *_render_decisions(ctx, withdrawn),
             yes=ctx.speech.words("Save the correction"),
             erases=True,
         )

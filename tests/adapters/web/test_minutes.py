@@ -218,3 +218,19 @@ def test_a_box_on_the_page_keeps_what_was_refused(site: Website) -> None:
     assert "The text is too long" in page.text
     assert page.form("field-text-attendance").fields["field-text-attendance"].strip() == long.strip()
     assert page.html.count(long.strip()) == 1
+
+
+def test_the_page_asks_whether_new_words_for_a_decision_are_a_translation(site: Website) -> None:
+    noted(site)
+    ingrid = site.member("Ingrid Solberg")
+    number = address(site).rpartition("/")[2]
+    ingrid.says(f"decide {number} “Acheter trois chariots”")
+    form = ingrid.get(address(site)).form("field-text-decisions")
+
+    asked = ingrid.post(form.action, form.fields | {"field-text-decisions": "Buy three forklifts"})
+    assert "Is this a translation?" in asked.text
+    question = asked.form("arg-text-decisions")
+    ingrid.post(question.action, question.fields | {"field-translation": "yes"})
+
+    assert "Buy three forklifts" in ingrid.get(address(site)).text
+    assert "forklifts" not in ingrid.get("/decisions").text
