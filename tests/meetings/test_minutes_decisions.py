@@ -6,13 +6,13 @@ import pytest
 
 from bot.domain.meetings.minutes import Part
 from bot.facts.decisions import list_decisions
-from bot.meetings.cards.minutes_corrections import list_lines
+from bot.meetings.cards.minutes_corrections import digest_text, list_lines
 from bot.meetings.cards.minutes_versions import read_content
 from bot.reply_json import encode_reply
 from bot.requests import Args, Reply, split_command
 from bot.views import Button
 from tests.meetings.noting import HeldMeeting, read
-from tests.rigs.office import as_form, read_untouched
+from tests.rigs.office import as_card, as_form, read_untouched
 
 pytestmark = pytest.mark.slow
 
@@ -256,3 +256,33 @@ def test_the_question_about_a_translation_also_names_a_missing_decision(minuted:
 
     assert "We meet in Nairobi." in question
     assert "Buy three forklifts" in question
+
+
+def test_an_emptied_box_withdraws_the_only_decision_after_a_question(minuted: HeldMeeting) -> None:
+    form = as_form(minuted.office.chats_form("clerk", Button("", "correct", ("1", "decisions", "en"))))
+    question = submit(minuted, "", **dict(form.args))
+    assert question.is_question
+    assert list_recorded(minuted) == ["We meet in Nairobi."]
+
+    answer = minuted.office.agrees("clerk", question)
+
+    assert "Decision 1.1 is withdrawn." in read(as_card(answer.view))
+    assert list_recorded(minuted) == []
+    assert all("Nairobi" not in read(minuted.edition(language=code)) for code in ("en", "fr", "es"))
+    correct(minuted, "-")
+    assert list_recorded(minuted) == ["We meet in Nairobi."]
+
+
+def test_an_emptied_translation_withdraws_nothing(translated: HeldMeeting) -> None:
+    correct(translated, "", "fr", translation="yes")
+
+    assert list_minuted(translated, "fr") == ENGLISH
+
+
+def test_an_emptied_box_of_a_released_form_still_undoes_the_correction(minuted: HeldMeeting) -> None:
+    correct(minuted, "1.1. We meet in Dakar.")
+    box = {"text-decisions": "", "decisions-was": digest_text("1.1. We meet in Dakar.")}
+
+    minuted.office.fills("clerk", "correct", {"meeting": "1", "language": "en", **box})
+
+    assert list_recorded(minuted) == ["We meet in Nairobi."]

@@ -195,11 +195,19 @@ def correct_parts(ctx: Context) -> Reply:
     minutes, content = _find_open_minutes(ctx)
     language = _read_language(ctx)
     changes = {
-        part: tidy_lines(text) or AS_DRAFTED
+        part: tidy_lines(text) or _read_emptied_box(ctx, content, part)
         for part, text in sent.items()
         if _is_changed(fields, part, content.part(part, language)) or _awaits_translation(ctx, content, part)
     }
     return save_corrections(ctx, minutes, content, language, changes)
+
+
+def _read_emptied_box(ctx: Context, content: Content, part: Part) -> str:
+    """It restores the drafted text, unless it deletes the lines of recorded decisions."""
+    had_decisions = part is Part.DECISIONS and any(content.read_decisions(_read_language(ctx)))
+    is_translation = ctx.text(TRANSLATION.name) == YES
+    is_released_form = f"{part}-was" in ctx.request.args.fields
+    return "" if had_decisions and not (is_translation or is_released_form) else AS_DRAFTED
 
 
 def _find_passage(ctx: Context, card: Card) -> tuple[str, range]:

@@ -67,7 +67,7 @@ def save_corrections(
     if Part.DECISIONS in texts:
         decisions.apply(texts.pop(Part.DECISIONS), is_translation=is_translation)
         _confirm_replacing(ctx, decisions)
-        _confirm_withdrawing(ctx, decisions.withdrawn)
+        _confirm_withdrawing(ctx, decisions.withdrawn, is_emptied=not changes[Part.DECISIONS])
     done = Corrected(decisions.content)
     for part, text in texts.items():
         done = correct_part(done, part, language, text, is_translation=is_translation)
@@ -125,9 +125,9 @@ def _confirm_replacing(ctx: Context, decisions: DecisionChanges) -> None:
     )
 
 
-def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry]) -> None:
-    """A typed text replaces all decisions, and its writer has not seen them in a box."""
-    if withdrawn and ctx.text("text"):
+def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry], *, is_emptied: bool) -> None:
+    """The writer of a typed text has not seen the decisions, and an emptied box may be meant to undo."""
+    if withdrawn and (is_emptied or ctx.text("text")):
         ctx.confirm(
             ctx.speech.words("Withdraw the decisions that your text leaves out?"),
             *_render_decisions(ctx, withdrawn),
