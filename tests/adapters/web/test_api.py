@@ -284,3 +284,18 @@ def test_too_many_questions_are_told_when_to_come_back(story: Path, monkeypatch:
         assert 1 < int(refused.headers["retry-after"]) <= 100
         assert json.loads(refused.body)["status"] == 429
         assert get(site, "groups", "public").status == 200  # other tools still get answers
+
+
+def test_a_withdrawn_decision_is_neither_listed_nor_found(site: Website) -> None:
+    site.run(prepare_site)
+    (key,) = (one["id"] for one in every(site, "decisions", limit=50) if "We meet in Geneva." in str(one))
+    assert get(site, f"decisions/{key}").status == 200
+
+    def withdraw(tx: Transaction) -> None:
+        (clerk,) = tx.people.find_by_name(SECRETARY)
+        tx.decisions.correct(int(key.removeprefix("room-")), "", clerk.id)
+
+    site.run(withdraw)
+
+    assert key not in [one["id"] for one in every(site, "decisions", limit=50)]
+    assert get(site, f"decisions/{key}").status == 404

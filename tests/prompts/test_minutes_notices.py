@@ -1,0 +1,45 @@
+"""Private messages about decisions and minutes stay true when these change."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def decided(coming: Coming) -> Coming:
+    coming.until(BEGINS + HOUR)
+    coming.says("clerk", "decide “We meet in Nairobi”")
+    coming.until(BEGINS + 2 * DAY)
+    coming.says("clerk", "note 1 draft")
+    return coming
+
+
+@pytest.mark.parametrize("command", ["decide 1.1", "correct 1 decisions en"])
+def test_the_outcome_shows_a_corrected_decision(decided: Coming, command: str) -> None:
+    (outcome,) = decided.got("bo", "Agreed: We meet in Nairobi")
+
+    decided.does("clerk", f"{command} “We meet in Dakar”")
+    decided.later(minutes=5)
+
+    edited = decided.platform.edited[outcome.mark]
+    assert "Agreed: We meet in Dakar" in edited.text
+    assert "Nairobi" not in edited.text
+
+
+def test_the_notice_of_a_correction_stops_asking_when_the_minutes_are_agreed(decided: Coming) -> None:
+    decided.confirms("clerk", "note 1 circulate")
+    decided.later(days=1)
+    decided.does("clerk", "correct 1 decisions en “We meet in Dakar”")
+    decided.later(days=1)
+    (notice,) = decided.got("ana", "were corrected")
+    assert "Object" in [button.label for button in notice.buttons]
+
+    decided.later(days=12)
+
+    edited = decided.platform.edited[notice.mark]
+    assert "Agreed: nobody objects." in edited.text
+    assert "Object" not in [button.label for button in edited.buttons]
