@@ -54,3 +54,12 @@ def test_the_voters_of_the_call_can_outvote_an_objection(held: HeldMeeting) -> N
 
     assert held.note().number is not None
     assert held.office.do(lambda tx: list_agenda_items(tx, held.first)) == items
+
+
+def test_the_link_to_the_call_says_what_it_shows(held: HeldMeeting) -> None:
+    held.circulate()
+    assert "See whether anybody objects" in held.says("Alba", "note 1")
+
+    held.passes(days=11)
+
+    assert "See whether anybody objected" in held.says("Alba", "note 1")

@@ -156,6 +156,18 @@ def test_an_action_whose_owner_has_left_goes_to_the_secretariat(directory: Timel
     assert "no owner" not in directory.reads("clerk", "desk")
 
 
+def test_an_action_names_its_last_owner_until_they_are_erased(directory: Timely) -> None:
+    owner = directory.member("bo")
+    directory.says("clerk", "action “Call the port” bo in 5d")
+    directory.says("clerk", "left bo yes")
+    assert "no owner (bo has left)" in directory.reads("clerk", "actions")
+
+    directory.do(lambda tx: tx.erasures.request(owner.id, owner.id, tx.now))
+    directory.forget()
+
+    assert "no owner, until" in directory.reads("clerk", "actions")
+
+
 def test_the_person_for_whom_an_organisation_is_added_votes_for_it(staffed: Office) -> None:
     staffed.do(lambda tx: add_person(tx, "nadia", None))
     staffed.says("nadia", "join training")

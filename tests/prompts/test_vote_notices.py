@@ -5,7 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.people.people import Platform
+from bot.facts.votes import read_vote
+from bot.votes.cards.channel_message import render_announcement
 from tests.prompts.prompted import Prompted
+from tests.rigs.office import WORDS
 from tests.rigs.recorder import Sent
 
 
@@ -83,3 +86,11 @@ def test_the_messages_about_a_call_follow_an_objection_and_its_withdrawal(with_a
 
     with_ana.does("ben", "retract 1")
     assert not any("stopped the clock" in message.text for message in read_inbox(with_ana, "ana"))
+
+
+def test_the_announcement_of_a_cancelled_vote_promises_no_result(extended: Prompted) -> None:
+    extended.does("clerk", "void 1 We got tents.")
+
+    card = extended.do(lambda tx: render_announcement(tx, read_vote(tx, 1), WORDS("en"), ""))
+
+    assert card.title == "Vote 1 has no result"

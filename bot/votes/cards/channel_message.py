@@ -102,6 +102,8 @@ def _name_news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> st
 
 
 def _name_result(vote: Vote, speech: Speech) -> str:
+    if vote.result is Result.VOID:
+        return speech.words("{vote} has no result", vote=questions.name_vote(vote, speech))
     if vote.rule.kind is Kind.CONSENSUS:
         return speech.words("Result of consensus call {number}", number=vote.id)
     if vote.rule.straw:
