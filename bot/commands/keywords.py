@@ -35,9 +35,10 @@ def read_keywords(
     for keyword, end in zip(placed, starts[1:], strict=True):
         words = [args.tokens[at] for at in range(keyword.value_at, end) if at != skipped]
         is_flag = keyword.param.takes is Takes.FLAG
-        values[keyword.param.name] = keyword.param.after if is_flag else " ".join(words)
+        value = keyword.param.after if is_flag else " ".join(words)
         if keyword.param.shaped and len(words) > 1:
-            values[keyword.param.name] = args.join(range(keyword.value_at, end))
+            value = args.join(range(keyword.value_at, end))
+        values[keyword.param.name] = drop_elision(args.tokens[keyword.value_at - 1], value)
         left += words if is_flag else ()
     return values, starts[0], left
 
@@ -66,9 +67,15 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
     return placed
 
 
+def drop_elision(keyword: str, value: str) -> str:
+    """The value without the end of its keyword, which French joins to the next word: “parce qu’il”."""
+    return re.sub(r"(?i)^qu['’]\s*", "", value) if keyword.casefold() == "parce" else value
+
+
 def list_openings(words: Sequence[str]) -> Iterator[tuple[int, str]]:
     """The beginnings of some words that may be a keyword, with their sizes: “parce que”, then “parce”."""
-    if fold_text(" ".join(words[1:3])) != "of course":  # this “of” does not belong to “because of”
+    # The “of” in “because of course” belongs to the reason.
+    if len(words) > 1 and fold_text(" ".join(words[1:3])) != "of course":
         yield 2, fold_text(" ".join(words[:2]))
     yield 1, fold_text(words[0])
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from bot.commands.fitting import Attempt, Fitter
-from bot.commands.keywords import list_openings
+from bot.commands.keywords import drop_elision, list_openings
 from bot.commands.values import name_meetings
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
@@ -110,8 +110,8 @@ class Line:
         for at in range(len(self.words) - 1):
             for size, phrase in list_openings(self.texts[at : at + 3]):
                 if keywords.get(phrase) == "because" or phrase in synonyms:
-                    reason = self.text[self.words[at + size - 1].end :]
-                    return self.before(at).rstrip(" ,"), reason.strip(" ,:").strip()
+                    reason = self.text[self.words[at + size - 1].end :].strip(" ,:").strip()
+                    return self.before(at).rstrip(" ,"), drop_elision(phrase, reason)
         return self.text, ""
 
     def split_reason(self) -> tuple[str, str]:

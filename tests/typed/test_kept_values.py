@@ -146,3 +146,10 @@ def test_since_begins_only_the_reason_of_a_ballot(stage: Stage) -> None:
 
     assert proposal.buttons[1].args[-1] == "nobody read it"
     assert fields["reason"] == "nobody voted since Monday"
+
+
+@pytest.mark.parametrize("ending", ["parce qu'il pleut", "parce qu’il pleut"])
+def test_a_french_reason_may_begin_with_a_vowel(stage: Stage, ending: str) -> None:
+    assert '"il pleut"' in stage.types("delegate", f"vote 1 no {ending}").text
+    fields = open_first_form(stage, f"extend vote 1 by 2 days {ending}")
+    assert fields["reason"] == "il pleut"
