@@ -31,7 +31,7 @@ from bot.elections.prompts import (
 from bot.elections.seating import begin_terms, give_seats, remind_of_term, settle_election, settle_if_over
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
-from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.facts.prompts import list_secretary_ids, renew_outcome, renew_requests, tell
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -203,6 +203,7 @@ def _update_results(tx: Transaction, election: Election, withdrawn: Candidate) -
             tx.slots.touch(Key.VOTE.of(vote.id))
             tx.slots.touch(Key.RESULT.of(vote.id))
             update_messages(tx, vote.id, "withdrawn", withdrawn.id)
+            renew_outcome(tx, vote)
 
 
 def report_answer(tx: Transaction, election: Election, candidate: Candidate, consent: Consent) -> None:

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from bot.domain.keys import join_key
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.votes import Vote
 from bot.facts.audience import choose_audience, list_recipients
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.phrases import marked
@@ -74,6 +75,20 @@ def renew_requests(
         messages = tx.messages.list_about(kind.names, subject_id)
     else:
         messages = tx.messages.list_to(readers, kind.names, subject_id)
+    _renew_messages(tx, messages)
+
+
+OUTCOME_NAME = "outcome"
+"""The kind of message that says what a meeting has decided."""
+
+
+def renew_outcome(tx: Transaction, vote: Vote) -> None:
+    """Edits the messages about a meeting's outcome, after a change of one of its results."""
+    if vote.meeting_id:
+        _renew_messages(tx, tx.messages.list_about([OUTCOME_NAME], vote.meeting_id))
+
+
+def _renew_messages(tx: Transaction, messages: Iterable[Message]) -> None:
     recent = (one for one in messages if any(prompt.deadline > tx.now - RECENT for prompt in one.prompts))
     tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in recent])
 

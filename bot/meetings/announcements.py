@@ -12,7 +12,6 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
-from bot.domain.votes.votes import Vote
 from bot.facts import decisions as facts
 from bot.facts.audience import list_everybody, list_recipients
 from bot.facts.briefing import NOT_RESENT_WITHIN
@@ -25,7 +24,7 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.prompt_kinds import History, Recipient, Reminder
-from bot.facts.prompts import NEWS_FOR, renew_requests, replan_prompts
+from bot.facts.prompts import NEWS_FOR, OUTCOME_NAME, renew_requests, replan_prompts
 from bot.meetings.audience import (
     explain_coming,
     explain_delegate,
@@ -205,18 +204,12 @@ def _render_outcome(
     return cards.render_outcome(tx, read_meeting(tx, prompt.subject_id), member, speech)
 
 
-def renew_outcome(tx: Transaction, vote: Vote) -> None:
-    """Corrects the messages that have named a result which is now final or cancelled."""
-    if vote.meeting_id:
-        renew_requests(tx, OUTCOME, vote.meeting_id)
-
-
 def _is_outcome_of(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
     return deadline.subject_id == meeting.id
 
 
 OUTCOME = Reminder(
-    "outcome",
+    OUTCOME_NAME,
     _render_due_outcome,
     afterwards=_render_outcome,
     topic=marked("What was decided"),

@@ -6,10 +6,9 @@ from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.results import apply_result, handle_no_result, keep_winners
 from bot.facts.minutes import find_minutes_of
-from bot.facts.prompts import renew_requests
+from bot.facts.prompts import renew_outcome, renew_requests
 from bot.facts.routine import wake_routine
 from bot.groups.lifecycle import close_if_over
-from bot.meetings.announcements import renew_outcome
 from bot.meetings.minutes import ask_next_step
 from bot.meetings.prompts import MINUTES_CORRECTED
 from bot.ports import Transaction

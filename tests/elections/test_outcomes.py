@@ -10,6 +10,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
+from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.announcements import render_outcome
 from bot.meetings.cards.minutes_versions import draft_content
@@ -150,6 +151,15 @@ def test_a_sent_result_says_at_once_that_its_winner_has_withdrawn(
     provisional.does(name, line)
 
     assert "has withdrawn and takes no seat" in read(provisional.do(read_edits)["own-result"])
+
+
+def test_a_sent_outcome_of_the_meeting_says_that_the_winner_has_withdrawn(provisional: Harbour) -> None:
+    provisional.do(lambda tx: tx.deliveries.plan([Prompt("told", "outcome", 1, tx.now, tx.now, "", 1)]))
+    provisional.do(send_editable)
+
+    provisional.does("a", "decline 1")
+
+    assert "has withdrawn and takes no seat" in read(provisional.do(read_edits)["outcome"])
 
 
 def test_the_withdrawal_of_a_loser_edits_no_result(provisional: Harbour) -> None:
