@@ -30,8 +30,10 @@ class DecisionChanges:
     language: Language
     by: int
     withdrawn: list[Entry] = field(default_factory=list)
-    translated: list[Entry] = field(default_factory=list)
-    """the decisions that stay, because their changed line is a translation although nobody said so"""
+    restored: list[Entry] = field(default_factory=list)
+    """the decisions that have earlier words again, with these words"""
+    continued: list[Entry] = field(default_factory=list)
+    """the decisions that have got more lines, which may have been meant as new decisions"""
     doubtful: list[Entry] = field(default_factory=list)
     """the decisions as they were, if words that may be a translation have replaced them"""
 
@@ -72,26 +74,21 @@ class DecisionChanges:
             if decision is None:
                 self.content = self.content.with_decision(reference, "")
                 added.append(new)
-            elif old and new and self._is_translation(decision, old, new):
-                self.translated.append(decision)
-            else:
-                if old and new and self._may_be_translation(old, new):
-                    self.doubtful.append(decision)
-                self._change(decision, new and check_words(new))
+                continue
+            if old and new and self._may_be_translation(decision, old, new):
+                self.doubtful.append(decision)
+            if new.count("\n") > old.count("\n"):
+                self.continued.append(decision)
+            self._change(decision, new and check_words(new))
         for text in filter(None, added):
             self._show(add_decision(self.tx, self.meeting.id, check_words(text), self.by))
 
-    def _is_translation(self, decision: Entry, old: str, new: str) -> bool:
-        """Whether the line was one already, or has waited for one and now has other words altogether."""
-        if old != tidy_lines(decision.text):
-            return True
-        is_awaited = (self.language, _digest_line(decision)) in self.content.untranslated
-        return is_awaited and not pair_lines([old], [new])
-
-    def _may_be_translation(self, old: str, new: str) -> bool:
-        """A decision's language is unknown, so only a small change in the first language is beyond doubt."""
+    def _may_be_translation(self, decision: Entry, old: str, new: str) -> bool:
+        """A decision's language is unknown, so only a small change of its own words is beyond doubt."""
         first, *others = self.tx.community.languages
-        return bool(others) and (self.language != first or not pair_lines([old], [new]))
+        recorded = tidy_lines(decision.text)
+        is_small_change = self.language == first and old == recorded and pair_lines([old], [new])
+        return bool(others) and new != recorded and not is_small_change
 
     def _undo(self) -> None:
         """Gives the decisions the words that they had before corrections of the minutes changed them."""
@@ -100,8 +97,12 @@ class DecisionChanges:
             version = decision.version
             while (decision.reference, version) in self.content.reworded:
                 version -= 1
-            if version != decision.version:
-                self._change(decision, texts.get(version, ""))
+            if version == decision.version:
+                continue
+            text = texts.get(version, "")
+            if text and text != decision.text:
+                self.restored.append(replace(decision, text=text))
+            self._change(decision, text)
 
     def _change(self, decision: Entry, text: str) -> None:
         if text == decision.text:

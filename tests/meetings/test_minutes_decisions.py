@@ -64,8 +64,8 @@ def test_a_correction_during_the_round_needs_no_second_round(held: HeldMeeting) 
 
 def test_a_translation_and_its_undoing_leave_the_decision_alone(minuted: HeldMeeting) -> None:
     correct(minuted, "1.1. Dakar will host us next year.")
-    correct(minuted, "1.1. La prochaine réunion aura lieu au Sénégal.", "fr")
-    correct(minuted, "1.1. La próxima reunión será en Senegal.", "es")
+    correct(minuted, "1.1. La prochaine réunion aura lieu au Sénégal.", "fr", translation="yes")
+    correct(minuted, "1.1. La próxima reunión será en Senegal.", "es", translation="yes")
     correct(minuted, "1.1. Nos vemos en Dakar.", "es", translation="yes")
     assert list_recorded(minuted) == ["Dakar will host us next year."]
 
@@ -103,7 +103,7 @@ def test_an_outdated_translation_gives_way_and_is_asked_for_again(minuted: HeldM
 
     assert list_minuted(minuted, "fr") == ["1.1. Rendez-vous à Nairobi.", "1.2. Buy two forklifts"]
     assert list_uncorrected(minuted) == ["fr"]
-    correct(minuted, "1.1. Rendez-vous à Nairobi.\n1.2. Acheter deux chariots", "fr")
+    correct(minuted, "1.1. Rendez-vous à Nairobi.\n1.2. Acheter deux chariots", "fr", translation="yes")
     assert list_uncorrected(minuted) == []
     assert list_recorded(minuted) == ["We meet in Nairobi.", "Buy two forklifts"]
 
@@ -119,7 +119,7 @@ def test_a_translation_also_gives_way_to_words_that_are_added_in_the_minutes(min
 
 def test_a_decision_that_has_changed_its_language_twice_is_listed_once(minuted: HeldMeeting) -> None:
     correct(minuted, "1.1. Tenir le prochain cours à Goma", "fr")
-    correct(minuted, "1.1. Hold the next course in Goma")
+    correct(minuted, "1.1. Hold the next course in Goma", translation="yes")
 
     minuted.office.fills("clerk", "correct-decision", {"entry": "1.1", "text": "Hold it in Kisangani"})
 
@@ -184,12 +184,30 @@ def translated(minuted: HeldMeeting) -> HeldMeeting:
     return minuted
 
 
-def test_a_change_of_a_translation_says_that_the_decision_stays(translated: HeldMeeting) -> None:
-    answer = correct(translated, f"{FRENCH[0]}\n1.2. Acheter six chariots", "fr")
+@pytest.mark.parametrize(("mark", "english"), [("yes", ENGLISH[1]), ("", "1.2. Acheter six chariots")])
+def test_the_writer_says_whether_a_changed_translation_corrects_the_decision(
+    translated: HeldMeeting, mark: str, english: str
+) -> None:
+    form = as_form(submit(translated, f"{FRENCH[0]}\n1.2. Acheter six chariots", "fr").view)
 
-    assert list_minuted(translated, "en") == ENGLISH
-    assert "The decision still says: " in answer
-    assert "Buy three forklifts" in answer
+    translated.office.fills("clerk", form.command, {**read_untouched(form), "translation": mark})
+
+    assert list_minuted(translated, "en") == [ENGLISH[0], english]
+    assert list_minuted(translated, "fr") == [FRENCH[0], "1.2. Acheter six chariots"]
+
+
+def test_undoing_in_one_language_asks_before_it_changes_a_decision(minuted: HeldMeeting) -> None:
+    correct(minuted, "1.1. We meet in Dakar.")
+    correct(minuted, "1.1. Rendez-vous à Dakar.", "fr", translation="yes")
+
+    question = submit(minuted, "-", "fr")
+
+    assert "1.1. We meet in Nairobi." in encode_reply(question)
+    assert list_recorded(minuted) == ["We meet in Dakar."]
+
+
+def test_the_answer_says_that_a_line_without_a_number_is_no_new_decision(minuted: HeldMeeting) -> None:
+    assert "needs its own number" in correct(minuted, f"{ENGLISH[0]}\nOpen a depot in Goma")
 
 
 @pytest.mark.parametrize(("text", "language"), [("\n".join(reversed(ENGLISH)), "en"), ("-", "es")])

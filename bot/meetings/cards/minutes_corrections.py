@@ -27,9 +27,9 @@ def write_hint(speech: Speech, *, has_decisions: bool) -> str:
     if has_decisions:
         return speech.words(
             "A decision that you reword or delete changes everywhere. "
-            "To undo your corrections, write only “-”."
+            "To undo all corrections, write only “-”."
         )
-    return speech.words("This changes the text, not the tables. To undo your corrections, write only “-”.")
+    return speech.words("This changes the text, not the tables. To undo all corrections, write only “-”.")
 
 
 def list_lines(card: Card) -> list[str]:

@@ -33,6 +33,7 @@ from bot.meetings.commands.minutes_saving import (
     TRANSLATION,
     YES,
     find_limit,
+    is_released_form,
     save_corrections,
 )
 from bot.meetings.jobs import open_job_form
@@ -206,8 +207,7 @@ def _read_emptied_box(ctx: Context, content: Content, part: Part) -> str:
     """It restores the drafted text, unless it deletes the lines of recorded decisions."""
     had_decisions = part is Part.DECISIONS and any(content.read_decisions(_read_language(ctx)))
     is_translation = ctx.text(TRANSLATION.name) == YES
-    is_released_form = f"{part}-was" in ctx.request.args.fields
-    return "" if had_decisions and not (is_translation or is_released_form) else AS_DRAFTED
+    return "" if had_decisions and not (is_translation or is_released_form(ctx, part)) else AS_DRAFTED
 
 
 def _find_passage(ctx: Context, card: Card) -> tuple[str, range]:

@@ -19,7 +19,7 @@ from bot.domain.text_limits import check_length
 from bot.domain.titled_links import has_title, spell_out
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards import minutes_persons
-from bot.meetings.cards.decisions import render_original, render_withdrawn
+from bot.meetings.cards.decisions import render_continued, render_withdrawn
 from bot.meetings.cards.minutes_corrections import tidy_lines, write_part
 from bot.meetings.cards.minutes_languages import (
     Corrected,
@@ -54,6 +54,11 @@ def find_limit(text: str) -> int:
     return max(LONGEST, len(text) + GROWTH)
 
 
+def is_released_form(ctx: Context, part: Part) -> bool:
+    """Whether an earlier version has shown the form. It has promised that an emptied box undoes."""
+    return f"{part}-was" in ctx.request.args.fields
+
+
 def save_corrections(
     ctx: Context, minutes: Minutes, content: Content, language: str, changes: Mapping[Part, str]
 ) -> Reply:
@@ -67,6 +72,7 @@ def save_corrections(
     if Part.DECISIONS in texts:
         decisions.apply(texts.pop(Part.DECISIONS), is_translation=is_translation)
         _confirm_replacing(ctx, decisions)
+        _confirm_restoring(ctx, decisions)
         _confirm_withdrawing(ctx, decisions.withdrawn, is_emptied=not changes[Part.DECISIONS])
     done = Corrected(decisions.content)
     for part, text in texts.items():
@@ -87,7 +93,7 @@ def save_corrections(
         "Corrected",
         ctx.speech.text("This is version {number}.", number=corrected.latest.number),
         *(render_withdrawn(decision, ctx.speech) for decision in decisions.withdrawn),
-        *(render_original(decision, ctx.speech) for decision in decisions.translated),
+        *(render_continued(decision, ctx.speech) for decision in decisions.continued),
         *new_text,
         _name_lost_links(ctx, [(before.part(p, language), content.part(p, language)) for p in changes]),
         *_say_other_languages(ctx, before, done, others),
@@ -108,8 +114,14 @@ def _render_decisions(ctx: Context, decisions: Iterable[Entry]) -> list[Text]:
     return [ctx.speech.paragraph(f"{one.reference}. {one.text}") for one in decisions]
 
 
+def _render_also_withdrawn(ctx: Context, withdrawn: Sequence[Entry]) -> list[Text]:
+    """Plenary asks only once, so each question names the decisions that would be withdrawn."""
+    if not withdrawn:
+        return []
+    return [ctx.speech.text("Your text also withdraws:"), *_render_decisions(ctx, withdrawn)]
+
+
 def _confirm_replacing(ctx: Context, decisions: DecisionChanges) -> None:
-    """Plenary asks only once, so this question also names the decisions that would be withdrawn."""
     if not decisions.doubtful:
         return
     form = build_form(ctx, replace(ctx.command, params=(TRANSLATION,)), {})
@@ -117,12 +129,23 @@ def _confirm_replacing(ctx: Context, decisions: DecisionChanges) -> None:
         ctx.speech.words("Is this a translation?"),
         ctx.speech.text("If so, mark it below. Otherwise your text replaces this in every language:"),
         *_render_decisions(ctx, decisions.doubtful),
-        ctx.speech.text("Your text also withdraws:") if decisions.withdrawn else None,
-        *_render_decisions(ctx, decisions.withdrawn),
+        *_render_also_withdrawn(ctx, decisions.withdrawn),
         yes=ctx.speech.words("Save the correction"),
         erases=True,
         inputs=form.inputs,
     )
+
+
+def _confirm_restoring(ctx: Context, decisions: DecisionChanges) -> None:
+    if decisions.restored and not is_released_form(ctx, Part.DECISIONS):
+        ctx.confirm(
+            ctx.speech.words("Undo everybody’s corrections of the decisions?"),
+            ctx.speech.text("In every language, the minutes then say again:"),
+            *_render_decisions(ctx, decisions.restored),
+            *_render_also_withdrawn(ctx, decisions.withdrawn),
+            yes=ctx.speech.words("Restore this text"),
+            erases=True,
+        )
 
 
 def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry], *, is_emptied: bool) -> None:
