@@ -82,18 +82,18 @@ def prepare_find(table: Table) -> Build:
 
 @cache
 def prepare_insert(table: Table, *columns: str) -> Build:
-    return lambda: insert_or(table).values({name: bindparam(name) for name in columns})
+    return lambda: build_insert(table, *columns)
 
 
 @cache
-def build_insert(table: Table) -> Insert:
-    """Takes its columns from the parameters. Building it for each row would take longer than running it."""
-    return insert_or(table)
+def build_insert(table: Table, *columns: str) -> Insert:
+    """Has a parameter for each column. Building it for each row would take longer than running it."""
+    return insert_or(table).values({name: bindparam(name) for name in columns})
 
 
 @cache
-def build_returning_insert(table: Table) -> Executable:
-    return insert(table).returning(table)
+def build_returning_insert(table: Table, *columns: str) -> Executable:
+    return build_insert(table, *columns).returning(table)
 
 
 @cache

@@ -174,7 +174,7 @@ class Sql:
 
     def insert(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """Adds a row of plain values."""
-        self.execute(build_insert(table), values)
+        self.execute(build_insert(table, *values), values)
 
     def insert_prepared(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """The same for a row that a whole hall adds at once."""
@@ -182,7 +182,7 @@ class Sql:
 
     def add(self, table: Table, /, **values: Any) -> Any:  # noqa: ANN401 - columns of any type, and a row
         """Adds a row and returns it, with its number."""
-        return self.execute(build_returning_insert(table), values).one()
+        return self.execute(build_returning_insert(table, *values), values).one()
 
     def insert_if_new(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """Adds a row, unless there is one with the same key."""
