@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.requests import Args
+from bot.requests import Args, split_command
 from tests.rigs.office import Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
@@ -153,3 +153,18 @@ def test_a_french_reason_may_begin_with_a_vowel(stage: Stage, ending: str) -> No
     assert '"il pleut"' in stage.types("delegate", f"vote 1 no {ending}").text
     fields = open_first_form(stage, f"extend vote 1 by 2 days {ending}")
     assert fields["reason"] == "il pleut"
+
+
+@pytest.mark.parametrize(
+    ("line", "reason"),
+    [
+        ("je vote non parce qu’elle coûte trop", "elle coûte trop"),
+        ("je vote oui parce que le prix est bas", "le prix est bas"),
+    ],
+)
+def test_a_reason_does_not_hide_a_ballot(prepared: Office, line: str, reason: str) -> None:
+    prepared.says("delegate", "language fr")
+
+    proposal = as_card(prepared.asks("delegate", *split_command(line)).view)
+
+    assert ("vote", reason) in [(button.command, *button.args[-1:]) for button in proposal.buttons]

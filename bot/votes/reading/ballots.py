@@ -59,8 +59,10 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
     is_own = len(line.organisations) == len(line.own)  # not “Harbour Aid says yes”
     is_plain = len(line.text.partition(". ")[0].split()) <= _LONGEST_CHOICE or line.has("because")
     choices = _guess_choices(line, loosely=is_own and (has_options or (intention == "ballot" and is_plain)))
+    wish, reason = line.split_at_because(loosely=True)
+    if reason and not choices:
+        choices = _find_stated_choices(Line(wish, line.fitter))
     if choices and not (line.is_unclear or line.has_odd_number):
-        _, reason = line.split_at_because(loosely=True)
         return offer_ballots(choices, line.ctx, reason)
     is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
@@ -69,6 +71,11 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
     return (
         Reading("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
     )
+
+
+def _find_stated_choices(wish: Line) -> list[tuple[Vote, str]]:
+    """“I vote no” is a choice, whatever the reason after it seems to be about."""
+    return _guess_choices(wish, loosely=False) if wish.votes else []
 
 
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
