@@ -304,3 +304,10 @@ def test_an_emptied_box_of_a_released_form_still_undoes_the_correction(minuted: 
     minuted.office.fills("clerk", "correct", {"meeting": "1", "language": "en", **box})
 
     assert list_recorded(minuted) == ["We meet in Nairobi."]
+
+
+def test_a_translation_without_numbers_withdraws_nothing_unasked(translated: HeldMeeting) -> None:
+    question = submit(translated, "Nos vemos en Kenia.\nTres carretillas\npara el almacén", "es")
+
+    assert question.is_question
+    assert len(list_recorded(translated)) == len(ENGLISH)

@@ -73,7 +73,7 @@ def save_corrections(
         decisions.apply(texts.pop(Part.DECISIONS), is_translation=is_translation)
         _confirm_replacing(ctx, decisions)
         _confirm_restoring(ctx, decisions)
-        _confirm_withdrawing(ctx, decisions.withdrawn, is_emptied=not changes[Part.DECISIONS])
+        _confirm_withdrawing(ctx, decisions.withdrawn)
     done = Corrected(decisions.content)
     for part, text in texts.items():
         done = correct_part(done, part, language, text, is_translation=is_translation)
@@ -148,9 +148,8 @@ def _confirm_restoring(ctx: Context, decisions: DecisionChanges) -> None:
         )
 
 
-def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry], *, is_emptied: bool) -> None:
-    """The writer of a typed text has not seen the decisions, and an emptied box may be meant to undo."""
-    if withdrawn and (is_emptied or ctx.text("text")):
+def _confirm_withdrawing(ctx: Context, withdrawn: Sequence[Entry]) -> None:
+    if withdrawn:
         ctx.confirm(
             ctx.speech.words("Withdraw the decisions that your text leaves out?"),
             *_render_decisions(ctx, withdrawn),
