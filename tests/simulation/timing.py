@@ -128,7 +128,8 @@ class Reader:
         plans = {id(matter): self._plan(matter) for matter in matters}
         while events := [(*due, m) for m in matters if (due := self._find_next(m, plans[id(m)]))]:
             at = min(due for due, _, _ in events)
-            ready = [event for event in events if _can_come(event[2], at)]
+            possible = (matter for matter in matters if _can_come(matter, at))
+            ready = [(*due, m) for m in possible if (due := self._find_next(m, plans[id(m)], at))]
             days = {
                 self._find_day(due)
                 for due, place, matter in ready
@@ -172,8 +173,10 @@ class Reader:
                 kept.append(at)
         return kept
 
-    def _find_next(self, matter: Matter, plan: list[datetime]) -> tuple[datetime, int] | None:
-        """The next time for this prompt, and its place in the plan."""
+    def _find_next(
+        self, matter: Matter, plan: list[datetime], now: datetime = FOREVER
+    ) -> tuple[datetime, int] | None:
+        """The next time for this prompt, and its place in the plan. Nobody knows the answers after `now`."""
         for at in sorted({*plan, *(c for c in matter.changes if plan and c >= plan[0])}):
             place = bisect_right(plan, at) - 1
             if place <= matter.done or _is_covered(matter, plan, place):
@@ -182,7 +185,7 @@ class Reader:
             due = max(at, matter.history[-1] + DAY) if matter.history and not final else at
             is_opening = matter.sort is Sort.BALLOT and place == 0
             sent = self._hold(due, matter, pauses=not is_opening)
-            if (final or sent < plan[place + 1]) and matter.concerns(sent):
+            if (final or sent < plan[place + 1]) and matter.concerns(min(sent, now)):
                 return sent, place
         return None
 
