@@ -129,6 +129,7 @@ def test_a_proposal_names_another_year(stage: Stage) -> None:
     [
         ("because of the cost", "the cost"),
         ("because of course it is late", "of course it is late"),
+        ("parce qu’il pleut", "il pleut"),
         ("because: nobody read it", "nobody read it"),
         ("parce que c'est trop cher", "c'est trop cher"),
     ],
@@ -168,3 +169,10 @@ def test_a_reason_does_not_hide_a_ballot(prepared: Office, line: str, reason: st
     proposal = as_card(prepared.asks("delegate", *split_command(line)).view)
 
     assert ("vote", reason) in [(button.command, *button.args[-1:]) for button in proposal.buttons]
+
+
+def test_the_vote_of_another_organisation_is_not_proposed_as_ones_own(prepared: Office) -> None:
+    prepared.do(lambda tx: tx.organisations.add("Harbour Aid", "ngo", votes=True))
+
+    for line in ("Harbour Aid votes yes because it rains", "Harbour Aid votes yes on 1 because it rains"):
+        assert "Vote Yes" not in prepared.asks("delegate", *split_command(line)).view.title

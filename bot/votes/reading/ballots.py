@@ -75,7 +75,8 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
 
 def _find_stated_choices(wish: Line) -> list[tuple[Vote, str]]:
     """“I vote no” is a choice, whatever the reason after it seems to be about."""
-    return _guess_choices(wish, loosely=False) if wish.votes else []
+    is_ballot = read_ballot(wish) is not None
+    return _guess_choices(wish, loosely=is_ballot) if wish.votes else []
 
 
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
