@@ -38,7 +38,7 @@ def test_every_prompt_of_the_half_year_comes_once_and_to_whom_it_ought(
     kinds = Counter(thing.split()[0] for one in expected for thing in one.things)
     assert len(people) >= 90
     assert kinds["vote"] > 500
-    assert kinds["registration"] > len(people)
+    assert kinds["registration"] >= 200
     assert kinds["any"] > 50
     assert kinds["update"] > 10
     assert all(kinds[notice] for notice in NOTICES)
