@@ -33,6 +33,7 @@ from bot.meetings.commands.minutes_saving import (
     TRANSLATION,
     YES,
     find_limit,
+    is_marked_as_translation,
     is_released_form,
     save_corrections,
 )
@@ -206,7 +207,7 @@ def correct_parts(ctx: Context) -> Reply:
 def _read_emptied_box(ctx: Context, content: Content, part: Part) -> str:
     """It restores the drafted text, unless it deletes the lines of recorded decisions."""
     had_decisions = part is Part.DECISIONS and any(content.read_decisions(_read_language(ctx)))
-    is_translation = ctx.text(TRANSLATION.name) == YES
+    is_translation = is_marked_as_translation(ctx)
     return "" if had_decisions and not (is_translation or is_released_form(ctx, part)) else AS_DRAFTED
 
 

@@ -54,6 +54,11 @@ def find_limit(text: str) -> int:
     return max(LONGEST, len(text) + GROWTH)
 
 
+def is_marked_as_translation(ctx: Context) -> bool:
+    """The mark may come from the question about it, also for a command without this parameter."""
+    return ctx.request.args.by_name.get(TRANSLATION.name) == YES
+
+
 def is_released_form(ctx: Context, part: Part) -> bool:
     """Whether an earlier version has shown the form. It has promised that an emptied box undoes."""
     return f"{part}-was" in ctx.request.args.fields
@@ -65,7 +70,7 @@ def save_corrections(
     if not changes:
         raise Refusal("Nothing has changed since version {number}.", number=minutes.latest.number)
     before = content
-    is_translation = ctx.request.args.by_name.get(TRANSLATION.name) == YES
+    is_translation = is_marked_as_translation(ctx)
     texts = {part: _check_text(text, content.find_drafted(part, language)) for part, text in changes.items()}
     meeting = read_meeting(ctx.tx, minutes.meeting_id)
     decisions = DecisionChanges(ctx.tx, meeting, content, language, ctx.member.id)
