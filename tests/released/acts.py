@@ -50,8 +50,8 @@ def again(person: Person, act: Json | str) -> str:
             return person.presses(act["title"])
         case Mailed() if "link" in act:
             page = person.opens(act["link"])
-            if 'class="answer' not in page.html:  # a group and its report have pages of their own
-                assert re.search("press=%5B%22(show|report)%22", act["link"])
+            if 'class="answer' not in page.html:  # groups, reports and updates have pages of their own
+                assert re.search("press=%5B%22(show|report|read-update)%22", act["link"])
                 return unescape(page.html.partition("<main")[2].partition("</main>")[0])
             if "Nothing is sent yet." not in page.html:
                 return page.answer.text
@@ -138,6 +138,8 @@ def heading(person: Person) -> str:
     match answered(person):
         case {"title": {"text": title}} | {"title": title} | {"blocks": [{"text": {"text": title}}, *_]}:
             return tidy(title)
+        case {"blocks": [first, *_]} if isinstance(person, SlackPerson):
+            return tidy(person.slack.text_of({"blocks": [first]}))
         case card:
             return tidy(text_of({"type": "AdaptiveCard", "body": card["body"][:1]}))
 

@@ -8,9 +8,12 @@ from dataclasses import dataclass, field
 from email.message import EmailMessage
 
 from tests.rigs.waiting import until
-from tests.scenarios.pages import Page
+from tests.scenarios.pages import Form, Page
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import MailHost
+
+_OWN_FORM = re.compile(r"/meetings/\d+/(agenda|desk)")
+"""The addresses of the agenda's editor and the chair's desk."""
 
 
 @dataclass
@@ -32,6 +35,20 @@ class Mailed(WebPerson):
             page = super().opens(path)
         return page
 
+    def says(self, text: str) -> str:
+        """Types a command, or opens an address."""
+        if not text.startswith("/"):
+            return super().says(text)
+        self.opens("/chat")  # signs in again if the session has ended
+        return self.opens(text).whole.text
+
+    def fills(self, **fields: str) -> str:
+        """Fills in the agenda or the chair's desk if the page shows one, otherwise a command's form."""
+        form = next((form for form in self.front.forms if _OWN_FORM.fullmatch(form.action)), None)
+        if form is None:
+            return super().fills(**fields)
+        return self.sends(form, **{_find_input(form, key): text for key, text in fields.items()}).whole.text
+
     def gets(self, pattern: str, act: Callable[[], object]) -> str:
         """Waits for the mail that an action causes, and returns the match of the pattern."""
         seen = len(self.letters.received)
@@ -46,6 +63,14 @@ class Mailed(WebPerson):
         self.pages.append(super()._loaded(path, fields))
         self.sent = fields or self.sent
         return self.front
+
+
+def _find_input(form: Form, key: str) -> str:
+    """The first input that contains exactly this text, or whose name begins with it.
+
+    An empty text area is not among the fields, so `key` is then its name.
+    """
+    return next((name for name, text in form.fields.items() if text == key or name.startswith(key)), key)
 
 
 def words_of(letter: EmailMessage) -> str:

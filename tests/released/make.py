@@ -28,7 +28,7 @@ ours.__path__ = [str(Path(__file__).parent)]  # all other test modules are those
 
 from tests.released import acts, examples, scene  # noqa: E402
 from tests.released.mailed import Mailed  # noqa: E402
-from tests.released.opening import BACKUP, CALENDAR, DATABASE, PACKED, clock, opened, platforms  # noqa: E402
+from tests.released.opening import BACKUP, CALENDAR, DATABASE, MINUTES, PACKED, clock, opened, platforms  # noqa: E402
 from tests.released.play import Player, Stage  # noqa: E402
 from tests.rigs.server import Server  # noqa: E402
 from tests.scenarios import town as towns  # noqa: E402
@@ -93,6 +93,7 @@ def main() -> None:
     with kept() as stage:
         write("links", (followed(stage, link) for link in links))
         (VERSION / "meetings.ics").write_text(stage.people["Rosa"].opens(CALENDAR).html, "utf-8")
+        keep_minutes(stage.people["Rosa"])
 
 
 def answering() -> list[tuple[User, Json]]:
@@ -201,6 +202,14 @@ def keep(town: Town, people: dict[str, Any]) -> None:
         for file in (DATABASE, BACKUP):
             archive.add(folder / file, file)
     shutil.copytree(folder / "data" / "keys", VERSION / "keys")
+
+
+def keep_minutes(reader: Mailed) -> None:
+    """Stores both editions of the published minutes in each language."""
+    folder = VERSION / "minutes"
+    folder.mkdir()
+    for name in ("members.en.md", "members.fr.md", "public.en.md", "public.fr.md"):
+        (folder / name).write_text(reader.opens(f"{MINUTES}/{name}").html, "utf-8")
 
 
 @contextmanager

@@ -30,6 +30,8 @@ DATABASE, BACKUP = "plenary.db", "backup.plenary"
 PACKED = "stored.tar.xz"
 """Both files, which together take no more room than one."""
 CALENDAR = "/calendar/meetings.ics"
+MINUTES = "/notes/1"
+"""The published minutes."""
 
 Serve = Callable[[Path, dict[str, str]], Server]
 """Returns a server for the files in a folder with these settings."""

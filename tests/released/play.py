@@ -6,8 +6,9 @@
 
 Text is typed. Brackets press a button of the newest message with the following words, and braces fill in the
 form in the last answer. After the arrow are parts of the expected answer, separated by |. A dotted arrow
-waits for them. CODE, ITEM and MEETING are the last code, agenda item and next meeting in any answer. Comments
-start with #. Every other line is a time (UTC) at which the script continues.
+waits for them. CODE, ITEM and MEETING are the last code, agenda item and next meeting in any answer. A
+browser opens a text that begins with /, and ¶ is a line break in a form. Comments start with #. Every other
+line is a time (UTC) at which the script continues.
 """
 
 from __future__ import annotations
@@ -92,5 +93,5 @@ class Stage:
             return player.presses(press[1], press[2])
         if act.startswith("{"):
             fields = (field.partition(": ") for field in act.strip("{}").split("; ") if field)
-            return player.fills(**{name: value for name, _, value in fields})
+            return player.fills(**{name: value.replace("¶", "\n") for name, _, value in fields})
         return player.says(act)

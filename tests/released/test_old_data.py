@@ -7,10 +7,13 @@ import json
 from pathlib import Path
 
 from tests.released.mailed import Mailed, words_of
-from tests.released.opening import Opened
+from tests.released.opening import MINUTES, Opened
 from tests.rigs.waiting import until
 from tests.scenarios.town import CHANNEL, TEAM
 from tests.standins.teams import text_of
+
+_PRINTED_UPDATES = frozenset({"c150c18", "5c10c10", "846aba2", "dc8d765"})
+"""The versions that printed updates in the minutes."""
 
 
 def test_everybody_is_still_reached_where_they_were(upgraded: Opened) -> None:
@@ -41,23 +44,40 @@ def test_a_published_note_has_the_hash_it_had(upgraded: Opened, version: Path) -
     known = json.loads((version / "scene.json").read_text("utf-8"))["note"]
 
     assert known in reader.says("note 1")
-    content = reader.opens("/notes/1/2/content.json").html
+    content = reader.opens(f"{MINUTES}/content.json").html
     assert hashlib.sha256(content.encode()).hexdigest() == known
 
 
-def test_only_the_members_edition_of_published_minutes_has_their_updates(upgraded: Opened) -> None:
+def test_published_minutes_read_as_they_did_in_each_edition_and_language(
+    upgraded: Opened, version: Path
+) -> None:
+    """Versions before 271ebfa have not kept these files."""
     reader = upgraded.people["Maeve"]
     assert isinstance(reader, Mailed)
     reader.says("note 1")
 
-    members, public = (reader.opens(f"/notes/1/2/{edition}.en.md").html for edition in ("members", "public"))
+    for file in version.glob("minutes/*.md"):
+        assert reader.opens(f"{MINUTES}/{file.name}").html == file.read_text("utf-8"), file.name
+
+
+def test_only_the_members_edition_of_published_minutes_has_their_updates(
+    upgraded: Opened, version: Path
+) -> None:
+    reader = upgraded.people["Maeve"]
+    assert isinstance(reader, Mailed)
+    reader.says("note 1")
+
+    members, public = (reader.opens(f"{MINUTES}/{edition}.en.md").html for edition in ("members", "public"))
 
     for update in ("Four reefs are drawn", "but a kettle"):
-        assert update in members
+        assert (update in members) == (version.name in _PRINTED_UPDATES)
         assert update not in public
 
 
-def test_a_sealed_vote_is_counted_at_its_close_with_its_key(upgraded: Opened) -> None:
+def test_a_sealed_vote_is_counted_at_its_close_with_its_key(upgraded: Opened, version: Path) -> None:
+    (vote,) = (key.stem.removeprefix("vote-") for key in version.glob("keys/vote-*.key"))
+
     upgraded.stage.plays(
-        "Luc: voter 19 b\nTomas: vote 19 a\n2027-03-07 10:00\nInes: result 19 ⇢ The cook: 3 | The cat: 2"
+        f"Luc: voter {vote} b\nTomas: vote {vote} a\n2027-03-07 10:00\n"
+        f"Ines: result {vote} ⇢ The cook: 3 | The cat: 2"
     )

@@ -3,6 +3,7 @@ community: lanterns
 name: {en: Lantern Alliance, fr: Alliance des lanternes}
 languages: [en, fr]
 zone: Europe/Lisbon
+logo: "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAgAAAAIAQAAAADsdIMmAAAAFUlEQVR4nGN4znCY4TYYHmZoZPgPADTqBn+NcTetAAAAAElFTkSuQmCC"
 organisations:
   keeper: {name: {en: Keepers, fr: Gardiens}}
   port: {name: {en: Port, fr: Port}}
@@ -75,6 +76,7 @@ profiles:
     joined_for: 0 days
   motion: {name: {en: Motion, fr: Motion}, body: plenary, challenge: 5d, certified: yes}
   endorsement: {name: {en: Endorsement, fr: Approbation}, body: plenary, challenge: 5d, certified: yes, endorses: yes}
+  hands: {name: {en: Show of hands, fr: Vote à main levée}, body: plenary, quorum: {of: none}, window: 10 min, shortest: 1 min}
   election:
     name: {en: Election, fr: Élection}
     body: plenary
