@@ -9,6 +9,7 @@ import pytest
 
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import GroupState, GroupStep
+from bot.domain.people.people import Platform
 from bot.groups.call_planning import has_missed_start
 from bot.groups.cards.calls import build_start_key
 from bot.groups.lifecycle import take_step
@@ -19,6 +20,7 @@ from tests.groups.steps import open_form, receive, save_form
 from tests.rigs.office import WORDS, as_card, find_group, read_untouched
 from tests.rigs.outgoing import deliver
 from tests.rigs.reading import lines, reads
+from tests.rigs.recorder import Recorder
 from tests.rigs.timely import Timely
 
 pytestmark = pytest.mark.usefixtures("training")
@@ -219,6 +221,30 @@ def test_a_lead_changes_one_call_and_then_the_rest_with_one_message(timely: Time
     (change,) = hear(timely)
     assert change.startswith("Changed: Training calls every other Friday, 10:00")
     assert "Before: every other Thursday, 15:00\nThe link to join is new." in change
+
+
+def test_a_call_keeps_its_own_link_when_its_series_moves(timely: Timely) -> None:
+    plan(timely)
+    timely.does("ana", f"move call 2 {LINK}2")
+
+    timely.does("ana", "move calls 1 16:00")
+
+    assert list_times(timely).startswith("09-17 16:00, 10-01 16:00")
+    assert [call.link for call in list_coming(timely)] == [LINK, f"{LINK}2", LINK, LINK]
+
+
+def test_the_message_about_a_changed_series_drops_times_that_no_longer_hold(timely: Timely) -> None:
+    platform = Recorder(lambda: timely.now)
+    timely.connect({(Platform.WEB, "web"): platform}, lambda: timely.now.timestamp())  # noqa: PLW0108 - the time changes
+
+    for line in (PLAN, "move calls 1 16:00", "move calls 1 17:00"):
+        timely.does("ana", line)
+        timely.later(minutes=11)
+        timely.ticks()
+
+    _, earlier, latest = (platform.edited.get(one.mark, one) for one in platform.sent if one.user == "ben")
+    assert "16:00" not in earlier.text
+    assert latest.card.title == "Changed: Training calls every other Thursday, 17:00"
 
 
 @pytest.mark.parametrize("command", ["move call", "move calls"])

@@ -154,6 +154,17 @@ def test_people_who_have_replied_hear_of_later_replies_unless_they_are_in_the_th
     assert len(chat.list_private("ben")) == 1
 
 
+@pytest.mark.parametrize(("name", "line"), [("eva", "unsay 1"), ("ana", "hide 1 Private.")])
+def test_somebody_whose_reply_is_gone_does_not_hear_of_later_ones(chat: Chat, name: str, line: str) -> None:
+    chat.replies("eva", "I can review it.")
+    chat.does(name, line)
+
+    chat.replies("dan", "I will review it.")
+    chat.waits(minutes=11)
+
+    assert [len(chat.list_private(reader)) for reader in ("ben", "eva")] == [1, 0]
+
+
 @pytest.mark.parametrize(
     ("words", "is_quoting"),
     [("Thank you, I will send it on Monday.", False), ("Thanks a lot!", True), ("When?", True)],

@@ -490,3 +490,15 @@ def test_the_minutes_name_the_organisation_of_somebody_who_has_only_an_address(m
     text = read(minuted.edition())
     assert "b@example.org" not in text
     assert "Beni Aid" in text
+
+
+def test_a_new_draft_still_hides_somebodys_former_name_from_the_public(held: HeldMeeting) -> None:
+    held.office.member("Fay Byrne")
+    held.says("chair", "decide 1 “We thank Fay Byrne.”")
+    held.says("clerk", "note 1 draft")
+    assert "Fay Okoro" in held.office.does("Fay Byrne", "name Fay Okoro")
+
+    held.says("clerk", "note 1 draft")
+
+    assert "We thank Fay Byrne." in read(held.edition())
+    assert "We thank [name]." in read(held.edition(Edition.PUBLIC))

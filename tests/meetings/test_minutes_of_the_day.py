@@ -80,6 +80,21 @@ def test_the_minutes_count_the_people_of_that_day(tmp_path: Path) -> None:
         assert "1 of 3 " in read_answer(club, "read-minutes 1")
 
 
+def test_somebody_who_joins_just_after_the_meeting_was_ended_is_not_counted(tmp_path: Path) -> None:
+    with Club(tmp_path) as club:
+        club.member("clerk", "secretary")
+        club.member("ana")
+        club.do(lambda tx: tx.meetings.add("Spring", tx.now + HOUR, tx.now + 3 * HOUR, "UTC", "key"))
+        club.now += 2 * HOUR
+        club.says("clerk", "attendance 1 ana online")
+        assert "The meeting has ended" in club.confirms("clerk", "end-meeting 1")
+        club.now += HOUR / 4
+        club.member("ben")
+        club.says("clerk", "note 1 draft")
+
+        assert "1 of 2 " in read_answer(club, "read-minutes 1")
+
+
 @pytest.mark.parametrize("marked", ["Alba Aid in", "Dede Aid absent"])
 def test_a_voter_is_there_in_the_roll_call_as_in_the_minutes(office: Office, marked: str) -> None:
     held = HeldMeeting(office)

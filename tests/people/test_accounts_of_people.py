@@ -12,6 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
 from tests.rigs.club import Club
 from tests.rigs.finding import code_in
+from tests.rigs.reading import reads
 
 
 @pytest.fixture
@@ -44,6 +45,19 @@ def test_two_members_who_link_their_accounts_are_one(club: Club) -> None:
     ana = link(club)
 
     assert (find_member(club, "U1").id, count_members(club)) == (ana.id, 1)
+
+
+def test_somebody_who_has_signed_up_with_both_accounts_comes_once_after_linking_them(club: Club) -> None:
+    club.member("ana", "secretary")
+    club.says("ana", "meeting new Spring date 2026-10-01 18:00")
+    club.says("ana", "attend 1 in")
+    club.writes("U1", "attend 1 in", name="Ana Reyes")
+    assert "signed up: 2" in reads(club, "ana", "meeting 1 everything")
+
+    club.writes("U1", f"link {code_in(club.says('ana', 'link'))} yes")
+    club.confirms("ana", "link pending")
+
+    assert "signed up: 1" in reads(club, "ana", "meeting 1 everything")
 
 
 def test_an_unlinked_account_is_no_second_member(club: Club) -> None:

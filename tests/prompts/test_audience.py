@@ -255,6 +255,16 @@ def test_the_previews_count_exactly_those_who_get_the_message(inviting: Inviting
     assert {one.member.id for one in forecast if one.about == "briefing"} == expected
 
 
+def test_the_previews_count_somebody_who_is_back_on_the_day_of_a_reminder(coming: Coming) -> None:
+    coming.does("ben", "away until 2026-10-22")
+
+    sendings = coming.do(lambda tx: list_sendings(tx, tx.meetings.upcoming()[0]))
+
+    ben = find_id(coming, "ben")
+    asked = {f"{one.first:%m-%d}": ben in one.readers for one in sendings if one.kind == "registration"}
+    assert asked == {"10-20": False, "10-25": True}
+
+
 def test_somebody_who_votes_before_being_asked_hears_the_result(office: Office) -> None:
     room = Room(office)
     room.office.add_voting_lead("eva")

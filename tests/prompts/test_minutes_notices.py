@@ -43,3 +43,18 @@ def test_the_notice_of_a_correction_stops_asking_when_the_minutes_are_agreed(dec
     edited = decided.platform.edited[notice.mark]
     assert "Agreed: nobody objects." in edited.text
     assert "Object" not in [button.label for button in edited.buttons]
+
+
+def test_delegates_and_participants_get_the_minutes_although_they_are_in_the_channel(coming: Coming) -> None:
+    coming.platform.channels["general"] = ["ana", "al", "ben", "bo"]
+    coming.now = BEGINS + DAY
+    coming.says("clerk", "note 1 draft")
+    coming.confirms("clerk", "note 1 circulate")
+    coming.outage(days=12)
+    coming.ticks()
+
+    coming.confirms("clerk", "note 1 publish")
+    sent = coming.later(hours=1)
+
+    readers = {one.user for one in sent if "minutes" in one.card.title.lower()}
+    assert readers == {"general", "clerk", "ana", "al", "ben"}
