@@ -26,6 +26,19 @@ def test_a_healthy_community_has_no_problem(office: Office) -> None:
     assert found(office) == {}
 
 
+def test_a_reminder_is_late_from_the_time_at_which_it_was_planned(office: Office) -> None:
+    """A new member gets the reminder that the others got weeks ago."""
+    due = office.now - timedelta(weeks=3)
+    prompt = Prompt("k", "registration", 1, due, office.now, member_id=office.member("Ann").id)
+    office.do(lambda tx: tx.deliveries.plan([prompt]))
+
+    assert found(office) == {}
+    assert office.do(lambda tx: tx.backlog.prompt) == office.now
+
+    office.now += 2 * LATE
+    assert [*found(office)] == ["late anybody"]
+
+
 def test_what_cannot_be_delivered_is_told_with_its_reason(office: Office) -> None:
     office.member("Ann")
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
+from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, case, text
 
 from bot.domain.meetings.routine import Routine
 from store.schema.types import Choice, Flag, Id, instant, instant_if_any, number, partial_index, table, words
@@ -63,6 +63,7 @@ deliveries = table(
     Column("tenant", Text),
     Column("urgency", Integer),
     instant_if_any("next_at"),
+    instant_if_any("planned_at"),
     UniqueConstraint("key"),
     Index(None, "sent_to", "sent_at"),
     Index(None, "kind", "subject_id"),
@@ -74,6 +75,11 @@ deliveries = table(
 When a prompt is due, it gets a connection (platform and tenant) and an urgency. It is sent at `next_at` or
 later; that time moves if a platform has problems, while `due_at` stays.
 """
+
+WAITING_SINCE = case(
+    (deliveries.c.planned_at > deliveries.c.due_at, deliveries.c.planned_at), else_=deliveries.c.due_at
+)
+"""A reminder can be due long before it is planned, for example for somebody who has just joined."""
 
 # If the state is a parameter, SQLite plans a query again at every run to see whether these indexes apply.
 NEW = text("state = 'new'")

@@ -82,7 +82,7 @@ def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> N
     database.run(lambda tx: tx.senders.mark_failed(HERE, "status 503"))
 
     queue = next(q for q in database.read(lambda tx: tx.senders.queues()) if q.connection)
-    assert queue == Queue(HERE, 2, START - MINUTE, START, "status 503", START)
+    assert queue == Queue(HERE, 2, START, START, "status 503", START)
 
     database.run(lambda tx: tx.senders.mark_working(HERE))
     queue = next(q for q in database.read(lambda tx: tx.senders.queues()) if q.connection)

@@ -1,0 +1,15 @@
+"""Adds the time at which a prompt was planned."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0054"
+down_revision = "0053"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("deliveries", sa.Column("planned_at", big, nullable=True))
