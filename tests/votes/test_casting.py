@@ -38,6 +38,23 @@ def test_a_late_ballot_is_refused(office: Office, late: timedelta) -> None:
     assert [ballot.choice for ballot in office.do(lambda tx: tx.ballots.current_ballots(number))] == ["yes"]
 
 
+@pytest.mark.parametrize("line", ["reason {}", "reason {} We have the trucks.", "fill {}", "vote {} no"])
+def test_after_the_close_nobody_reads_that_their_counted_vote_does_not_count(
+    office: Office, line: str
+) -> None:
+    office.delegate("delegate")
+    number = open_home_vote(office)
+    office.says("delegate", f"vote {number} yes")
+    office.now += scene.DAY
+    office.fire()
+
+    answer = office.says("delegate", line.format(number))
+
+    assert "Too late" in answer
+    assert "Your vote arrived" not in answer
+    assert ("Your earlier vote stays" in answer) == ("does not count" in answer) == line.startswith("vote")
+
+
 def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
     office.delegate("delegate")
     number = open_home_vote(office)

@@ -67,7 +67,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
         return None
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     if acting and ctx.text("vote"):
-        refuse_not_open(vote, ctx.now, has_ballot=not ctx.request.is_link)
+        refuse_not_open(vote, ctx.now)
     return acting if vote.state is VoteState.OPEN else None
 
 
