@@ -39,6 +39,23 @@ def test_a_reminder_is_late_from_the_time_at_which_it_was_planned(office: Office
     assert [*found(office)] == ["late anybody"]
 
 
+def test_old_messages_that_are_sent_again_after_a_restore_are_not_late(office: Office) -> None:
+    def post(tx: Transaction) -> None:
+        key = ConversationKey(Platform.WEB, "web", "Ann", personal=True)
+        tx.accounts.meet(IdentityKey(Platform.WEB, "web", "Ann"), key, Hints(zone="UTC", reference="there"))
+        tx.slots.show("vote:1", expect(tx.conversations.get(key)).id)
+        (slot,) = tx.slots.claim((Platform.WEB, "web"), 9, timedelta(minutes=1))
+        tx.slots.mark_sent(slot, "1", tx.now)
+
+    office.member("Ann")
+    office.do(post)
+    office.now += timedelta(weeks=3)
+
+    office.do(lambda tx: tx.slots.repeat_all())
+
+    assert found(office) == {}
+
+
 def test_what_cannot_be_delivered_is_told_with_its_reason(office: Office) -> None:
     office.member("Ann")
 
