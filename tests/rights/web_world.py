@@ -197,7 +197,7 @@ class WebWorld:
         self.places["session"] = str(self.office.do(lambda tx: tx.sessions.of_meeting(meeting)[0].id))
 
     def _work_in_group(self) -> None:
-        self._post("update", "group-member", f"update training {contents.UPDATE}")
+        self._post("update", "group-member", f"update training #1 {contents.UPDATE}")
         hidden = self._post("hidden_update", "group-member", f"update training {contents.HIDDEN_UPDATE}")
         self._say("lead", f"hide update {hidden} It names a person.")
         self._post("report", "secretary", f"report procurement needs help: {contents.REPORT}")

@@ -259,7 +259,7 @@ def adopt(ctx: Context) -> Reply:
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.speech),
         ctx.speech.text("It is in force from now on. Its members get a message."),
-        *cards.render_version(ctx.tx, group, mandate, ctx.speech, ctx.url),
+        *cards.render_version(ctx.tx, group, mandate, ctx.speech, ctx.url, ()),
         ctx.button("Show the mandate", "mandate", group.slug),
     )
 
