@@ -4,7 +4,7 @@ INSTALL := requirements/install .venv
 PORT ?= 3978
 UV ?= $(BIN)/uv
 
-.PHONY: install demo test test-all lab release simulate faults lint bench mutate texts lock
+.PHONY: install demo test test-all lab release crowd simulate faults lint bench mutate texts lock
 
 # .venv/bin/plenary
 install: .venv/.runtime
@@ -37,6 +37,11 @@ lab: .venv/.development
 # Keeps the data, buttons and words of a released version for the tests, in some minutes: make release COMMIT=1a2b3c4
 release: .venv/.development
 	$(BIN)/python -m tests.released.add $(COMMIT)
+
+# A simulated crowd lives half a year in each run, and laws find the faults (tests/crowd/README.md): make crowd SEED=1 RUNS=20
+crowd: RUNS = 20
+crowd: .venv/.development
+	PYTHONDONTWRITEBYTECODE= $(BIN)/python -m tests.crowd --seed $(SEED) --runs $(RUNS) $(ARGS)
 
 # Every prompt of half a year, compared with a second calculation: 20 minutes.
 simulate: .venv/.development

@@ -1,0 +1,121 @@
+"""The first day of a community, as docs/first-week.md tells it, and the people who come later."""
+
+from __future__ import annotations
+
+from adapters import community
+from adapters.program.setup_community import NewCommunity
+from bot.domain.people.people import Platform
+from bot.people.start_codes import issue_start_code
+from tests.crowd import editing
+from tests.crowd.crowd import Act, Crowd
+from tests.crowd.dice import Dice
+from tests.crowd.moves import sign_in
+from tests.crowd.screens import CHANNELS, Person
+from tests.crowd.sitting import Sitting
+from tests.crowd.writing import ZONES
+
+NAMES = (
+    "Sol Quintero", "Ana Reyes", "Bruno Okafor", "Chloé Vasseur", "Dev Raghavan", "Elif Demirci",
+    "Farid Haddad", "Greta Lindqvist", "Hugo Tanaka", "Inès Moussa", "Jon Bergström", "Kim Achebe",
+    "Lena Kowalski", "Mateo Ibarra", "Nora Fitzgerald", "Omar Zahedi", "Priya Nambiar", "Rosa Whitlock",
+    "Sami Virtanen", "Tara Oyelaran", "Uma Castellano", "Viktor Dragomir", "Wen Takeuchi", "Yara Mansouri",
+)  # fmt: skip
+FOUNDERS = 12
+ORGANISATIONS = {
+    "Blue Ridge Relief": "ngo",
+    "Harbour Aid": "ngo",
+    "Ministry of Roads": "governmental",
+    "Niger Solidarité": "ngo",
+    "Open Hands": "ngo",
+    "World Freight Agency": "un",
+    "River Clinics": "ngo",
+}
+PLATFORMS = ("slack", "slack", "teams", "slack", "mail", "teams")
+
+
+def add_person(crowd: Crowd, dice: Dice, tenant: str = "") -> Person:
+    """The next of `NAMES`. Plenary does not know them yet."""
+    number = len(crowd.people)
+    platform = "slack" if tenant else PLATFORMS[number % len(PLATFORMS)]
+    person = Person(NAMES[number], platform, [*ORGANISATIONS][number % len(ORGANISATIONS)], tenant=tenant)
+    if number > 2:
+        person.language = dice.choice(("en", "en", "en", "fr", "es"))
+        person.zone = dice.choice(ZONES)
+        person.only_channel = number % 4 == 1 and platform != "mail"
+    crowd.people.append(person)
+    if platform != "mail":
+        crowd.chat.add(person)
+        for channel in CHANNELS:
+            if channel == CHANNELS[0] or number < 3 or dice.random() < 0.5:
+                crowd.chat.enter(person, channel)
+    return person
+
+
+def _say(sitting: Sitting, line: str, channel: str = "") -> Act:
+    """Types a command that must work."""
+    act = sitting.agree(sitting.type(line, channel or (CHANNELS[0] if sitting.person.only_channel else "")))
+    assert not act.is_refused, f"{sitting.person.name}: {line}\n{act.screen.text}"
+    return act
+
+
+def found(crowd: Crowd, dice: Dice, *, is_club: bool) -> None:
+    sittings = [Sitting(crowd, add_person(crowd, dice), dice) for _ in range(FOUNDERS)]
+    secretary, deputy, in_teams, *_ = sittings
+    groups = _start_club(secretary) if is_club else _start_cluster(secretary)
+    in_teams.type("")
+    _say(secretary, f"admit {in_teams.person.tenant}")
+    _load_people(secretary, is_club=is_club)
+    for sitting in sittings[1:]:
+        if sitting.person.platform == "mail":
+            sign_in(sitting)
+        _say(sitting, "home")
+    _say(secretary, f"office {deputy.person.mail} as chair")
+    _say(secretary, f"office {sittings[3].person.mail} as secretary")
+    for group, channel, lead in zip(groups, CHANNELS[1:], (deputy, in_teams), strict=True):
+        if is_club:
+            _say(secretary, f"new group {group.title()} with {lead.person.mail}")
+        else:
+            _say(secretary, f"role {group} {lead.person.mail} as lead")
+        for sitting in sittings:
+            if dice.random() < 0.65 and sitting is not lead:
+                _say(sitting, f"join {group}")
+        _say(secretary, f"follow {group}", channel)
+    _say(in_teams, f"follow {groups[1]}", CHANNELS[2])
+    _say(secretary, f"follow {crowd.world.read(lambda tx: tx.groups.plenary.slug)}", CHANNELS[0])
+
+
+def _start_club(secretary: Sitting) -> tuple[str, str]:
+    world, person = secretary.crowd.world, secretary.person
+    source = NewCommunity("Riverside Makers", "people", "monthly", "Europe/Dublin").write(world.now.date())
+    world.start(editing.vary(source, secretary.dice, world.now))
+    code = world.do(lambda tx: issue_start_code(tx, [(Platform.SLACK, person.tenant)]))
+    _say(secretary, f"start {code}")
+    return "woodwork", "garden"
+
+
+def _start_cluster(secretary: Sitting) -> tuple[str, str]:
+    world, person = secretary.crowd.world, secretary.person
+    source = editing.vary(community.find("logistics")[0], secretary.dice, world.now)
+    world.start(source, f"slack:{person.tenant}/{person.user}")
+    return "training", "procurement"
+
+
+def _load_people(secretary: Sitting, *, is_club: bool) -> None:
+    people = secretary.crowd.people
+    if is_club:
+        rows = ["name,mail", *(f"{one.name},{one.mail}" for one in people if one.platform == "mail")]
+    else:
+        rows = ["name,class,delegate,mail"]
+        rows += [
+            f"{one.organisation},{ORGANISATIONS[one.organisation]},{one.name},{one.mail}" for one in people
+        ]
+        del rows[len(ORGANISATIONS) + 1 :]
+    act = secretary.type("load")
+    (box,) = (form := act.screen.offers[0]).boxes
+    act = secretary.take(act, form, {box.name: "\n".join(rows)})
+    act = secretary.take(act, act.screen.offers[0])
+    assert act.facts, act.screen.text
+    for person in [] if is_club else people[len(ORGANISATIONS) :]:
+        _say(secretary, f"invite “{person.organisation}” {person.name} {person.mail}")
+    _say(secretary, "invitations")
+    secretary.crowd.world.rest()

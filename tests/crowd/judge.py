@@ -1,0 +1,122 @@
+"""Checks the laws during a run, and keeps the first breach of each name."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import timedelta
+from random import Random
+from typing import TypeVar
+
+from bot.domain.people.people import Platform
+from bot.ports import Address
+from tests.crowd import laws
+from tests.crowd.crowd import Act, Crowd
+from tests.crowd.ledger import Ledger
+from tests.crowd.screens import Person
+from tests.crowd.world import Message
+
+T = TypeVar("T")
+SAMPLE = 6
+
+
+@dataclass(frozen=True)
+class Breach:
+    law: int
+    name: str
+    evidence: str = field(compare=False)
+    move: int = field(compare=False)
+
+    def __str__(self) -> str:
+        return f"law {self.law}: {self.name}"
+
+
+class Judge:
+    """With `only`, it looks for that one breach."""
+
+    def __init__(self, crowd: Crowd, breaches: list[Breach], only: Breach | None) -> None:
+        self.crowd = crowd
+        self.world = crowd.world
+        self.ledger = Ledger(crowd)
+        self.move = 0
+        self._breaches = breaches
+        self._only = only
+        self._is_thorough = False
+        self._messages_seen = 0
+        self._file = ""
+
+    def report(self, law: int, name: str, evidence: str) -> None:
+        breach = Breach(law, name, evidence, self.move)
+        if breach not in self._breaches and self._only in (None, breach):
+            self._breaches.append(breach)
+
+    def _check(self, checks: Mapping, *about: object) -> None:
+        for check, law in checks.items():
+            if self._only is None or self._only.law == law:
+                for name, evidence in check(self, *about):
+                    self.report(law, name, evidence)
+
+    def check_act(self, act: Act) -> None:
+        self.ledger.note_act(act)
+        self._check(laws.ON_ACT, act)
+
+    def check_messages(self) -> None:
+        """Checks the messages that are new."""
+        self.world.collect_changes()
+        self.ledger.note_changes()
+        new = [*self.world.messages.values()][self._messages_seen :]
+        self._messages_seen += len(new)
+        for message in new:
+            self._check(laws.ON_MESSAGE, message)
+
+    def check_move(self) -> None:
+        self._check(laws.ON_MOVE)
+
+    def check_pause(self) -> None:
+        """Checks when Plenary has planned what follows from a burst of moves, and has sent nothing yet."""
+        self.world.fire()
+        self._check(laws.AT_PAUSE)
+
+    def check_rest(self, *, is_last: bool = False) -> None:
+        """Checks now and then. The last check of a run looks at more."""
+        self._is_thorough = is_last
+        if (is_last or self.move % 3 == 0) and not self.world.has_work():
+            self._check(laws.AT_REST)
+
+    # What the laws use
+
+    def sample(self, things: Sequence[T], most: int = SAMPLE) -> Sequence[T]:
+        """Some of the latest, and some of all."""
+        if self._is_thorough:
+            most = len(things) if self._only else 10 * most
+        if len(things) <= 2 * most:
+            return things
+        dice = Random(self.move)
+        return [*dice.sample(things[-10 * most :], most), *dice.sample(things, most)]
+
+    def list_editable(self) -> list[Message]:
+        """The messages in chats, without those to closed accounts."""
+        in_chats = (
+            one for one in self.world.messages.values() if one.address.connection[0] is not Platform.WEB
+        )
+        gone = {person.user for person in self.crowd.people if person.is_gone}
+        return [one for one in in_chats if not (one.address.person and one.address.person.user in gone)]
+
+    def list_sent_to(self, address: Address) -> list[Message]:
+        recent = (one for one in self.world.messages.values() if self.world.now - one.at < timedelta(days=1))
+        return [
+            one
+            for one in recent
+            if (one.address.conversation, one.address.person) == (address.conversation, address.person)
+        ]
+
+    def find_reader(self, message: Message) -> Person | None:
+        """None for a channel."""
+        address = message.address
+        key = address.conversation.id if message.is_mail or not address.person else address.person.user
+        return next((person for person in self.crowd.people if key in (person.user, person.mail)), None)
+
+    def notice_new_file(self) -> bool:
+        """Whether the community file was edited since the last call."""
+        before, self._file = self._file, self.world.file.read_text("utf-8")
+        return before not in ("", self._file)

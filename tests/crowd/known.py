@@ -1,0 +1,53 @@
+"""The breaches that do not fail a run. Each entry is a pattern for their names, in which * is anything."""
+
+from __future__ import annotations
+
+from fnmatch import fnmatchcase
+
+from tests.crowd.judge import Breach
+
+EXCEPTIONS = {
+    "law 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
+    "law 7: reply to a removed update: /my-data*": "People can download all that they have written.",
+    "law 9: despite “fewer”: briefing": "It prepares a meeting at which its reader is expected.",
+    "law 9: despite “fewer”: eve": "Its reader has signed up.",
+    "law 9: despite “fewer”: session": "Its reader has signed up, and needs the link.",
+    "law 9: despite “fewer”: call-over": "It asks a lead what came of the call.",
+}
+"""What is meant to be so, with the reason."""
+
+_BY_ISSUE = {
+    66: (
+        "law 7: closed account: *",
+        "law 8: an observer or guest votes",
+        "law 8: subject of an invitation",
+        "law 9: voter not asked: *teams, only in a channel",
+    ),
+    67: (
+        "law 2: outdated: *",
+        "law 7: reply to a removed update: *",
+        "law 9: despite “fewer”: call",
+    ),
+    68: (
+        "law 4: form refused: *",
+        "law 4: line refused: *",
+        "law 4: line cut: *",
+        "law 4: line lost: *",
+        "law 6: a question acts: *",
+    ),
+    69: ("law 10: other meetings",),
+    70: (
+        "law 3: old button of *: item-step",
+        "law 5: * lost: correct-pa*",
+        "law 6: a title acts: item-step",
+        "law 7: notes that were not sent round: *",
+        "law 7: struck from the minutes: *",
+    ),
+}
+KNOWN = {pattern: issue for issue, patterns in _BY_ISSUE.items() for pattern in patterns}
+"""Faults whose design an open issue removes, with that issue. This list may only shrink."""
+
+
+def find_entry(breach: Breach) -> str:
+    """The pattern that lists a breach; empty if it is new."""
+    return next((pattern for pattern in (*EXCEPTIONS, *KNOWN) if fnmatchcase(str(breach), pattern)), "")

@@ -1,0 +1,251 @@
+"""What must always hold. A check names no command, and yields the name and the evidence of each breach.
+
+`ON_ACT` are checked after everything that somebody does, `ON_MESSAGE` for each message that Plenary sends,
+`ON_MOVE` after each sitting or event, and `AT_REST` when Plenary has had time to send everything.
+"""
+
+from __future__ import annotations
+
+import difflib
+import logging
+from collections import Counter
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from bot.domain.prompts.prompts import ASKED
+from bot.prompts.kinds import KINDS
+from bot.service.diagnosis import find_problems
+from tests.crowd import auditor, witnesses
+from tests.crowd.crowd import Act, list_facts
+from tests.crowd.dice import blur
+from tests.crowd.screens import read_view
+from tests.crowd.world import Message
+from tests.crowd.writing import find_places
+
+if TYPE_CHECKING:
+    from tests.crowd.judge import Judge
+
+Found = Iterator[tuple[str, str]]
+ON_ACT: dict[Callable[[Judge, Act], Found], int] = {}
+ON_MESSAGE: dict[Callable[[Judge, Message], Found], int] = {}
+ON_MOVE: dict[Callable[[Judge], Found], int] = {}
+AT_PAUSE: dict[Callable[[Judge], Found], int] = {}
+AT_REST: dict[Callable[[Judge], Found], int] = {}
+
+
+def law(number: int, when: dict) -> Callable:
+    def register(check: Callable[..., Found]) -> Callable[..., Found]:
+        when[check] = number
+        return check
+
+    return register
+
+
+def _compare(old: str, new: str) -> str:
+    return "\n".join(line for line in difflib.ndiff(old.splitlines(), new.splitlines()) if line[0] in "+-")
+
+
+def _name_tables(act: Act) -> str:
+    return f"It has changed: {', '.join(sorted({change.table for change in act.facts}))}."
+
+
+@law(1, ON_MOVE)
+def nothing_logs_an_error(judge: Judge) -> Found:
+    while judge.world.errors.records:
+        record = judge.world.errors.records.pop()
+        cause = repr(record.exc_info[1])[:60] if record.exc_info else getattr(record, "error", "")
+        yield blur(f"{record.getMessage()}: {cause}"), logging.Formatter().format(record)
+    for complaint in judge.crowd.chat.take_complaints():
+        yield blur(f"the platform complains: {complaint[:60]}"), complaint
+
+
+@law(1, ON_ACT)
+def a_refusal_changes_nothing(_: Judge, act: Act) -> Found:
+    if act.screen.status >= 500:
+        yield f"status {act.screen.status}: {act.command}", act.screen.text
+    if any(one.reply.refused and list_facts(one.changes) for one in act.exchanges):
+        yield f"refused with a change: {act.command}", _name_tables(act)
+
+
+@law(2, AT_REST)
+def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
+    for message in judge.sample(judge.list_editable()):
+        card = witnesses.draw_again(judge.world, message)
+        if card and (shown := read_view(message.card)) != read_view(card):
+            yield (
+                f"outdated: {witnesses.name_kind(judge.world, message)}",
+                f"{message.card.title}\n{_compare(shown, read_view(card))}",
+            )
+
+
+@law(3, ON_ACT)
+def what_is_offered_to_one_reader_works(_: Judge, act: Act) -> Found:
+    is_own = act.is_fresh and not act.source.is_shared
+    if is_own and act.is_refused and not act.offer.boxes:
+        yield f"offered by {act.cause.place}, then refused: {act.command}", act.screen.text[:300]
+
+
+@law(3, ON_ACT)
+def an_old_button_does_what_it_says_or_nothing(judge: Judge, act: Act) -> Found:
+    """If its card now has the same label for something else, the old button no longer does what it says."""
+    if act.offer and not act.is_fresh and act.facts and act.cause.exchanges and not act.cause.facts:
+        then = act.cause.exchanges[-1]
+        now = judge.world.ask_again(then.request).view
+        alike = [one for one in getattr(now, "buttons", ()) if one.label == act.offer.label]
+        if now.title == then.reply.view.title and [one.args != act.offer.args for one in alike] == [True]:
+            yield (
+                f"old button of {act.cause.command}: {act.command}",
+                f"It sends {act.offer.args}, now {alike[0].args}.",
+            )
+
+
+@law(4, ON_ACT)
+def every_word_is_stored_or_shown_back(_: Judge, act: Act) -> Found:
+    replies = [one.reply for one in act.exchanges]
+    kept = find_places(
+        *(one.new for one in act.changes if one.table != "requests"),
+        act.screen.text,
+        act.screen.offers,
+        *replies,
+    )
+    if act.exchanges and (lost := act.places - kept):
+        how = "refused" if act.is_refused else "cut" if lost < act.places else "lost"
+        yield (
+            f"{'form' if act.offer else 'line'} {how}: {act.command}",
+            f"Lost: {sorted(lost)}\n{act.screen.text[:300]}",
+        )
+
+
+@law(5, ON_ACT)
+def an_edit_changes_only_what_was_edited(_: Judge, act: Act) -> Found:
+    """A form that does not show the new word afterwards has made a new thing, and was no edit."""
+    if act.edit is None or not act.edit.places <= find_places(act.screen.text, act.screen.offers):
+        return
+    before, after = act.edit.source, act.screen
+    if (
+        lost := find_places(before.text, before.offers)
+        - act.edit.struck
+        - find_places(after.text, after.offers)
+    ):
+        yield f"words lost: {act.edit.command}", f"Lost: {sorted(lost)}"
+    elif plain := find_places(before.bold) - act.edit.struck - find_places(after.bold):
+        yield f"shape lost: {act.edit.command}", f"No longer bold: {sorted(plain)}"
+    untouched = [box for box in act.edit.offer.boxes if box.name not in act.edit.touched and box.value]
+    again = [offer for offer in after.offers if offer.boxes and offer.label == act.edit.offer.label]
+    now = {box.name: box.value for box in again[0].boxes} if len(again) == 1 else {}
+    if changed := [(box, now[box.name]) for box in untouched if now.get(box.name, box.value) != box.value]:
+        yield f"another input changed: {act.edit.command}", str(changed)
+
+
+@law(6, ON_ACT)
+def looking_changes_nothing_and_neither_does_a_question(judge: Judge, act: Act) -> Found:
+    if not act.facts:
+        return
+    if act.verb in ("opens", "follows", "reads"):
+        yield f"a link acts: {act.command}", _name_tables(act)
+    elif act.is_question:
+        yield f"acts while it asks: {act.command}", _name_tables(act)
+    elif act.verb == "writes" and act.what.endswith("?") and not any(mark in act.what for mark in ":“"):
+        yield f"a question acts: {act.command}", _name_tables(act)
+    elif act.offer and not act.touched and witnesses.is_title(judge.world, act.offer.label):
+        yield f"a title acts: {act.command}", _name_tables(act)
+
+
+@law(7, ON_ACT)
+def nobody_reads_without_the_right(judge: Judge, act: Act) -> Found:
+    """Messages have their own checks, because Plenary cannot edit a mail."""
+    boxes = (box.value for offer in act.screen.offers for box in offer.boxes)
+    text = "" if act.verb == "reads" else "\n".join((act.screen.text, *boxes))
+    for word, reason in judge.ledger.list_forbidden(text, act.person):
+        if word not in f"{act.what} {act.touched} {act.offer}":
+            yield f"{reason}: {act.place}", witnesses.quote(text, word)
+
+
+@law(7, ON_MESSAGE)
+def no_message_shows_what_its_reader_must_not_read(judge: Judge, message: Message) -> Found:
+    for word, reason in judge.ledger.list_forbidden(message.text, judge.find_reader(message)):
+        kind = witnesses.name_kind(judge.world, message)
+        yield f"{reason}: message {kind}", witnesses.quote(message.text, word)
+
+
+@law(7, AT_REST)
+def what_is_gone_leaves_every_message(judge: Judge) -> Found:
+    for message in judge.list_editable():
+        for word, reason in judge.ledger.list_gone(message.text, judge.find_reader(message)):
+            kind = witnesses.name_kind(judge.world, message)
+            yield f"{reason}: old message {kind}", witnesses.quote(message.text, word)
+
+
+@law(8, AT_REST)
+def a_fact_is_the_same_everywhere(judge: Judge) -> Found:
+    for ask in judge.sample(auditor.list_questions(judge.crowd), most=1):
+        fact, answers = ask()
+        for place, answer in answers.items():
+            if answer != answers["the store"]:
+                yield f"{blur(fact)} differs: {place}", f"{fact}: {answers}"
+
+
+@law(8, ON_ACT)
+def only_those_who_are_shown_as_voters_vote(judge: Judge, act: Act) -> Found:
+    for ballot in (one.new for one in act.facts if one.table == "ballots" and one.new.get("identity_id")):
+        roles = witnesses.list_roles(judge.world, ballot["vote_id"], ballot["member_id"])
+        if roles & {"observer", "guest"}:
+            yield "an observer or guest votes", f"Their roles in the group: {sorted(roles)}"
+
+
+@law(8, ON_MESSAGE)
+def a_calendar_gets_the_title_of_its_event(judge: Judge, message: Message) -> Found:
+    """Outlook names an appointment after the subject of its mail."""
+    invitation = message.address.envelope.invitation
+    if invitation and invitation.method == "REQUEST" and invitation.event.title not in message.card.title:
+        yield "subject of an invitation", f"“{message.card.title}” for “{invitation.event.title}”"
+
+
+@law(9, AT_PAUSE)
+def nothing_is_late_while_plenary_runs(judge: Judge) -> Found:
+    for problem in judge.world.read(lambda tx: find_problems(tx, None)):
+        if problem.code == "late":
+            yield "the doctor finds something late", str(problem)
+
+
+@law(9, AT_REST)
+def whoever_must_vote_is_asked(judge: Judge) -> Found:
+    for vote, people in judge.sample(witnesses.list_unasked(judge.crowd)):
+        ways = sorted(
+            {f"{one.platform}{', only in a channel' if one.only_channel else ''}" for one in people}
+        )
+        yield f"voter not asked: {'; '.join(ways)}", f"Vote {vote}: {[one.name for one in people]}"
+
+
+@law(9, ON_MESSAGE)
+def nobody_gets_more_than_the_docs_promise(judge: Judge, message: Message) -> Found:
+    person = judge.find_reader(message)
+    if person is None or (member := judge.world.find_member(person)) is None:
+        return
+    rules = {
+        rule.about: len(rule.at) + len(rule.before)
+        for rule in judge.world.read(lambda tx: tx.community.prompts)
+    }
+    for prompt in witnesses.list_prompts(judge.world, message):
+        kind, sent = KINDS[prompt.kind], Counter(witnesses.list_sent_about(judge.world, prompt))
+        if member.wants_fewer and (kind.optional or getattr(kind, "asks_nothing", False)):
+            yield f"despite “fewer”: {kind.name}", message.card.title
+        if member.has_stopped_mail and message.is_mail and not kind.awaited:
+            yield f"despite “Stop all mails”: {kind.name}", message.card.title
+        if prompt.unit != ASKED and sent[prompt.unit] > rules.get(kind.name, sent[prompt.unit]):
+            yield f"more reminders than the file has: {kind.name}", f"{message.card.title}: {sent}"
+    earlier = [
+        one for one in judge.list_sent_to(message.address) if message.at - one.at < timedelta(minutes=5)
+    ]
+    if sum(one.first == message.first for one in earlier) > 1:
+        yield f"twice: {witnesses.name_kind(judge.world, message)}", read_view(message.card)
+
+
+@law(10, ON_MOVE)
+def an_edited_file_gives_the_same_future_as_a_fresh_one(judge: Judge) -> Found:
+    if judge.notice_new_file():
+        edited, fresh = witnesses.compare_futures(judge.world)
+        for subject in fresh:
+            if edited[subject] != fresh[subject]:
+                yield f"other {subject}", f"edited: {edited[subject]}\nfresh: {fresh[subject]}"

@@ -1,0 +1,105 @@
+"""Who may read which text. It is worked out from the changed rows, without asking Plenary's rules."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.domain.people.people import Member
+from tests.crowd.crowd import Act, Crowd
+from tests.crowd.founding import NAMES
+from tests.crowd.screens import Person
+from tests.crowd.world import Change
+from tests.crowd.writing import find_places
+
+Reasons = Iterator[tuple[str, str]]
+"""Words, each with the reason why it must not be read."""
+
+PRIVATE = ("updates", "remarks", "minutes", "backgrounds", "enquiries")
+"""The tables of texts that no outsider may read, unless published minutes have them."""
+_STANDS = "withdrawn_at IS NULL AND coalesce(hidden, '') = ''"
+_STANDING = f"""
+    SELECT text || coalesce(request, '') AS words FROM updates WHERE {_STANDS}
+    UNION ALL SELECT text FROM remarks
+        WHERE {_STANDS} AND (update_id IS NULL OR update_id IN (SELECT id FROM updates WHERE {_STANDS}))
+    UNION ALL SELECT name FROM members"""
+_PUBLISHED = "SELECT content AS words FROM note_versions JOIN notes USING (meeting_id) WHERE published_at"
+
+
+class Ledger:
+    def __init__(self, crowd: Crowd) -> None:
+        self._world = crowd.world
+        self._read = 0
+        self._authors: dict[str, Person] = {}
+        self._homes: dict[str, Change] = {}
+        """where each place was stored first"""
+        self._gone: dict[str, str] = {}
+
+    def note_act(self, act: Act) -> None:
+        for place in find_places(act.what, *act.touched.values()):
+            self._authors.setdefault(place, act.person)
+        self.note_changes()
+        for place in act.edit.struck & self._homes.keys() if act.edit else ():
+            if self._homes[place].new.get("kind") == "discussion":
+                self._gone[place] = "struck from the minutes"
+
+    def note_changes(self) -> None:
+        for change in self._world.changes[self._read :]:
+            for place in find_places(change.new) if change.table in PRIVATE else ():
+                if place not in self._homes or self._homes[place].table == "enquiries":
+                    self._homes[place] = change
+            self._gone |= self._list_removed(change)
+        self._read = len(self._world.changes)
+
+    def _list_removed(self, change: Change) -> Reasons:
+        old, new = change.old, change.new
+        if change.table == "members" and old.get("name") in NAMES and self._is_erased(old["id"]):
+            yield old["name"].split()[-1], "erased name"
+        if any(new.get(column) and not old.get(column) for column in ("hidden", "withdrawn_at")):
+            yield from ((place, f"removed from {change.table}") for place in find_places(old))
+        if change.table == "updates" and (new.get("hidden") or new.get("withdrawn_at")):
+            replies = self._world.query("SELECT text FROM remarks WHERE update_id = ?", new["id"])
+            yield from (
+                (place, "reply to a removed update") for place in find_places(replies) - self._gone.keys()
+            )
+
+    def _is_erased(self, member_id: int) -> bool:
+        return bool(self._world.query("SELECT 1 FROM erasures WHERE member_id = ? AND done_at", member_id))
+
+    def _contains(self, texts: str, word: str) -> bool:
+        return bool(self._world.query(f"SELECT 1 FROM ({texts}) WHERE instr(words, ?)", word))
+
+    def list_gone(self, text: str, person: Person | None) -> Reasons:
+        """What nobody but its author may read any more, unless another text or person has the same word."""
+        for word, reason in [*self._gone.items()]:
+            if word not in text or (person and (self._authors.get(word) is person or word in person.name)):
+                continue
+            if self._contains(_STANDING, word):
+                del self._gone[word]
+            else:
+                yield word, reason
+
+    def list_forbidden(self, text: str, person: Person | None) -> Reasons:
+        """The same with what a person has no right to read. Without a person it is a channel."""
+        yield from self.list_gone(text, person)
+        places = sorted(find_places(text) & self._homes.keys()) if person else ()
+        member = self._world.find_member(person) if places else None
+        for place in places:
+            reason = (
+                "" if self._authors.get(place) is person else self._deny(self._homes[place], person, member)
+            )
+            if reason and not self._contains(_PUBLISHED, place):
+                yield place, reason
+
+    def _deny(self, home: Change, person: Person, member: Member | None) -> str:
+        if person.is_gone:
+            return "closed account"
+        if member and (member.community_roles or member.id == home.new["member_id"]):
+            return ""
+        if home.table == "enquiries":
+            return "a message to the secretariat"
+        if not (member and member.is_in_community):
+            return f"{home.table} for an outsider"
+        if home.new.get("kind") == "discussion":
+            sent = self._world.query("SELECT 1 FROM note_calls WHERE meeting_id = ?", home.new["meeting_id"])
+            return "" if sent else "notes that were not sent round"
+        return ""

@@ -1,0 +1,201 @@
+"""One half-year: who moves when, and when the laws are checked. A seed decides everything."""
+
+from __future__ import annotations
+
+import tempfile
+import traceback
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from itertools import count
+from pathlib import Path
+from random import Random
+
+from tests.crowd import founding
+from tests.crowd.browser import Browser
+from tests.crowd.chat import DirectChat
+from tests.crowd.crowd import Act, Crowd
+from tests.crowd.dice import Dice, Move, NoChoice, seed_secrets
+from tests.crowd.errands import Errands
+from tests.crowd.events import EVENTS
+from tests.crowd.judge import Breach, Judge
+from tests.crowd.moves import list_beginnings, take_up_news
+from tests.crowd.sitting import Sitting
+from tests.crowd.stand_ins import open_chats
+from tests.crowd.world import World
+from tests.rights.web_client import list_routes
+
+HALF_YEAR = timedelta(days=182)
+MOVES = 700
+"""About as many as a half-year has."""
+BURSTS_IN_SESSION = 4
+QUIET = timedelta(minutes=15)
+"""After this time without a move, every message must be up to date."""
+
+
+@dataclass(frozen=True)
+class Plan:
+    seed: int
+    length: timedelta = HALF_YEAR
+
+    @property
+    def is_club(self) -> bool:
+        return self.seed % 2 == 0
+
+    @property
+    def has_stand_ins(self) -> bool:
+        return self.seed % 10 in (4, 7)
+
+    @property
+    def first_day(self) -> datetime:
+        """From late summer to late winter, so that `logistics` has a meeting and its minutes."""
+        return datetime(2026, 8, 3, 9, tzinfo=UTC) + timedelta(
+            days=Random(self.seed).choice((0, 29, 50, 130, 190))
+        )
+
+    def __str__(self) -> str:
+        through = ", through the stand-ins of Slack and Teams" if self.has_stand_ins else ""
+        return f"seed {self.seed} ({'a club' if self.is_club else 'logistics'}{through})"
+
+
+@dataclass
+class Life:
+    """What a run leaves behind."""
+
+    plan: Plan
+    moves: list[Move] = field(default_factory=list)
+    story: list[tuple[int, str]] = field(default_factory=list)
+    """each line with the number of its move"""
+    breaches: list[Breach] = field(default_factory=list)
+    commands: Counter[str] = field(default_factory=Counter)
+    kinds: set[str] = field(default_factory=set)
+    routes: dict[str, bool] = field(default_factory=dict)
+    """whether each has answered"""
+
+
+def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None = None) -> Life:
+    """Lives a half-year, or repeats some `moves` of it until they break the law of `only`."""
+    with ExitStack() as stack:
+        secrets = stack.enter_context(seed_secrets())
+        secrets.seed(plan.seed)
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="crowd-")))
+        world = stack.enter_context(World(folder, plan.first_day))
+        browser = Browser(world)
+        if plan.has_stand_ins:
+            chat = stack.enter_context(open_chats(world, browser))
+        else:
+            chat = DirectChat(world, browser)
+        world.connect_chats(chat.messengers)
+        run = _Run(Life(plan), Crowd(plan.seed, world, browser, chat), only)
+        founding.found(run.crowd, Dice(plan.seed, Move(0, world.now)), is_club=plan.is_club)
+        for move in _plan_moves(plan, world) if moves is None else moves:
+            secrets.seed(f"{plan.seed} {move.number}")
+            run.make(replace(move, commands=set()))
+            if only and run.life.breaches:
+                break
+        return run.end()
+
+
+def _plan_moves(plan: Plan, world: World) -> Iterator[Move]:
+    """People come in bursts, more often during a session. Plenary does its duties between two bursts."""
+    dice = Random(plan.seed)
+    numbers = count(1)
+    while world.now < plan.first_day + plan.length:
+        at = world.now + timedelta(minutes=3 if dice.random() < 0.3 else int(dice.expovariate(1 / 2200)) + 20)
+        starts_at, ends_at = _find_session(world)
+        if starts_at <= world.now:
+            at = world.now + (ends_at - starts_at) / BURSTS_IN_SESSION
+        elif starts_at < at:
+            at = starts_at + timedelta(minutes=1)
+        for _ in range(dice.randint(1, 6)):
+            yield Move(next(numbers), at)
+
+
+def _find_session(world: World) -> tuple[datetime, datetime]:
+    """The start and end of the session that is running, or of the next one."""
+    rows = world.query(
+        "SELECT sessions.starts_at, sessions.ends_at FROM sessions JOIN meetings ON meetings.id = meeting_id"
+        " WHERE coalesce(sessions.dropped_at, meetings.dropped_at, adjourned_at) IS NULL"
+        " AND sessions.ends_at > ? ORDER BY 1",
+        world.microseconds,
+    )
+    never = world.now + HALF_YEAR
+    return tuple(datetime.fromtimestamp(at / 1e6, UTC) for at in rows[0]) if rows else (never, never)
+
+
+class _Run:
+    def __init__(self, life: Life, crowd: Crowd, only: Breach | None) -> None:
+        self.life = life
+        self.crowd = crowd
+        self._judge = Judge(crowd, life.breaches, only)
+        self._errands = Errands(crowd)
+        crowd.watch = self._watch
+        crowd.world.after_round = self._judge.check_messages
+
+    def _watch(self, act: Act) -> None:
+        self._tell(act.describe())
+        self._judge.check_act(act)
+
+    def _tell(self, line: str) -> None:
+        self.life.story.append((self._judge.move, f"{self.crowd.world.now:%a %d %b %H:%M}  {line}"))
+
+    def make(self, move: Move) -> None:
+        world = self.crowd.world
+        if move.at > world.now:
+            self._wait_until(move.at)
+        self._judge.move = move.number
+        self.life.moves.append(move)
+        try:
+            with suppress(NoChoice):
+                self._choose(Dice(self.life.plan.seed, move))
+        except Exception as error:  # noqa: BLE001 - it is a breach of the first law
+            self._judge.report(1, f"crash: {type(error).__name__}", traceback.format_exc())
+        self._judge.check_move()
+
+    def _wait_until(self, at: datetime) -> None:
+        world = self.crowd.world
+        self._judge.check_pause()
+        if at - world.now > QUIET:
+            world.pass_time(world.now + QUIET)
+            self._judge.check_rest()
+        world.pass_time(at)
+
+    def _choose(self, dice: Dice) -> None:
+        crowd = self.crowd
+        events = ((event.__name__, often / MOVES, event) for event, often in EVENTS.items())
+        if event := dice.pick([("a sitting", 1, None), *events]):
+            if sentence := event(crowd, dice):
+                dice.move.commands.add(event.__name__)
+                self._tell(sentence)
+            return
+        errands = self._errands
+        if together := dice.pick([
+            ("alone", 76, None),
+            ("a new errand", 11, errands.begin),
+            ("an errand", 150 * len(errands.list_due()), errands.go_on),
+            ("news", 13, partial(take_up_news, crowd)),
+        ]):  # fmt: skip
+            together(dice)
+            return
+        is_meeting = _find_session(crowd.world)[0] <= crowd.world.now
+        sitting = Sitting(
+            crowd, dice.pick((one.name, crowd.weigh_person(one), one) for one in crowd.people), dice
+        )
+        beginnings = list_beginnings(sitting, is_meeting=is_meeting)
+        sitting.go_on(dice.pick((begin.__name__, weight, begin) for weight, begin in beginnings)(sitting))
+
+    def end(self) -> Life:
+        world = self.crowd.world
+        self._judge.check_pause()
+        world.pass_time(world.now + QUIET)
+        self._judge.check_rest(is_last=True)
+        self.life.commands = self.crowd.done
+        self.life.kinds = {
+            kind for (kind,) in world.query("SELECT kind FROM deliveries WHERE state = 'sent'")
+        }
+        for route in list_routes(world.web):
+            self.life.routes[route.path] = any(map(route.path_regex.match, self.crowd.browser.paths))
+        return self.life

@@ -1,0 +1,165 @@
+"""What the laws look up in the store: about messages, voters and the future."""
+
+from __future__ import annotations
+
+import re
+import tempfile
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.refusal import Refusal
+from bot.ports import Transaction
+from bot.service.live_cards import render_notice
+from bot.service.message_builder import _rewrite_message
+from bot.views import Card
+from tests.crowd.crowd import Crowd
+from tests.crowd.screens import Person
+from tests.crowd.world import URL, Message, World
+from tests.rigs.office import WORDS
+
+LONG_ENOUGH = timedelta(days=3)
+"""A vote that is open for so long has had a working hour of everybody."""
+
+
+def quote(text: str, word: str) -> str:
+    return next(line for line in text.splitlines() if word in line)[:300]
+
+
+def is_title(world: World, label: str) -> bool:
+    return bool(world.query("SELECT 1 FROM agenda_items WHERE title = ?", label))
+
+
+# Messages
+
+
+def _find_stored(tx: Transaction, world: World, message: Message) -> Any:
+    rows = world.query("SELECT sent_to FROM deliveries WHERE id = ?", _read_number(message))
+    return tx.messages.get(_read_number(message), rows[0][0]) if rows and rows[0][0] else None
+
+
+def _read_number(message: Message) -> int:
+    return int(message.mark.partition(":")[2])
+
+
+def _find_slot(world: World, message: Message) -> tuple[str, str]:
+    """The key and the languages of a message in a channel; empty if Plenary no longer looks after it."""
+    rows = world.query(
+        "SELECT key, languages FROM slots JOIN conversations ON conversations.id = conversation_id"
+        " WHERE slots.reference = ? AND slots.parked = '' AND conversations.parked = ''",
+        message.reference,
+    )
+    return rows[0] if rows else ("", "")
+
+
+def list_prompts(world: World, message: Message) -> Sequence[Prompt]:
+    stored = message.mark.startswith("delivery") and world.read(lambda tx: _find_stored(tx, world, message))
+    return stored.prompts if stored else ()
+
+
+def name_kind(world: World, message: Message) -> str:
+    kinds = {prompt.kind for prompt in list_prompts(world, message)}
+    if len(kinds) > 1:
+        return "several in one"
+    return kinds.pop() if kinds else f"channel {_find_slot(world, message)[0].partition(':')[0]}"
+
+
+def draw_again(world: World, message: Message) -> Card | None:
+    """None if Plenary has forgotten the message, or if its language has changed."""
+
+    def draw(tx: Transaction) -> Card | None:
+        if message.mark.startswith("slot"):
+            key, languages = _find_slot(world, message)
+            return render_notice(tx, key, re.findall("[a-z]+", languages), WORDS, URL) if key else None
+        if stored := _find_stored(tx, world, message):
+            speech = WORDS(message.card.language).fit(tx.community)
+            return _rewrite_message(tx, stored, tx.people.member(stored.reader_id), speech, URL)
+        return None
+
+    try:
+        card = world.read(draw)
+    except Refusal as refusal:
+        return WORDS(message.card.language).card(str(refusal))
+    return card if card and card.language == message.card.language else None
+
+
+def list_sent_about(world: World, prompt: Prompt) -> list[str]:
+    """The unit of each prompt that its reader has got about the same deadline."""
+    about = prompt.kind, prompt.subject_id, prompt.member_id, round(prompt.deadline.timestamp())
+    same = "kind = ? AND subject_id = ? AND member_id = ? AND deadline / 1000000 = ? AND state = 'sent'"
+    return [
+        unit
+        for (unit,) in world.query(
+            f"SELECT unit FROM deliveries WHERE {same} AND key NOT LIKE 'nudge%'", *about
+        )
+    ]
+
+
+# Voters
+
+
+def list_roles(world: World, vote_id: int, member_id: int) -> set[str]:
+    held = "SELECT role FROM memberships JOIN votes USING (group_id) WHERE votes.id = ? AND member_id = ?"
+    return {role for (role,) in world.query(f"{held} AND until IS NULL", vote_id, member_id)}
+
+
+def list_unasked(crowd: Crowd) -> list[tuple[int, list[Person]]]:
+    """The open votes, each with the people of a silent voter to whom no message about it has come."""
+    world = crowd.world
+    people = {world.find_member_id(person): person for person in crowd.people if not person.is_gone}
+
+    def find(tx: Transaction) -> Iterator[tuple[int, list[Person]]]:
+        opened = world.query(
+            "SELECT id FROM votes WHERE state = 'open' AND opened_at < ?",
+            (tx.now - LONG_ENOUGH).timestamp() * 1e6,
+        )
+        for vote in (tx.votes.get(number) for (number,) in opened):
+            asked = {
+                one for (one,) in world.query("SELECT sent_to FROM deliveries WHERE subject_id = ?", vote.id)
+            }
+            answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)
+            for (unit,) in world.query("SELECT unit FROM rolls WHERE vote_id = ?", vote.id):
+                voters = [tx.people.member(number) for number, _ in tx.voters.of_unit(vote, unit)]
+                is_there = all(
+                    one.id in people and not (one.away_until or one.has_stopped_mail) for one in voters
+                )
+                if (
+                    voters
+                    and is_there
+                    and unit not in answered
+                    and asked.isdisjoint(one.id for one in voters)
+                ):
+                    yield vote.id, [people[one.id] for one in voters]
+
+    return world.read(lambda tx: [*find(tx)])
+
+
+# The future
+
+
+def compare_futures(world: World) -> tuple[dict[str, object], dict[str, object]]:
+    """What the community expects, and what a new one with the same file would."""
+    with tempfile.TemporaryDirectory(prefix="fresh-") as folder, World(Path(folder), world.now) as fresh:
+        fresh.start(world.file.read_text("utf-8"))
+        futures = [one.read(_describe_future) for one in (world, fresh)]
+    if world.query(
+        "SELECT 1 FROM events WHERE kind LIKE 'meeting-%' AND actor_id OR kind LIKE 'session-%' AND actor_id"
+    ):
+        del futures[1]["meetings"]  # somebody has planned, moved or cancelled one by hand
+    return futures[0], futures[1]
+
+
+def _describe_future(tx: Transaction) -> dict[str, object]:
+    in_file = {entry.slug for entry in tx.community.groups}
+    return {
+        "meetings": [
+            f"{one.starts_at:%a %d %b %H:%M}"
+            for one in tx.meetings.all()
+            if one.starts_at > tx.now + timedelta(days=10)
+        ][:1],
+        "groups": sorted(group.slug for group in tx.groups.all() if group.slug in in_file),
+        "kinds of vote": [profile.slug for profile in tx.community.profiles],
+        "reminders": tx.community.prompts,
+    }

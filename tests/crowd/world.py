@@ -1,0 +1,321 @@
+"""Plenary in one process, with a clock that jumps. It notes every request, message and changed row."""
+
+from __future__ import annotations
+
+import json
+import logging
+import sqlite3
+import sys
+from collections.abc import Callable, Coroutine, Mapping
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta
+from email.message import EmailMessage
+from pathlib import Path
+from typing import Any, TypeVar
+from unittest.mock import patch
+
+from adapters.mail.messenger import MailMessenger
+from adapters.program.settings import Settings
+from adapters.program.startup import _set_up_community
+from adapters.web.app import WebApp
+from adapters.web.messenger import WebMessenger
+from bot.commands.context import Context
+from bot.domain.people.people import Member, Platform, Unreachable
+from bot.ports import Address, Gone, Messenger, Transaction
+from bot.ports.messenger import BY_MAIL, Connection
+from bot.requests import Reply, Request
+from bot.sending import Couriers
+from bot.service import handling
+from bot.service.erasure import erase_due_people
+from bot.views import Card
+from tests.crowd.screens import Person, read_view
+from tests.rigs.mail_office import SERVER
+from tests.rigs.migrated import migrated
+from tests.rigs.office import WORDS, Office
+from tests.rigs.request_limits import allow_all
+
+T = TypeVar("T")
+Row = Mapping[str, Any]
+URL = "http://x.test"
+PAUSE = timedelta(seconds=3)
+
+_EPOCH = datetime.fromtimestamp(0, UTC)
+_BUSY = """
+    SELECT platform, tenant FROM deliveries WHERE state = 'new' AND platform NOT NULL AND next_at <= ?1
+    UNION SELECT platform, tenant FROM slots JOIN conversations ON conversations.id = conversation_id
+        WHERE want > sent AND slots.parked = '' AND conversations.parked = '' AND next_at <= ?1"""
+_NEXT_WORK = """
+    SELECT min(at) FROM (
+        SELECT min(due_at) AS at FROM timers WHERE fired_at IS NULL
+        UNION ALL SELECT min(coalesce(next_at, due_at)) FROM deliveries WHERE state = 'new'
+        UNION ALL SELECT min(next_at) FROM slots JOIN conversations ON conversations.id = conversation_id
+            WHERE want > sent AND slots.parked = '' AND conversations.parked = ''
+    )"""
+
+
+@dataclass(frozen=True)
+class Change:
+    """A committed change of a row. One of its versions is empty if it was added or deleted."""
+
+    table: str
+    old: Row
+    new: Row
+    is_introduction: bool = False
+    """whether it came before a request's command, when Plenary noted a newcomer or a new profile"""
+
+
+@dataclass(frozen=True)
+class Exchange:
+    request: Request
+    reply: Reply
+    changes: list[Change]
+    command: str
+    """the command that Plenary has understood, if any"""
+    has_succeeded: bool
+    """whether that command's handler has answered, and nothing was rolled back"""
+
+
+@dataclass
+class Message:
+    """A message that Plenary has sent by itself, with the card that it shows now."""
+
+    at: datetime
+    address: Address
+    reference: str
+    mark: str
+    first: Card
+    card: Card
+    text: str
+
+    @property
+    def is_mail(self) -> bool:
+        return self.address.connection == BY_MAIL
+
+
+class Tap:
+    """A messenger that notes what the real one has delivered."""
+
+    def __init__(self, world: World, messenger: Messenger) -> None:
+        self._world = world
+        self._messenger = messenger
+
+    async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
+        reference = await self._messenger.post(address, card, mark, repeat=repeat)
+        self._world.messages[reference] = Message(
+            self._world.now, address, reference, mark, card, card, read_view(card)
+        )
+        return reference
+
+    async def edit(self, address: Address, reference: str, card: Card) -> None:
+        await self._messenger.edit(address, reference, card)
+        message = self._world.messages[reference]
+        message.card = card
+        message.text = read_view(card)
+
+    async def find(self, address: Address, mark: str) -> str | None:
+        return await self._messenger.find(address, mark)
+
+    async def find_entrance(self, address: Address) -> Any:
+        return await self._messenger.find_entrance(address)
+
+    async def list_members(self, address: Address, cursor: str) -> Any:
+        return await self._messenger.list_members(address, cursor)
+
+
+class Mailboxes(MailMessenger):
+    """Writes mails as for a server, and keeps them."""
+
+    def __init__(self, world: World) -> None:
+        super().__init__(SERVER, WORDS, URL, "", lambda: world.now, world.seals.signer)
+        self.mails: dict[str, list[EmailMessage]] = {}
+        self.closed: set[str] = set()
+
+    async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
+        if address.conversation.id in self.closed:
+            raise Gone("550 5.1.1 no such mailbox", Unreachable.BOUNCED)
+        mail = self.message(address, card, mark, repeat=repeat)
+        self.mails.setdefault(address.conversation.id, []).append(mail)
+        return str(mail["Message-ID"])
+
+
+class Errors(logging.Handler):
+    def __init__(self) -> None:
+        super().__init__(logging.ERROR)
+        self.records: list[logging.LogRecord] = []
+
+    def emit(self, record: logging.LogRecord) -> None:
+        self.records.append(record)
+
+
+class World(Office):
+    def __init__(self, folder: Path, now: datetime) -> None:
+        (folder / "empty").mkdir(parents=True)
+        super().__init__(folder, template=Path(migrated(folder / "empty")[len("sqlite:///") :]), mails=True)
+        self.now = now
+        self.file = folder / "community.yaml"
+        self.database: sqlite3.Connection = self.store._connection.connection.driver_connection
+        self.web = WebApp(
+            self.store, self.dispatch, WORDS, URL, "members", None, allow_all(),
+            mails=True, signer=self.seals.signer,
+        )  # fmt: skip
+        self.post_office = Mailboxes(self)
+        self.messages: dict[str, Message] = {}
+        self.exchanges: list[Exchange] = []
+        self.changes: list[Change] = []
+        self.after_round: Callable[[], None] = lambda: None
+        self.errors = Errors()
+        logging.getLogger().addHandler(self.errors)
+        self._watch_tables()
+
+    def close(self) -> None:
+        logging.getLogger().removeHandler(self.errors)
+        super().close()
+
+    def wait(self, work: Coroutine[Any, Any, T]) -> T:
+        return self._runner.run(work)
+
+    def read(self, work: Any) -> Any:
+        return self.wait(self.store.read(work))
+
+    def query(self, sql: str, *values: object) -> list[Any]:
+        return self.database.execute(sql, values).fetchall()
+
+    def connect_chats(self, chats: Mapping[Connection, Messenger]) -> None:
+        messengers = {**chats, BY_MAIL: self.post_office, (Platform.WEB, "web"): WebMessenger()}
+        self.connect({key: Tap(self, one) for key, one in messengers.items()}, self._count_seconds)
+
+    def _count_seconds(self) -> float:
+        """The platforms' limits count by a clock that runs ahead, so that no message waits for them."""
+        return self.now.timestamp() * 100
+
+    def start(self, source: str, *secretaries: str) -> None:
+        """Does what `plenary serve` does first with this community file."""
+        self.file.write_text(source, "utf-8")
+        settings = Settings(community=str(self.file), secretaries=secretaries)
+        self.do(lambda tx: _set_up_community(tx, settings, WORDS, URL, self.seals.signer.public_key))
+
+    async def dispatch(self, request: Request) -> Reply:
+        """Passes a request on, and notes which command it came to."""
+        begun: list[tuple[str, int]] = []
+        handled: list[Reply] = []
+        fill_values, call_handler = handling.fill_values, handling._call_handler
+
+        def fill(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
+            begun.append((ctx.command.name, len(self.query("SELECT 1 FROM changes"))))
+            return fill_values(ctx, keywords)
+
+        def call(ctx: Context) -> Reply:
+            handled.append(call_handler(ctx))
+            return handled[-1]
+
+        self.collect_changes()
+        with patch.multiple(handling, fill_values=fill, _call_handler=call):
+            reply = await self._dispatch(request)
+        command, introduction = begun[-1] if begun else ("", sys.maxsize)
+        changes = self.collect_changes(introduction)
+        self.exchanges.append(Exchange(request, reply, changes, command, bool(handled) and not reply.refused))
+        return reply
+
+    def ask_again(self, request: Request) -> Reply:
+        """The answer that a request would get now. Nothing is stored."""
+        dispatch = replace(self._dispatch, store=_Rehearsal(self.store))
+        return self.wait(dispatch(replace(request, id=f"{request.id}-again")))
+
+    def pass_time(self, until: datetime) -> None:
+        """Lets Plenary do everything at its time. If work has to wait, the pauses grow."""
+        pause = PAUSE
+        while (due := self._find_next_work()) <= until and self.now < until:
+            pause = PAUSE if due > self.now else min(pause * 1.5, timedelta(hours=6))
+            self.now = min(until, max(due, self.now + pause))
+            self.wait(self._work())
+            self.after_round()
+        self.now = max(self.now, until)
+
+    async def _work(self) -> None:
+        await self.duties.round()
+        await self.duties.rosters.finish()
+        await erase_due_people(self.store, WORDS, URL)
+        for _ in range(50):
+            busy = [(Platform(platform), tenant) for platform, tenant in self.query(_BUSY, self.microseconds)]
+            if not busy:
+                break
+            await Couriers(self.duties.deliverer, busy).round()
+            self.now += timedelta(seconds=0.2)
+
+    @property
+    def microseconds(self) -> int:
+        """The time as the database has it."""
+        return (self.now - _EPOCH) // timedelta(microseconds=1)
+
+    def has_work(self) -> bool:
+        return self._find_next_work() <= self.now
+
+    def rest(self) -> None:
+        self.pass_time(self.now + timedelta(minutes=2))
+
+    def _find_next_work(self) -> datetime:
+        ((microseconds,),) = self.query(_NEXT_WORK)
+        return _EPOCH + timedelta(microseconds=microseconds)
+
+    def find_member_id(self, person: Person) -> int:
+        """0 if Plenary does not know them."""
+        if person.platform == "mail":
+            rows = self.query("SELECT id FROM members WHERE mail = ?", person.mail)
+        else:
+            rows = self.query("SELECT member_id FROM identities WHERE external = ?", person.user)
+        return rows[0][0] if rows else 0
+
+    def find_member(self, person: Person) -> Member | None:
+        number = self.find_member_id(person)
+        return self.read(lambda tx: tx.people.member(number)) if number else None
+
+    def _watch_tables(self) -> None:
+        """Triggers note each change in a temporary table, which a rollback empties too."""
+        self.query("CREATE TEMP TABLE changes (name, old, new)")
+        tables = "SELECT name FROM sqlite_master WHERE type = 'table'"
+        for (table,) in self.query(f"{tables} AND name NOT LIKE 'sqlite%' AND name NOT LIKE 'archive%'"):
+            columns = self.query("SELECT name FROM pragma_table_info(?) WHERE type != 'BLOB'", table)
+            pairs = ", ".join(f"'{name}', ROW.\"{name}\"" for (name,) in columns)
+            old, new = (f"json_object({pairs.replace('ROW.', row)})" for row in ("old.", "new."))
+            for event, rows in (
+                ("INSERT", f"'{{}}', {new}"),
+                ("UPDATE", f"{old}, {new}"),
+                ("DELETE", f"{old}, '{{}}'"),
+            ):
+                note = f"INSERT INTO changes VALUES ('{table}', {rows})"
+                self.query(f"CREATE TEMP TRIGGER {table}_{event} AFTER {event} ON {table} BEGIN {note}; END")
+
+    def collect_changes(self, introduction: int = 0) -> list[Change]:
+        """The changes since the last call, of which the first ones may be an introduction."""
+        rows = self.query("SELECT name, old, new FROM changes ORDER BY rowid")
+        self.query("DELETE FROM changes")
+        changes = [
+            Change(table, json.loads(old), json.loads(new), at < introduction)
+            for at, (table, old, new) in enumerate(rows)
+            if old != new
+        ]
+        self.changes += changes
+        return changes
+
+
+class _Undone(Exception):
+    pass
+
+
+@dataclass
+class _Rehearsal:
+    """A store that rolls everything back."""
+
+    store: Any
+
+    async def read(self, work: Any) -> Any:
+        return await self.store.read(work)
+
+    async def run(self, work: Any, *, batched: bool = False) -> Any:
+        def undo(tx: Transaction) -> None:
+            raise _Undone(work(tx))
+
+        try:
+            await self.store.run(undo)
+        except _Undone as undone:
+            return undone.args[0]
