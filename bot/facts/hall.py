@@ -12,8 +12,9 @@ from bot.domain.meetings.attendance import (
     find_missed_voters,
     find_presences,
     find_recorded_presences,
+    group_by_session,
 )
-from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.profiles import Body, Kind, Profile, Secrecy
@@ -44,18 +45,24 @@ def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
 
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
-    """Who was marked or has checked in, and who has voted openly during a session without that."""
-    marks = list(tx.attendance.of_meeting(meeting.id))
-    presences = {(mark.session_id, mark.member_id): mark.presence for mark in marks}
-    in_room = {
-        r.organisation_id for r in tx.sign_ups.registrations(meeting.id) if r.attendance is Attendance.IN
-    }
+    """Who was marked or has checked in, and who has voted openly during a session, whatever was marked."""
+    marked = tx.attendance.of_meeting(meeting.id)
+    checked_in = {(mark.session_id, mark.member_id) for mark in marked}
+    voters = [*_mark_voters(tx, meeting)]
+    unmarked = (voter for voter in voters if (voter.session_id, voter.member_id) not in checked_in)
+    marks = sorted((*marked, *unmarked), key=lambda mark: mark.at)
+    presences = group_by_session(marks)
+    return marks + [
+        one for one in voters if presences[one.session_id, one.organisation_id] is Presence.ABSENT
+    ]
+
+
+def _mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
+    expected = find_expected(tx.sign_ups.registrations(meeting.id))
     for session, ballot in list_ballots_in_hall(tx, meeting):
-        if (session.id, ballot.member_id) not in presences:
-            organisation, member = read_unit_id(ballot.unit), ballot.member_id
-            how = Presence.IN if organisation in in_room else Presence.ONLINE
-            marks.append(Mark(session.id, organisation, how, member, member, ballot.cast_at))
-    return sorted(marks, key=lambda mark: mark.at)
+        organisation = read_unit_id(ballot.unit)
+        how = expected.get(organisation, Presence.ONLINE)
+        yield Mark(session.id, organisation, how, ballot.member_id, ballot.member_id, ballot.cast_at)
 
 
 def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:

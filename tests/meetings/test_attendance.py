@@ -272,6 +272,22 @@ def test_who_votes_during_a_session_is_present_for_a_rule_that_counts_presence(t
         assert bot.do(lambda tx: find_circumstances(tx, vote)).present == 1
 
 
+def test_a_voter_is_present_in_chat_as_in_the_minutes_also_after_a_later_roll_call(tmp_path: Path) -> None:
+    with Timely(tmp_path, str(Path(__file__).parents[1] / "fixtures/communities/years.yaml")) as bot:
+        bot.member("clerk", "secretary")
+        bot.delegate("ana")
+        bot.says("clerk", "meeting new “Rome” date 2026-09-02 09:00 zone UTC")
+        bot.says("ana", "attend 1 in")
+        bot.later(days=1)
+        bot.open_motion("clerk", "assembly “Adopt the list?” as here closes in 7d")
+        bot.says("ana", "vote 1 yes")
+        bot.later(minutes=5)
+
+        assert "absent" in bot.does("clerk", f"attendance 1 {HOME} absent")
+
+        assert "Organisations present: 1" in reads(bot, "clerk", "meeting 1 everything")
+
+
 def test_a_corrected_mark_takes_back_only_the_sign_up_that_it_made(
     office: Office, organisations: Mapping[str, int]
 ) -> None:
