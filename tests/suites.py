@@ -11,6 +11,7 @@ QUICK = tuple(
     HERE / name
     for name in (
         "commands",
+        "crowd/test_days.py",
         "domain",
         "elections",
         "groups",
@@ -30,7 +31,17 @@ SLOW_MARKS = ("slow", "lab")
 LARGE_PROGRAMS = frozenset({"chromium", "postgres", "postgres_server"})
 """The fixtures, and the values of parameters, that start a browser or PostgreSQL."""
 
-LONG_FOLDERS = ("faults", "bench", "typed", "released", "simulation", "scenarios", "rights", "adapters")
+LONG_FOLDERS = (
+    "crowd",
+    "faults",
+    "bench",
+    "typed",
+    "released",
+    "simulation",
+    "scenarios",
+    "rights",
+    "adapters",
+)
 """These run first, and the short tests of `domain` last, so that all workers end together."""
 
 

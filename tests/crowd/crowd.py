@@ -11,6 +11,7 @@ from functools import cache, cached_property
 from random import Random
 
 from bot.domain.keys import Key, split_key
+from bot.views import View
 from tests.crowd.browser import Browser
 from tests.crowd.screens import Chat, Look, Offer, Person, Screen
 from tests.crowd.world import Change, Exchange, World
@@ -51,6 +52,8 @@ class Act:
     """those in the text that the person wants to send"""
     edit: Act | None = None
     """the change of one word, after which this act looks again"""
+    source_now: View | None = None
+    """how an old answer would have been just before this act"""
     is_fresh: bool = False
     """whether it takes an offer that the person has just been shown"""
     screen: Screen = field(default_factory=Screen)
@@ -173,6 +176,8 @@ class Crowd:
         world.collect_changes()
         exchanges, changes = len(world.exchanges), len(world.changes)
         act.is_fresh = act.cause is not None and act.cause is self.acts[-1]
+        if act.cause and not act.is_fresh and act.cause.exchanges and not act.cause.facts:
+            act.source_now = world.ask_again(act.cause.exchanges[-1].request).view
         world.now += timedelta(seconds=1)
         act.screen = act.repeat()
         world.collect_changes()

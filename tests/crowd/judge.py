@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
 from random import Random
 from typing import TypeVar
 
 from bot.domain.people.people import Platform
-from bot.ports import Address
 from tests.crowd import laws
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
@@ -101,14 +99,6 @@ class Judge:
         )
         gone = {person.user for person in self.crowd.people if person.is_gone}
         return [one for one in in_chats if not (one.address.person and one.address.person.user in gone)]
-
-    def list_sent_to(self, address: Address) -> list[Message]:
-        recent = (one for one in self.world.messages.values() if self.world.now - one.at < timedelta(days=1))
-        return [
-            one
-            for one in recent
-            if (one.address.conversation, one.address.person) == (address.conversation, address.person)
-        ]
 
     def find_reader(self, message: Message) -> Person | None:
         """None for a channel."""

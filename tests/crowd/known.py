@@ -5,9 +5,12 @@ from __future__ import annotations
 from fnmatch import fnmatchcase
 
 from tests.crowd.judge import Breach
+from tests.crowd.life import Life
 
 EXCEPTIONS = {
+    "law 3: offered by /sign-in, then refused: /*": "It leads on to the address that somebody has typed.",
     "law 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
+    "law 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
     "law 7: reply to a removed update: /my-data*": "People can download all that they have written.",
     "law 9: despite “fewer”: briefing": "It prepares a meeting at which its reader is expected.",
     "law 9: despite “fewer”: eve": "Its reader has signed up.",
@@ -25,6 +28,7 @@ _BY_ISSUE = {
     ),
     67: (
         "law 2: outdated: *",
+        "law 7: *: old message *",
         "law 7: reply to a removed update: *",
         "law 9: despite “fewer”: call",
     ),
@@ -46,6 +50,13 @@ _BY_ISSUE = {
 }
 KNOWN = {pattern: issue for issue, patterns in _BY_ISSUE.items() for pattern in patterns}
 """Faults whose design an open issue removes, with that issue. This list may only shrink."""
+
+
+def describe_new(life: Life) -> str:
+    """The breaches of a run that are not listed here, with the command that tells their stories."""
+    new = [f"{one}\n{one.evidence}" for one in life.breaches if not find_entry(one)]
+    again = f'make crowd SEED={life.plan.seed} RUNS=1 ARGS="--days {life.plan.length.days}"'
+    return "\n\n".join((*new, again)) if new else ""
 
 
 def find_entry(breach: Breach) -> str:

@@ -8,14 +8,13 @@ from __future__ import annotations
 
 import difflib
 import logging
-from collections import Counter
 from collections.abc import Callable, Iterator
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.domain.prompts.prompts import ASKED
-from bot.prompts.kinds import KINDS
+from bot.prompts.kinds import ASKING, KINDS
 from bot.service.diagnosis import find_problems
+from bot.views import Card
 from tests.crowd import auditor, witnesses
 from tests.crowd.crowd import Act, list_facts
 from tests.crowd.dice import blur
@@ -87,17 +86,13 @@ def what_is_offered_to_one_reader_works(_: Judge, act: Act) -> Found:
 
 
 @law(3, ON_ACT)
-def an_old_button_does_what_it_says_or_nothing(judge: Judge, act: Act) -> Found:
+def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
     """If its card now has the same label for something else, the old button no longer does what it says."""
-    if act.offer and not act.is_fresh and act.facts and act.cause.exchanges and not act.cause.facts:
-        then = act.cause.exchanges[-1]
-        now = judge.world.ask_again(then.request).view
-        alike = [one for one in getattr(now, "buttons", ()) if one.label == act.offer.label]
-        if now.title == then.reply.view.title and [one.args != act.offer.args for one in alike] == [True]:
-            yield (
-                f"old button of {act.cause.command}: {act.command}",
-                f"It sends {act.offer.args}, now {alike[0].args}.",
-            )
+    now = act.source_now
+    if act.facts and isinstance(now, Card) and now.title == act.cause.exchanges[-1].reply.view.title:
+        alike = [button for button in now.buttons if button.label == act.offer.label]
+        if len(alike) == 1 and alike[0].args != act.offer.args:
+            yield f"old button of {act.cause.place}: {act.command}", f"It sends {act.offer.args}: {alike[0]}"
 
 
 @law(4, ON_ACT)
@@ -219,27 +214,25 @@ def whoever_must_vote_is_asked(judge: Judge) -> Found:
 
 
 @law(9, ON_MESSAGE)
-def nobody_gets_more_than_the_docs_promise(judge: Judge, message: Message) -> Found:
-    person = judge.find_reader(message)
-    if person is None or (member := judge.world.find_member(person)) is None:
-        return
-    rules = {
-        rule.about: len(rule.at) + len(rule.before)
-        for rule in judge.world.read(lambda tx: tx.community.prompts)
-    }
-    for prompt in witnesses.list_prompts(judge.world, message):
-        kind, sent = KINDS[prompt.kind], Counter(witnesses.list_sent_about(judge.world, prompt))
+def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> Found:
+    member = witnesses.find_recipient(judge.world, message)
+    for kind in (KINDS[prompt.kind] for prompt in witnesses.list_prompts(judge.world, message)):
         if member.wants_fewer and (kind.optional or getattr(kind, "asks_nothing", False)):
-            yield f"despite “fewer”: {kind.name}", message.card.title
+            yield f"despite “fewer”: {kind.name}", message.text
         if member.has_stopped_mail and message.is_mail and not kind.awaited:
-            yield f"despite “Stop all mails”: {kind.name}", message.card.title
-        if prompt.unit != ASKED and sent[prompt.unit] > rules.get(kind.name, sent[prompt.unit]):
-            yield f"more reminders than the file has: {kind.name}", f"{message.card.title}: {sent}"
-    earlier = [
-        one for one in judge.list_sent_to(message.address) if message.at - one.at < timedelta(minutes=5)
-    ]
-    if sum(one.first == message.first for one in earlier) > 1:
-        yield f"twice: {witnesses.name_kind(judge.world, message)}", read_view(message.card)
+            yield f"despite “Stop all mails”: {kind.name}", message.text
+
+
+@law(9, ON_MESSAGE)
+def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Message) -> Found:
+    rules = judge.world.read(lambda tx: tx.community.prompts)
+    for prompt in witnesses.list_prompts(judge.world, message):
+        times = witnesses.list_due_times(judge.world, prompt)
+        if len(times) > len({*times}):
+            yield f"twice at once: {prompt.kind}", message.text
+        most = sum(len(rule.at) + len(rule.before) for rule in rules if rule.about == prompt.kind)
+        if prompt.kind in ASKING and prompt.unit != ASKED and 0 < most < len(times):
+            yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
 
 
 @law(10, ON_MOVE)

@@ -96,7 +96,9 @@ class Sitting:
     def _fill_in(self, cause: Act, offer: Offer) -> Act:
         """Fills in a form. If it has a text already, the person may correct one word and look again."""
         written = [box for box in offer.boxes if find_places(box.value)]
-        can_look_again = written and not (cause.facts or cause.places or cause.touched)
+        can_look_again = (
+            written and cause is self.crowd.acts[-1] and not (cause.facts or cause.places or cause.touched)
+        )
         if not self.dice.happens(0.6 if can_look_again else 0):
             return self.take(cause, offer, self.writer.fill(offer, self.dice.choice((0.05, 0.2, 0.5))))
         box = self.dice.choice(written)

@@ -9,6 +9,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
+from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.ports import Transaction
@@ -63,7 +64,10 @@ def name_kind(world: World, message: Message) -> str:
     kinds = {prompt.kind for prompt in list_prompts(world, message)}
     if len(kinds) > 1:
         return "several in one"
-    return kinds.pop() if kinds else f"channel {_find_slot(world, message)[0].partition(':')[0]}"
+    if kinds:
+        return kinds.pop()
+    key, _ = _find_slot(world, message)
+    return f"channel {key.partition(':')[0]}" if key else "that Plenary has forgotten"
 
 
 def draw_again(world: World, message: Message) -> Card | None:
@@ -85,16 +89,20 @@ def draw_again(world: World, message: Message) -> Card | None:
     return card if card and card.language == message.card.language else None
 
 
-def list_sent_about(world: World, prompt: Prompt) -> list[str]:
-    """The unit of each prompt that its reader has got about the same deadline."""
-    about = prompt.kind, prompt.subject_id, prompt.member_id, round(prompt.deadline.timestamp())
-    same = "kind = ? AND subject_id = ? AND member_id = ? AND deadline / 1000000 = ? AND state = 'sent'"
-    return [
-        unit
-        for (unit,) in world.query(
-            f"SELECT unit FROM deliveries WHERE {same} AND key NOT LIKE 'nudge%'", *about
-        )
-    ]
+def find_recipient(world: World, message: Message) -> Member | None:
+    stored = message.mark.startswith("delivery") and world.read(lambda tx: _find_stored(tx, world, message))
+    return world.read(lambda tx: tx.people.member(stored.reader_id)) if stored else None
+
+
+def list_due_times(world: World, prompt: Prompt) -> list[int]:
+    """When each message was due that a reader has got about the same thing and deadline, without nudges."""
+    rows = world.query(
+        "SELECT min(due_at) FROM deliveries WHERE (kind, subject_id, unit, member_id, deadline) ="
+        " (SELECT kind, subject_id, unit, member_id, deadline FROM deliveries WHERE key = ?)"
+        " AND state = 'sent' AND key NOT LIKE 'nudge%' GROUP BY reference",
+        prompt.key,
+    )
+    return [at for (at,) in rows]
 
 
 # Voters

@@ -83,7 +83,6 @@ class Message:
     address: Address
     reference: str
     mark: str
-    first: Card
     card: Card
     text: str
 
@@ -102,7 +101,7 @@ class Tap:
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         reference = await self._messenger.post(address, card, mark, repeat=repeat)
         self._world.messages[reference] = Message(
-            self._world.now, address, reference, mark, card, card, read_view(card)
+            self._world.now, address, reference, mark, card, read_view(card)
         )
         return reference
 

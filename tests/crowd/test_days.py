@@ -1,0 +1,20 @@
+"""A few days of the crowd, for the quick suite."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from tests.crowd import known
+from tests.crowd.life import Plan, live
+
+
+def test_the_first_days_of_a_club_break_no_law() -> None:
+    life = live(Plan(2, timedelta(days=6)))
+
+    assert known.describe_new(life) == ""
+    assert len(life.commands) > 25
+
+
+def test_the_list_of_known_breaches_only_shrinks() -> None:
+    """Lower this number when you delete an entry."""
+    assert len(known.KNOWN) == 19

@@ -1,0 +1,62 @@
+"""Fixed seeds of the crowd. `make crowd` tries others, and tells the story of each breach."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from datetime import timedelta
+
+import pytest
+
+from bot.commands.context import Context
+from bot.requests import Reply
+from bot.service import handling
+from tests.crowd import known
+from tests.crowd.life import Plan, live
+from tests.crowd.story import shorten, tell
+from tests.rigs.server import ROOT
+
+pytestmark = pytest.mark.timeout(900)
+THREE_WEEKS = timedelta(weeks=3)
+
+
+@pytest.mark.parametrize("plan", [Plan(1), Plan(2), Plan(4, THREE_WEEKS), Plan(7, THREE_WEEKS)], ids=str)
+def test_a_crowd_breaks_no_law(plan: Plan) -> None:
+    life = live(plan)
+
+    assert known.describe_new(life) == ""
+    assert len(life.commands) > 50
+
+
+@pytest.mark.parametrize("seed", [3, 4])
+def test_a_seed_replays_exactly_in_another_process(seed: int) -> None:
+    script = f"from tests.crowd.life import *; print(ascii(live(Plan({seed}, timedelta(days=8))).story))"
+    other = subprocess.run(
+        [sys.executable, "-c", script],
+        cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": "1"}, capture_output=True, text=True, check=True,
+    )  # fmt: skip
+
+    assert other.stdout.strip() == ascii(live(Plan(seed, timedelta(days=8))).story)
+
+
+def test_a_crash_is_found_and_told_in_a_few_lines(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The mistake is in a command that the crowd comes to late, whichever that is."""
+    plan = Plan(2, timedelta(days=10))
+    *_, name = live(plan).commands
+    complete_reply = handling.complete_reply
+
+    def fail(ctx: Context, reply: Reply) -> Reply:
+        if ctx.command.name == name:
+            raise ZeroDivisionError
+        return complete_reply(ctx, reply)
+
+    monkeypatch.setattr(handling, "complete_reply", fail)
+
+    life = live(plan)
+    (crash,) = (breach for breach in life.breaches if breach.law == 1)
+    shortest = shorten(life, crash, seconds=600)
+
+    assert len(shortest.moves) <= 4 < len(life.moves)
+    assert "→ refused: " in tell(shortest)
+    assert "ZeroDivisionError" in tell(shortest)
