@@ -20,7 +20,7 @@ from bot.domain.instants import to_local
 from bot.domain.links import LONGEST_LINK
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import Lines, quote_plain, read_plain
-from bot.domain.refusal import Phrase, ToType
+from bot.domain.refusal import Phrase, Refusal, ToType
 from bot.domain.spelling import replace_ids
 from bot.domain.vocabulary import NO_WORDS, Vocabulary
 from bot.domain.zones import ZonesOf
@@ -163,6 +163,13 @@ class Speech:
 
     def table(self, header: Iterable[str], rows: Iterable[Sequence[Cell]]) -> views.Table:
         return views.Table(tuple(header), tuple(tuple(map(_fill_cell, row)) for row in rows), self.language)
+
+    def explain(self, refusal: Refusal) -> views.Text:
+        """A refusal as a notice, in place of the button that would get it."""
+        remedy = self.phrase(refusal.remedy) if refusal.remedy else ()
+        return self.paragraph(
+            *views.join_sentences(self.phrase(refusal.phrase), remedy), style=views.Style.NOTICE
+        )
 
     def button(
         self,

@@ -11,10 +11,9 @@ from bot.domain.groups.groups import Group
 from bot.domain.instants import read_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.policy import Action, Actor, Target
+from bot.domain.policy import Action, Actor
 from bot.domain.profiles import Body, Profile
 from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.votes import rights
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
@@ -24,12 +23,12 @@ from bot.facts.questions import NEVER_MIND
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply
-from bot.views import Asks, Button, Style
+from bot.views import Asks, Button, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.questions import name_question
 from bot.votes.endorsements import add_endorsement
-from bot.votes.lookup import can_be_handed_in, is_private, may_change
-from bot.votes.opening import build_roll, list_units_without_voter
+from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
+from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,8 +116,8 @@ def preview_draft(
     units = build_roll(ctx.tx, vote, profile)
     without = list_units_without_voter(ctx.tx, vote, units)
     number = str(vote.id)
-    opens = ctx.is_allowed(rights.MAY_OPEN[profile.body], Target(group_id=vote.group_id))
-    buttons = [ctx.button("Open the vote", "open", number, style=Style.PRIMARY)] if opens else []
+    opening = offer_opening(ctx, vote)
+    buttons = [opening] if isinstance(opening, Button) else []
     buttons = [*instead, *buttons] if prefers_other else [*buttons, *instead]
     hand_in = ctx.button("Put it on the agenda", "hand in", number)
     if may_hand_in(ctx, vote) and _is_prepared_ahead(ctx, vote):
@@ -130,7 +129,9 @@ def preview_draft(
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     buttons.append(ctx.button("Keep as a draft", "drafts"))
     buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
-    who = () if opens else (drafts.render_who_opens(ctx.tx, vote, ctx.speech),)
+    who = (
+        () if isinstance(opening, Button) else (opening or drafts.render_who_opens(ctx.tx, vote, ctx.speech),)
+    )
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.speech, ctx.url)
     if not ctx.is_brief:
@@ -141,6 +142,15 @@ def preview_draft(
         title = name_question(vote.rule, ctx.speech)
         card = ctx.speech.card(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND)))
+
+
+def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
+    """For those who may open a draft: the button, or the reason why it cannot open."""
+    if vote.state is not VoteState.DRAFT or not may_open(ctx.actor, vote):
+        return None
+    if obstacle := find_opening_obstacle(ctx.tx, vote):
+        return ctx.speech.explain(obstacle)
+    return ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY)
 
 
 def may_hand_in(ctx: Context, vote: Vote) -> bool:

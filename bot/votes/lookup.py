@@ -87,10 +87,21 @@ def find_vote(ctx: Context) -> Vote:
 def find_visible_vote(ctx: Context, kind: type[Refusal] = Refusal) -> Vote:
     """The vote that a member wants to read. Refuses drafts of others with this `kind` of refusal."""
     vote = find_vote(ctx)
-    unseen = was_discarded_unseen(ctx.tx, vote) and not may_change(ctx.tx, ctx.actor, vote)
-    if unseen or not may_see(ctx.tx, ctx.actor, vote):
+    if not is_visible(ctx, vote):
         raise _build_unknown_refusal(ctx, kind)
     return vote
+
+
+def is_visible(ctx: Context, vote: Vote) -> bool:
+    unseen = was_discarded_unseen(ctx.tx, vote) and not may_change(ctx.tx, ctx.actor, vote)
+    return not unseen and may_see(ctx.tx, ctx.actor, vote)
+
+
+def offer_vote(ctx: Context, refusal: Refusal, vote: Vote) -> Refusal:
+    """Adds the button to a vote, or to all votes if it is a draft that the reader cannot see."""
+    if is_visible(ctx, vote):
+        return refusal.offer("See the vote", "vote", str(vote.id))
+    return refusal.offer("See votes", "votes")
 
 
 def _build_unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:

@@ -14,7 +14,7 @@ from bot.reply_json import decode_reply
 from bot.requests import Args
 from tests.rigs.communities import described
 from tests.rigs.finding import find_in
-from tests.rigs.office import Office, as_form
+from tests.rigs.office import Office, as_form, list_commands
 from tests.votes.voters import get_vote
 
 pytestmark = pytest.mark.usefixtures("two_members")
@@ -199,3 +199,34 @@ def test_a_form_about_a_draft_shows_what_it_asks_to_those_who_may_see_it(office:
     assert "Where?" in (form := office.says("lead", f"translate {number} fr"))
     assert "Nairobi" in form
     assert "Where?" not in office.says("other", f"translate {number} fr")
+
+
+@pytest.mark.parametrize("line", ["drafts {}", "translate {} fr “Adopter la liste ?”"])
+def test_a_draft_that_cannot_open_says_why_instead_of_offering_it(office: Office, line: str) -> None:
+    line = line.format(drafted(office, "motion training “Adopt the list?”"))
+    assert "Nobody could vote in it" in (answer := office.does("lead", line))
+    assert "Open the vote" not in answer
+    office.add_voting_lead("voter")
+
+    assert "Open the vote" in office.does("lead", line)
+
+
+@pytest.mark.parametrize("line", ["move {}", "extend {} 2027-01-05"])
+def test_no_button_leads_to_a_draft_that_its_reader_cannot_see(office: Office, line: str) -> None:
+    office.add_voting_lead("voter")
+    office.member("chair", "chair")
+    office.do(
+        lambda tx: tx.meetings.add("Meeting", tx.now + timedelta(30), tx.now + timedelta(31), "UTC", "key")
+    )
+    number = int(find_in(office.says("voter", "motion “global meeting” “Adopt the list?”"), r"Draft (\d+)"))
+
+    assert list_commands(office.chats("chair", line.format(number))) == {"votes"}
+
+
+def test_the_list_of_votes_leads_only_voters_to_a_ballot(office: Office) -> None:
+    office.add_voting_lead("voter")
+    office.open_motion("voter", "training “Adopt the list?”")
+
+    shown = office.presses("other", office.chats("other", "votes"), "1. Adopt the list?")
+
+    assert "Yes" not in [button.label for button in shown.buttons]

@@ -10,15 +10,17 @@ from uuid import uuid4
 import pytest
 
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import Role
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.profiles import Kind
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, Request, split_command
 from bot.service.dispatch import NotForUs
 from bot.views import Actions, Button, Card, Chart, Choice, Link, Paragraph
+from bot.votes.cards.quick_polls import render_poll
 from bot.votes.closing import close_poll
-from tests.rigs.office import Office, as_card, as_form
+from tests.rigs.office import WORDS, Office, as_card, as_form, find_group, list_commands
 
 CHANNEL = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 
@@ -170,6 +172,7 @@ def test_a_lead_can_put_a_message_to_a_vote_of_the_group(office: Office) -> None
     home = office.do(office.home).id
     office.do(lambda tx: tx.people.set(ana.id, organisation_id=home))
     office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.LEAD))
+    office.do(lambda tx: tx.memberships.join(group.id, ana.id, home, Role.REPRESENTATIVE, founder=True))
 
     form = as_form(asks(office, "UANA", MESSAGE).view)
     ways = form.inputs[1]
@@ -227,3 +230,26 @@ def test_the_same_question_with_another_setting_is_a_new_poll(office: Office, mo
     polls = [asks(office, "UANA", f"poll Lunch? Soup, Rice {words}") for words in ("", more, more)]
 
     assert [button(poll, "Soup").args[0] for poll in polls] == ["1", "2", "2"]
+
+
+@pytest.mark.parametrize("state", [GroupState.ACTIVE, GroupState.DORMANT])
+def test_a_poll_can_be_asked_again_only_in_an_active_group(office: Office, state: GroupState) -> None:
+    asker = office.member("asker").id
+    asks(office, "UANA", "poll Tea?")
+
+    def render(tx: Transaction) -> Card:
+        group, closes_at = find_group(tx).id, tx.now + timedelta(days=1)
+        poll = tx.quick_polls.add(
+            asker,
+            "Lunch?",
+            ("Soup", "Rice"),
+            closes_at,
+            conversation_id=expect(tx.conversations.get(CHANNEL)).id,
+            several=False,
+            anonymous=False,
+            group_id=group,
+        )
+        tx.groups.add_step(group, GroupStep(state, tx.now, None, ""))
+        return render_poll(tx, poll, WORDS("en"), asker)
+
+    assert ("repoll" in list_commands(office.do(render))) == (state is GroupState.ACTIVE)

@@ -21,7 +21,7 @@ from bot.votes.cards.ballots import name_with_letter
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw
 from bot.votes.lookup import can_be_handed_in, has_right, may_change
-from bot.votes.opening import build_roll, list_units_without_voter
+from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
 
 
 def routes(site: Site) -> list[Route]:
@@ -44,6 +44,8 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
     units = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
     opens = has_right(reader, MAY_OPEN, vote)
+    obstacle = find_opening_obstacle(tx, vote) if opens else None
+    why_not = speech.explain(obstacle) if obstacle else None
     remarks = (
         *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), speech),
         *drafts.render_left_off(tx, vote, speech),
@@ -62,7 +64,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
         "rules": say_rule(vote.rule, len(units), speech),
         "warnings": [part for part in remarks if _is_warning(part)],
         "remarks": [part for part in remarks if not _is_warning(part)],
-        "who_opens": None if opens else drafts.render_who_opens(tx, vote, speech),
+        "instead_of_opening": why_not if opens else drafts.render_who_opens(tx, vote, speech),
         "can_be_changed": drafting.can_be_changed(tx, reader, vote),
         "can_be_handed_in": can_be_handed_in(tx, vote),
     }

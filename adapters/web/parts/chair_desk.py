@@ -36,6 +36,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Element
 from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import say_outcome
+from bot.votes.opening import find_opening_obstacle
 
 MARK = ".desk"
 """Ends the fingerprint of a desk."""
@@ -80,7 +81,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         else (),
         "notes": build_notes(tx, item, visit) if item else None,
         "rows": _list_rows(tx, proceedings, visit),
-        "draft": _find_draft(tx, item),
+        "draft": _describe_draft(tx, item, visit),
         "panels": [_build_panel(tx, vote, visit) for vote in in_room],
         "other_panels": [_build_panel(tx, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
         "results": [
@@ -147,11 +148,14 @@ def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[
     return rows
 
 
-def _find_draft(tx: Transaction, item: Item | None) -> int | None:
-    """The number of the item's own vote, if somebody still has to open it."""
+def _describe_draft(tx: Transaction, item: Item | None, visit: Visit) -> Content | None:
+    """The item's own vote, if somebody still has to open it."""
     is_vote = item and item.source and item.source.kind is SourceKind.VOTE
     vote = tx.votes.get(item.source.id) if item and item.source and is_vote else None
-    return vote.id if vote and vote.state is VoteState.DRAFT else None
+    if vote is None or vote.state is not VoteState.DRAFT:
+        return None
+    obstacle = find_opening_obstacle(tx, vote)
+    return {"number": vote.id, "obstacle": visit.speech.explain(obstacle) if obstacle else None}
 
 
 def _split_open_votes(

@@ -162,3 +162,8 @@ def may_close_early(vote: Vote, delegated: Collection[str], voted: Collection[st
     if not vote.rule.early_close or vote.opened_at is None or now < vote.opened_at + OPEN_AT_LEAST:
         return False
     return bool(delegated) and set(delegated) <= set(voted)
+
+
+def can_be_resumed(vote: Vote, now: datetime) -> bool:
+    """Whether people would have time to cast their lost ballots again."""
+    return now < vote.closes_at

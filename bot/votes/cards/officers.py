@@ -17,7 +17,7 @@ from bot.domain.votes.history import (
     may_run_again,
 )
 from bot.domain.votes.quorum import Past, list_usual_voters
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState, can_be_resumed
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -102,7 +102,7 @@ def render_suspended(
     if vote is None or vote.state is not VoteState.SUSPENDED:
         return None
     buttons = (
-        speech.button("Let it go on", "resume", str(vote.id)),
+        *([speech.button("Let it go on", "resume", str(vote.id))] if can_be_resumed(vote, tx.now) else ()),
         speech.button("Cancel a vote", "void", str(vote.id)),
     )
     hint = speech.text(

@@ -9,10 +9,11 @@ from string import ascii_uppercase
 
 from bot import views
 from bot.commands.access import Asker
-from bot.domain.community import choose_name
+from bot.domain.community import GroupKind, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.instants import read_instant, to_local
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
@@ -38,7 +39,7 @@ def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | 
     if poll.is_open(tx.now):
         if poll.dates and poll.several:
             body.append(speech.text("Choose every date that suits you."))
-        body += _render_buttons(poll, tx.now, reader, speech, is_charted=people > 0)
+        body += _render_buttons(tx, poll, reader, speech, is_charted=people > 0)
         numbers = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
         if own := [_list_labels(poll)[number - 1] for number in numbers]:
             body.append(speech.text("Your answer: {answer}", answer=views.Strong(", ".join(own))))
@@ -170,22 +171,32 @@ def _render_dates(poll: QuickPoll, speech: Speech) -> views.Fields:
 
 
 def _render_buttons(
-    poll: QuickPoll, now: datetime, reader: int | None, speech: Speech, *, is_charted: bool
+    tx: Transaction, poll: QuickPoll, reader: int | None, speech: Speech, *, is_charted: bool
 ) -> Sequence[views.Actions]:
     """A button for each option; more than five options are one menu, and named above it or in a chart."""
     labels = _list_labels(poll)
     options = tuple(
         views.Button(labels[number - 1], "answer", (str(poll.id), str(number)))
-        for number in poll.list_possible(now)
+        for number in poll.list_possible(tx.now)
     )
-    more = _build_menu(poll, reader, speech)
+    more = _build_menu(tx, poll, reader, speech)
     if len(options) <= MOST_BUTTONS:
         return (views.Actions((*options, *more)),)
     names = "" if is_charted or poll.dates else " · ".join(poll.options)
     return views.Actions(options, speech.words("Choose"), names), views.Actions(more)
 
 
-def _build_menu(poll: QuickPoll, reader: int | None, speech: Speech) -> tuple[views.Button, ...]:
+def _can_repeat(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
+    if poll.dates or poll.group_id is None:
+        return not poll.dates
+    group = tx.groups.get(poll.group_id)
+    may_ask = group.kind is not GroupKind.PLENARY or reader in (None, poll.asker_id)
+    return may_ask and group.state in ACTIVE_STATES
+
+
+def _build_menu(
+    tx: Transaction, poll: QuickPoll, reader: int | None, speech: Speech
+) -> tuple[views.Button, ...]:
     """The buttons that few people need. A platform with a menu puts them there."""
     number = (str(poll.id),)
     buttons = [
@@ -194,7 +205,7 @@ def _build_menu(poll: QuickPoll, reader: int | None, speech: Speech) -> tuple[vi
     ]
     if reader in (None, poll.asker_id):
         buttons.append(speech.button("Close the poll", "endpoll", *number, style=views.Style.MUTED))
-    if not poll.dates:
+    if _can_repeat(tx, poll, reader):
         buttons.append(speech.button("Ask again", "repoll", *number, style=views.Style.MUTED))
     return tuple(buttons)
 

@@ -20,7 +20,7 @@ from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.choosers import choose_vote
 from bot.votes.commands.closing import REASON
-from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener
+from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener, offer_vote
 from bot.votes.prompts import EXTENDED, update_messages
 
 router = Router()
@@ -86,9 +86,10 @@ def extend(ctx: Context) -> Reply:
 
 def _refuse_stopped(ctx: Context, vote: Vote) -> None:
     if not facts.is_open(ctx.tx, vote):
-        raise Refusal(
+        refusal = Refusal(
             "Vote {number} is not open.", number=vote.id, remedy="Only an open vote gets more time."
-        ).offer("See the vote", "vote", str(vote.id))
+        )
+        raise offer_vote(ctx, refusal, vote)
     if facts.find_call(ctx.tx, vote).objections:
         raise Refusal(
             "An objection has stopped the clock of consensus call {number}.",

@@ -9,7 +9,7 @@ from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import MAY_OPEN, OPENING
-from bot.domain.votes.votes import Vote, VoteState
+from bot.domain.votes.votes import Vote, VoteState, can_be_resumed
 from bot.facts.prompts import replan_prompts
 from bot.facts.votes import read_vote
 from bot.ports.timers import TimerKind
@@ -52,7 +52,7 @@ def resume(ctx: Context) -> Reply:
 def _refuse_unfit(ctx: Context, vote: Vote) -> None:
     """Refuses if lost ballots could not be cast again: after the close, or without the key."""
     remedy = phrase("Cancel it with a reason, then run it again.")
-    if ctx.now >= vote.closes_at:
+    if not can_be_resumed(vote, ctx.now):
         raise Refusal(
             "Nobody could vote again. Vote {number} was to close {at}.",
             number=vote.id,

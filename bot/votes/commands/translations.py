@@ -20,10 +20,11 @@ from bot.domain.votes.rights import DRAFTING, MAY_DRAFT
 from bot.domain.votes.rule import Option, Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.requests import Reply
-from bot.views import Form, Style, Text
+from bot.views import Form, Text
 from bot.votes.cards import questions
 from bot.votes.commands import motions
-from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote, is_private
+from bot.votes.drafting import offer_opening
+from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote, is_private, is_visible
 from bot.votes.options import read_option_names
 
 router = Router()
@@ -91,8 +92,8 @@ def translate(ctx: Context) -> Reply:
         "Translated",
         *lines,
         ctx.muted("The original prevails. Every language is part of the code that is shown with the vote."),
-        ctx.button("See the vote", "vote", str(vote.id)),
-        ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY),
+        ctx.button("See the vote", "vote", str(vote.id)) if is_visible(ctx, vote) else None,
+        offer_opening(ctx, vote),
     )
 
 

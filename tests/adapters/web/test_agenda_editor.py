@@ -189,6 +189,7 @@ def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptan
     accept = next(given for text, given in page.form("rows").buttons if text.strip() == "Accept")
     editor.send(page, {"press": accept["value"]})
 
+    editor.site.member(DELEGATE).says(f"attend {editor.number} in")
     form = browser.press(editor.open(), "Prepare a vote")
     group = next(option["value"] for option in form.elements.of("option") if "selected" in option)
     draft = browser.fills(form, "question", question="Nairobi?", group=group)
