@@ -16,8 +16,10 @@ from bot.domain.groups.updates import Update
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.search import PieceKind, Wanted
 from bot.domain.people.people import Member
+from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
 from bot.facts.groups import list_reporting_groups
+from bot.facts.meetings import list_coming_meetings
 from bot.ports import Transaction
 
 MOST_VOTES = 100
@@ -166,3 +168,17 @@ def list_groups_without_news(tx: Transaction, member: Member, meeting: Meeting) 
     """The groups whose report lacks news from a member's organisation."""
     groups = list_collecting_groups(tx, meeting)
     return [g for g in groups if _speaks_for_silent(tx, g, member, find_period_start(tx, g, meeting))]
+
+
+def takes_reports(tx: Transaction, meeting_id: int | None) -> bool:
+    """Whether this is the next meeting that has not begun."""
+    return any(meeting.id == meeting_id for meeting in list_coming_meetings(tx)[:1])
+
+
+def can_be_edited(tx: Transaction, author: Actor, update: Update) -> bool:
+    """Whether its author can still change an update. A report needs the office, and a meeting to come."""
+    return not update.is_report or (
+        is_allowed(author, Action.REPORT, Target(group_id=update.group_id))
+        and takes_reports(tx, update.meeting_id)
+        and tx.groups.get(update.group_id) in list_reporting_groups(tx)
+    )

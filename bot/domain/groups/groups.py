@@ -103,6 +103,10 @@ def can_be_joined(group: Group) -> bool:
     return group.kind in JOINABLE and group.state in ACTIVE_STATES
 
 
+def can_be_amended(group: Group) -> bool:
+    return group.kind is GroupKind.WORKING and group.state not in ENDED_STATES
+
+
 def can_have_outputs(group: Group) -> bool:
     return group.kind is not GroupKind.PLENARY and group.state in ACTIVE_STATES
 

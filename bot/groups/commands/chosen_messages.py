@@ -11,7 +11,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
 from bot.facts.groups import list_postable_groups
 from bot.groups.chat_updates import suggest_draft
-from bot.groups.commands.new_update import ANY_GROUP, TEXT, preview_text, show_posted
+from bot.groups.commands.new_update import ANY_GROUP, TEXT, preview_text, show_posted, suggest_writing
 from bot.requests import Reply
 
 router = Router()
@@ -47,7 +47,7 @@ def _refuse_own_message(ctx: Context) -> None:
     here = ctx.request.conversation
     if ctx.request.answers and (here.personal or ctx.tx.slots.find_key(here, ctx.request.answers)):
         refusal = Refusal("This message is mine, so I do not post it again.")
-        raise refusal.offer("Write an update", "update")
+        raise suggest_writing(ctx, refusal)
 
 
 def _find_author(ctx: Context, key: IdentityKey) -> Member:
@@ -58,7 +58,7 @@ def _find_author(ctx: Context, key: IdentityKey) -> Member:
             "Only its author can post this message, and they are in no group yet.",
             remedy="You can tell the news in your own words.",
         )
-        raise refusal.offer("Write an update", "update")
+        raise suggest_writing(ctx, refusal)
     return author
 
 

@@ -12,14 +12,14 @@ from bot.commands.params import GROUP, find_language, list_languages
 from bot.commands.registry import Router
 from bot.commands.seen_values import SEEN
 from bot.domain.community import Charter, GroupKind
-from bot.domain.groups.groups import ENDED_STATES, Group, GroupState, GroupStep
+from bot.domain.groups.groups import Group, GroupState, GroupStep, can_be_amended
 from bot.domain.groups.mandate_text import EMPTY, revise_charter, translate_charter, write_charter_fields
-from bot.domain.groups.mandates import MandateDraft, find_mandate_end
+from bot.domain.groups.mandates import MandateDraft
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards import mandates as cards
-from bot.groups.commands.mandates import offer_adoption
+from bot.groups.commands.mandates import find_expiry_refusal, offer_adoption
 from bot.groups.decisions import DECISION, find_named_vote, read_decision
 from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
 from bot.groups.lifecycle import take_step
@@ -140,7 +140,7 @@ def amend(ctx: Context) -> Reply:
 def _refuse_unable(group: Group) -> None:
     if group.kind is not GroupKind.WORKING:
         raise Refusal("{group} has no mandate.", group=group, remedy="Working groups have one.")
-    if group.state in ENDED_STATES:
+    if not can_be_amended(group):
         raise Refusal("{group} is closed.", group=group)
 
 
@@ -204,7 +204,7 @@ def _show_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Char
         ctx.muted("If you changed a text, its translations are gone. Translate it again."),
         ctx.button("Edit the draft", "amend", group.slug),
         *translations,
-        *(offer_adoption(ctx, group) if group.state is not GroupState.PROPOSED else ()),
+        *offer_adoption(ctx, group, charter),
     )
 
 
@@ -275,10 +275,6 @@ def _find_adoptable_draft(ctx: Context, group: Group) -> MandateDraft:
         raise Refusal("{group} has no draft of a mandate.", group=group).offer(
             "Draft a new version", "amend", group.slug
         )
-    if find_mandate_end(draft.charter, ctx.tx.community.zone) <= ctx.now:
-        raise Refusal(
-            "The mandate in this draft would have ended already, on {day}.",
-            day=draft.charter.end,
-            remedy="Choose a later last day.",
-        ).offer("Edit the draft", "amend", group.slug)
+    if expired := find_expiry_refusal(ctx, draft.charter):
+        raise expired.offer("Edit the draft", "amend", group.slug)
     return draft

@@ -15,12 +15,13 @@ from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import MOST_NAME_WORDS, OVER, Group, find_group
 from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import LIMIT, LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives, list_postable_groups
 from bot.facts.meetings import list_coming_meetings
-from bot.facts.reports import list_groups_without_news
+from bot.facts.reports import can_be_edited, list_groups_without_news
+from bot.facts.update_buttons import offer_update
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.chat_updates import end_suggestion
@@ -94,12 +95,25 @@ def list_postable(ctx: Context) -> list[Group]:
     return list_postable_groups(ctx.tx, ctx.member)
 
 
+def offer_writing(ctx: Context, group: Group | None = None) -> Button:
+    return offer_update(ctx.tx, ctx.member, group or _find_channel_group(ctx), ctx.speech)
+
+
+def suggest_writing(ctx: Context, refusal: Refusal, group: Group | None = None) -> Refusal:
+    button = offer_writing(ctx, group)
+    return refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
+
+
+def _find_channel_group(ctx: Context) -> Group | None:
+    followed = ctx.followed_group()
+    return followed if followed and followed.id != ctx.tx.groups.plenary.id else None
+
+
 def _find_usual_group(ctx: Context) -> Group | None:
     """The channel's group, the reader's only group, or the one that they were asked about."""
-    followed = ctx.followed_group()
-    own = list_postable(ctx)
-    if followed and followed.id != ctx.tx.groups.plenary.id:
+    if followed := _find_channel_group(ctx):
         return followed
+    own = list_postable(ctx)
     candidates = own if len(own) == 1 else [group for group in _list_asked_groups(ctx) if group in own]
     return candidates[0] if len(candidates) == 1 else None
 
@@ -190,7 +204,8 @@ def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> t
     if ctx.is_allowed(Action.EDIT_UPDATE, Target(member_id=update.member_id)):
         in_place = Args.from_names({"update": number, IN_PLACE: "yes"}).to_button()
         args = in_place if ctx.in_chat and not is_listed else (number,)
-        return (ctx.button("Edit", "edit", number), ctx.button("Withdraw", "withdraw", *args))
+        edit = [ctx.button("Edit", "edit", number)] if can_be_edited(ctx.tx, ctx.actor, update) else []
+        return (*edit, ctx.button("Withdraw", "withdraw", *args))
     if ctx.may_run(update.group_id):
         return (ctx.button("Hide", "hide update", number),)
     return ()
@@ -311,7 +326,7 @@ def drop_draft(ctx: Context) -> Reply:
 def find_draft(ctx: Context, number: str) -> UpdateDraft:
     draft = ctx.tx.update_drafts.get(read_number(number))
     if draft is None or draft.member_id != ctx.member.id or not (draft.text or draft.update_id):
-        raise Refusal("I no longer have this text.").offer("Write an update", "update")
+        raise suggest_writing(ctx, Refusal("I no longer have this text."))
     return draft
 
 
@@ -340,5 +355,4 @@ def note_no_news(ctx: Context) -> Reply:
     listed = ctx.muted(
         "It counts as taking part. The list of updates shows “Nothing to report” with your name."
     )
-    write = ctx.button("Write an update", "update", *([group.slug] if group else []))
-    return ctx.show(ctx.speech.words("Noted: no news"), listed if groups else None, write)
+    return ctx.show(ctx.speech.words("Noted: no news"), listed if groups else None, offer_writing(ctx, group))

@@ -2,21 +2,22 @@
 
 from __future__ import annotations
 
+from bot.commands.access import offer_confirmation
 from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, OVER, Group, can_be_joined
+from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
 from bot.facts.groups import list_held_roles, uses_mandates
-from bot.facts.people import find_claim
 from bot.facts.standing import list_groups_with_standing
 from bot.groups.cards import lifecycle, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
 from bot.groups.commands.groups import offer_changes
+from bot.groups.commands.new_update import list_postable
 from bot.requests import Reply
 from bot.views import Button, Element, Style
 
@@ -50,7 +51,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
     active = group.state in ACTIVE_STATES
     if can_be_joined(group) and not mine:
         buttons.append(ctx.button("Join", "join", group.slug, style=Style.PRIMARY))
-    if mine and group.state not in OVER:
+    if group in list_postable(ctx):
         buttons.append(ctx.button("Write an update", "update", group.slug))
     if active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         buttons.append(ctx.button("Prepare a vote", "motion", group.slug))
@@ -87,7 +88,7 @@ def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
 def _offer_way_in(ctx: Context, group: Group) -> Button | None:
     if can_be_joined(group):
         return ctx.button("Join", "join", group.slug, style=Style.PRIMARY)
-    return None if find_claim(ctx.tx, ctx.member) else ctx.button("My organisation", "organisation")
+    return offer_confirmation(ctx.tx, ctx.member, ctx.speech)
 
 
 def _describe_briefly(ctx: Context, group: Group) -> list[Element]:

@@ -82,7 +82,7 @@ def _find_meeting(ctx: Context) -> Meeting:
     """The meeting of the form, if that has not begun."""
     meeting = reports.find_open_meeting(ctx, ctx.group())
     if ctx.text("meeting"):
-        reports.refuse_late_change(ctx.group(), ctx.number("meeting"), meeting)
+        reports.refuse_late_change(ctx, ctx.group(), ctx.number("meeting"))
     return meeting
 
 

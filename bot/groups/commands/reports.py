@@ -20,13 +20,21 @@ from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_text
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
+from bot.facts.reports import takes_reports
 from bot.groups import publishing, report_drafts
 from bot.groups.cards import report_messages
 from bot.groups.cards.replies import offer_reply
 from bot.groups.cards.reports import name_state, render_copy_warning, render_saved
 from bot.groups.cards.update_lists import ROOM, weigh_in_chat
 from bot.groups.cards.updates import offer_all, render_update
-from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, list_postable, show_posted
+from bot.groups.commands.new_update import (
+    DRAFT,
+    find_draft,
+    is_nothing,
+    list_postable,
+    show_posted,
+    suggest_writing,
+)
 from bot.groups.forms import find_named_group
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Form
@@ -158,7 +166,7 @@ def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     _require_reporting(ctx, group)
     for meeting in list_coming_meetings(ctx.tx):
         return meeting
-    raise Refusal("No meeting is planned.").offer("Write an update", "update", group.slug)
+    raise suggest_writing(ctx, Refusal("No meeting is planned."), group)
 
 
 def open_report_form(
@@ -201,10 +209,9 @@ def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
     return ReportContent() if is_nothing(ctx, content.text) and not says_more else content
 
 
-def refuse_late_change(group: Group, meeting_id: int | None, open_meeting: Meeting) -> None:
-    if meeting_id != open_meeting.id:
-        refusal = Refusal("The meeting has begun, so its reports cannot change.")
-        raise refusal.offer("Write an update", "update", group.slug)
+def refuse_late_change(ctx: Context, group: Group, meeting_id: int | None) -> None:
+    if not takes_reports(ctx.tx, meeting_id):
+        raise suggest_writing(ctx, Refusal("The meeting has begun, so its reports cannot change."), group)
 
 
 def show_sent(ctx: Context, report: Update) -> Reply:

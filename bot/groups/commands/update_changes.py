@@ -25,7 +25,7 @@ from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
 from bot.groups.commands import reports
-from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, read_update
+from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, offer_writing, read_update
 from bot.groups.commands.updates import find_update
 from bot.groups.report_drafts import list_copying_reports
 from bot.requests import IN_PLACE, Args, Reply
@@ -76,7 +76,8 @@ def _find_editable(ctx: Context) -> Update:
         raise Refusal("Update {number} was withdrawn.", number=update.id, remedy="Write a new one instead.")
     if update.is_report:
         group = ctx.tx.groups.get(update.group_id)
-        reports.refuse_late_change(group, update.meeting_id, reports.find_open_meeting(ctx, group))
+        reports.find_open_meeting(ctx, group)
+        reports.refuse_late_change(ctx, group, update.meeting_id)
     return update
 
 
@@ -188,7 +189,7 @@ def withdraw_update(ctx: Context) -> Reply:
         )
         if list_copying_reports(ctx.tx, update)
         else None,
-        ctx.button("Write an update", "update", group.slug),
+        offer_writing(ctx, group),
         ctx.button("Read updates", "updates", group.slug),
     )
 

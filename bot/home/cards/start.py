@@ -12,6 +12,7 @@ from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_organisation
 from bot.facts.to_do import list_waiting_votes
+from bot.facts.update_buttons import offer_update
 from bot.groups.cards import joining
 from bot.groups.cards.update_lists import PAGE, point_at, render_list
 from bot.home.cards.to_do import render_duty
@@ -74,7 +75,7 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
     return [
         Divider(),
         speech.text("Latest updates", Style.HEADING),
-        Actions((speech.button("Write an update", "update"),)),
+        Actions((offer_update(tx, member, None, speech),)),
         *(news or [speech.text("No updates yet.")]),
         *older,
     ]

@@ -12,11 +12,12 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.registry import Router
-from bot.domain.groups.groups import LEADING, Group, can_be_joined
+from bot.domain.groups.groups import Group, can_be_joined
 from bot.domain.instants import to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text
+from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim, find_voted_for
@@ -82,9 +83,7 @@ def _show_short(ctx: Context) -> Reply:
     if ctx.is_allowed(Action.ADMINISTER):
         see = ctx.button("See what is missing", "desk")
         return ctx.done("You run the secretariat", *_advise_secretariat(ctx.speech), see, everything)
-    groups = ctx.tx.memberships.of_member(ctx.member.id)
-    if led := next((m.group_id for m in groups if m.role in LEADING), None):
-        group = ctx.tx.groups.get(led)
+    if group := next((g for g in list_postable_groups(ctx.tx, ctx.member) if g.id in ctx.actor.leads), None):
         title = ctx.speech.words("You lead {group}", group=group)
         write = ctx.button("Write an update", "update", group.slug)
         return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
