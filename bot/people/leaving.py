@@ -8,6 +8,7 @@ from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.organisations import Organisation, Unlisted
 from bot.domain.people.people import Member
+from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal, phrase
 from bot.elections.prompts import SEAT_VACANT
 from bot.elections.stages import leave_elections
@@ -23,6 +24,12 @@ from bot.ports import Transaction
 
 def is_last_secretary(tx: Transaction, member_id: int) -> bool:
     return list_secretary_ids(tx) == [member_id]
+
+
+def can_report_leaving(tx: Transaction, actor: Actor, person: Member) -> bool:
+    target = Target(organisation_id=person.organisation_id, member_id=person.id)
+    may_say = person.organisation_id is not None and is_allowed(actor, Action.SAY_LEFT, target)
+    return may_say and not is_last_secretary(tx, person.id)
 
 
 def refuse_last_secretary(tx: Transaction, person: Member) -> None:

@@ -31,25 +31,29 @@ def _find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
     return next((vote for vote in live if not units.isdisjoint(vote.rule.units)), None)
 
 
-def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
-    """Merges two members and returns the result. A place on a frozen roll is kept.
-
-    Refuses if both can vote for themselves in an open vote, because nobody may vote twice.
-    """
-    if have_two_organisations(gone, kept) and not tx.community.is_of_people:
-        raise Refusal(
+def find_merging_obstacle(tx: Transaction, one: Member, other: Member) -> Refusal | None:
+    """Why two members cannot become one. Nobody may belong to two organisations, or vote twice."""
+    if have_two_organisations(one, other) and not tx.community.is_of_people:
+        return Refusal(
             "{one} and {other} are confirmed for two organisations.",
-            one=gone.name,
-            other=kept.name,
+            one=one.name,
+            other=other.name,
             remedy="If they are one person, say first which organisation they have left.",
         )
+    if _find_personal_vote(tx, one) and (vote := _find_personal_vote(tx, other)):
+        return Refusal(
+            "Both can vote for themselves in vote {number}.",
+            number=vote.id,
+            remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
+        )
+    return None
+
+
+def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
+    """Merges two members and returns the result. A place on a frozen roll is kept."""
+    if obstacle := find_merging_obstacle(tx, gone, kept):
+        raise obstacle
     if _find_personal_vote(tx, gone):
-        if vote := _find_personal_vote(tx, kept):
-            raise Refusal(
-                "Both can vote for themselves in vote {number}.",
-                number=vote.id,
-                remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
-            )
         gone, kept = kept, gone
     claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
     for member in (gone, kept):

@@ -13,7 +13,7 @@ from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
 from bot.views import Button, Several
-from tests.rigs.office import WORDS, Office, as_form
+from tests.rigs.office import WORDS, Office, add_delegate, as_form
 
 
 def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admitted: Office) -> None:
@@ -142,3 +142,14 @@ def test_a_form_begins_with_what_is_stored(
 )
 def test_people_who_name_themselves_are_spoken_to(admitted: Office, typed: str, answer: str) -> None:
     assert admitted.chats("sol", typed).title == answer
+
+
+@pytest.mark.parametrize("line", ["same Ines as Jon", "person Ines mail jon@example.org"])
+def test_people_of_two_organisations_are_not_offered_as_one(staffed: Office, line: str) -> None:
+    staffed.do(lambda tx: [add_delegate(tx, name, f"{name} Aid", "ngo") for name in ("Ines", "Jon")])
+    staffed.does("clerk", "person Jon mail jon@example.org")
+
+    answer = staffed.says("clerk", line)
+
+    assert "confirmed for two organisations" in answer
+    assert "Same person" not in answer

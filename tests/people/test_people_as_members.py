@@ -18,7 +18,7 @@ from bot.people.merging import join_members
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Request, split_command
 from tests.rigs.club import CLUB, Club
-from tests.rigs.office import Office, as_form, find_group, read_untouched
+from tests.rigs.office import Office, as_form, find_group, list_commands, read_untouched
 
 SOURCE = Path(CLUB).read_text("utf-8")
 OF_ORGANISATIONS = SOURCE.replace("members: people\n", "")
@@ -283,3 +283,13 @@ def test_a_group_is_renamed_and_closed_in_the_obvious_words_and_then_takes_no_up
     club.agrees("clerk", club.asks("clerk", form.command, Args.from_form(read_untouched(form))))
 
     assert "Joinery is closed" in club.writes("Ana", "update woodwork: Last words", name="Ana")
+
+
+@pytest.mark.parametrize(
+    ("line", "command"),
+    [("signoff 1 “Atlas Aid”", "add organisation"), ("organisation World Freight Agency", "organisation")],
+)
+def test_a_club_offers_its_members_nothing_about_organisations(club: Club, line: str, command: str) -> None:
+    club.do(lambda tx: tx.meetings.add("Meeting", tx.now + timedelta(1), tx.now + timedelta(2), "UTC", "key"))
+
+    assert command not in list_commands(club.chats("clerk", line))

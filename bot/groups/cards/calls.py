@@ -134,7 +134,7 @@ def list_buttons(call: Call, now: datetime, speech: Speech, excuse: Button | Non
         buttons = [offer_joining(call, speech), speech.button("I am here", "in call", str(call.id))]
     else:
         link = link_button(speech.words("Link to join"), call.link) if call.link else None
-        buttons = [offer_calendar(call, speech), excuse, link]
+        buttons = [offer_calendar(call, now, speech), excuse, link]
     return [button for button in buttons if button]
 
 

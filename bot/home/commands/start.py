@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.commands.access import offer_confirmation
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
@@ -22,6 +23,7 @@ from bot.home.cards import to_do
 from bot.home.cards.first_steps import render_first_steps
 from bot.home.commands.settings import LANGUAGE, set_language
 from bot.people.commands.mail import offer_stopping
+from bot.people.leaving import can_report_leaving
 from bot.people.start_codes import use_start_code
 from bot.phrases import Speech
 from bot.prompts.cards.first_tasks import lacks_groups
@@ -232,14 +234,18 @@ def unsubscribe(ctx: Context) -> Reply:
     lost = ctx.speech.text(
         "You lead {groups}. If you leave, somebody else has to lead.", groups=", ".join(led)
     )
-    buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
-    buttons.append(ctx.button("Only what needs me", "fewer"))
+    buttons: list[Button | None] = [offer_confirmation(ctx.tx, ctx.member, ctx.speech)]
+    if ctx.is_allowed(Action.OWN_SETTINGS):
+        buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
+        buttons.append(ctx.button("Only what needs me", "fewer"))
+    else:
+        buttons.append(ctx.button("See my data", "my data"))
     if stop := offer_stopping(ctx):
         buttons.append(stop)
     for group in dict.fromkeys(group for group, _ in groups):
         label = ctx.speech.words("Leave {group}", group=group)
         buttons.append(Button(label, "leave", (group.slug,), Style.MUTED))
-    if ctx.member.organisation_id is not None:
+    if can_report_leaving(ctx.tx, ctx.actor, ctx.member):
         buttons.append(ctx.button("I left my job", "left", "me", style=Style.MUTED))
     return ctx.done("Fewer messages, or do you want to leave?", lost if led else None, *buttons)
 

@@ -267,5 +267,8 @@ class Guess:
         meant = self._ctx.commands.get(offer.args, command) if offer.command == "help" else command
         if not is_in_use(self._ctx.tx, meant):
             return False
+        is_confirmed = self._ctx.member.organisation_id is not None
+        if meant.name == "organisation" and is_confirmed and self._ctx.tx.community.is_of_people:
+            return False  # there it asks to join
         actions = (offer.action,) if offer.action else command.actions
         return any(can_be_allowed(self._ctx.actor, action) for action in actions)

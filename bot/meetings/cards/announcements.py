@@ -91,7 +91,7 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
         title,
         describe_own_part(tx, meeting, member, how, speech),
         build_briefing_button(meeting, speech),
-        offer_calendar(meeting, speech),
+        offer_calendar(meeting, tx.now, speech),
     )
 
 

@@ -141,7 +141,7 @@ def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
         _write_title(tx, meeting, speech),
         *_render_summary(tx, meeting, speech),
         build_briefing_button(meeting, speech, Style.PRIMARY),
-        offer_calendar(meeting, speech),
+        offer_calendar(meeting, tx.now, speech),
     )
 
 
@@ -161,7 +161,7 @@ def adapt_briefing(
         state = f" · {name_state(report.state, speech)}" if report.state else ""
         opening = ("\n", speech.prose(report.markdown).excerpt(OPENING)) if report.text else ()
         body.append(speech.paragraph(group, state, *opening))
-    calendar = None if how else offer_calendar(meeting, speech)
+    calendar = None if how else offer_calendar(meeting, tx.now, speech)
     return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY), calendar)
 
 

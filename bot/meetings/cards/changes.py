@@ -55,7 +55,7 @@ def render_change(
     if reader and affects_travel(changed):
         body += _render_own_part(tx, meeting, changed, reader, speech)
         return speech.card(title, *body, _build_button(meeting, speech))
-    calendar = offer_calendar(meeting, speech) if reader and sessions else None
+    calendar = offer_calendar(meeting, tx.now, speech) if reader and sessions else None
     return speech.card(title, *body, calendar, _build_button(meeting, speech))
 
 

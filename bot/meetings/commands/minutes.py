@@ -159,7 +159,9 @@ def find_minutes(ctx: Context) -> Minutes:
             meeting=meeting,
             remedy="You can draft it after the meeting.",
         )
-        raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+        if ctx.is_allowed(Action.ADMINISTER) and find_next_step(ctx.tx, meeting, ctx.speech):
+            raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+        raise refusal.offer("See the meeting", "meeting", str(meeting.id))
     return minutes
 
 

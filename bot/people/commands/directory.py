@@ -61,7 +61,9 @@ def list_people(ctx: Context) -> Reply:
         *_list_hits(ctx, hits),
         ctx.speech.paragraph(Link(ctx.speech.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
-        ctx.button("Add an organisation", "add organisation", form=True) if is_secretary else None,
+        ctx.button("Add an organisation", "add organisation", form=True)
+        if is_secretary and has_organisations(ctx.tx)
+        else None,
     )
 
 

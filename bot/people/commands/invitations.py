@@ -23,6 +23,7 @@ from bot.domain.typed_words import split_texts
 from bot.facts.people import find_account_owner
 from bot.people.cards.unreachable import invite_next
 from bot.people.code_mails import send_invitation
+from bot.people.leaving import can_report_leaving
 from bot.people.signing_in import is_only_listed, make_code
 from bot.people.unreachable import list_next_unreached
 from bot.requests import Args, Reply
@@ -165,12 +166,15 @@ def _find_former(ctx: Context, organisation: Organisation, mail: str) -> Member 
     """
     for member in ctx.tx.people.find_by_address(mail) if mail else ():
         if member.organisation_id is not None:
-            raise Refusal(
+            refusal = Refusal(
                 "{person} belongs to {organisation}. One person, one organisation at a time.",
                 person=member.name,
                 organisation=ctx.tx.organisations.get(member.organisation_id).name,
                 remedy="If they have left it, say so first.",
-            ).offer("They have left it", "left", f"#{member.id}")
+            )
+            if can_report_leaving(ctx.tx, ctx.actor, member):
+                refusal.offer("They have left it", "left", f"#{member.id}")
+            raise refusal
         accounts = ctx.tx.accounts.of_member(member.id)
         if not accounts:  # nobody can act as them before the code is used
             ctx.tx.people.set(member.id, organisation_id=organisation.id)
