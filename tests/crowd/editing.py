@@ -53,6 +53,10 @@ def add_board(source: str, _dice: Random, _now: datetime) -> str:
     return source.replace("\ngroups:\n", "\ngroups:\n  board: {kind: advisory, name: Board}\n") + _SEATS
 
 
+def ask_for_seconders(source: str, _dice: Random, _now: datetime) -> str:
+    return re.sub(r"(?m)^    election:.*\n(?!      seconders)", "    election:\n      seconders: 1\n", source)
+
+
 def switch_routine(source: str, _dice: Random, _now: datetime) -> str:
     return re.sub(
         r"(?m)^runs_itself: (\w+)", lambda was: f"runs_itself: {'no' if was[1] == 'yes' else 'yes'}", source
@@ -71,13 +75,13 @@ def expect_more(source: str, _dice: Random, _now: datetime) -> str:
 
 EDITS: tuple[Edit, ...] = (
     change_weekday, meet_every_other_month, change_hour, add_group, add_board, switch_routine, keep_less,
-    expect_more,
+    expect_more, ask_for_seconders,
 )  # fmt: skip
 
 
 def vary(source: str, dice: Random, now: datetime) -> str:
     """A file as its secretary may have edited it before the first start."""
     for edit in EDITS:
-        if dice.random() < 0.3:
+        if dice.random() < (0.7 if edit is add_board else 0.3):
             source = edit(source, dice, now)
     return source

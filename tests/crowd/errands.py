@@ -3,17 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 
+from bot.domain.elections.elections import UNDER_WAY
 from bot.domain.keys import split_key
+from bot.domain.people.delegations import Rank
+from bot.facts.elections import list_current_votes
+from bot.ports import Transaction
+from bot.views import Style
+from tests.crowd.chat import OTHER_WORKSPACE, TENANTS
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.dice import Dice, NoChoice
-from tests.crowd.moves import sign_in
-from tests.crowd.screens import CHANNELS, Person
+from tests.crowd.founding import ORGANISATIONS, add_person
+from tests.crowd.moves import list_inbox, sign_in
+from tests.crowd.screens import CHANNELS, Offer, Person, Screen
 from tests.crowd.sitting import Sitting
 from tests.crowd.writing import TITLES
 
@@ -22,15 +30,38 @@ _IN_GROUP = """
     SELECT member_id FROM memberships JOIN groups ON groups.id = group_id
     WHERE slug = ? AND role = ? AND until IS NULL"""
 _VOTERS = "SELECT member_id FROM delegations WHERE rank = 'delegate' AND until IS NULL"
-_HAS_NO_OFFICE = """member_id NOT IN (
-    SELECT member_id FROM community_roles UNION SELECT member_id FROM memberships WHERE role = 'lead')"""
+_HAS_NO_OFFICE = "member_id NOT IN (SELECT member_id FROM community_roles)"
 _LED_GROUPS = """
     SELECT slug FROM groups JOIN memberships ON groups.id = group_id
     WHERE state IN ('active', 'extended', 'under-review') AND until IS NULL
     GROUP BY slug HAVING max(role = 'lead') AND count(*) > 3"""
-_NEXT_MEETING = """
-    SELECT id, starts_at FROM meetings
-    WHERE ends_at > ? AND coalesce(dropped_at, adjourned_at) IS NULL ORDER BY starts_at"""
+_COLLEAGUES = f"SELECT id FROM members WHERE organisation_id AND id NOT IN ({_VOTERS})"
+_ROLES = ("secretary", "chair", "lead", "member", "delegate", "candidate", "colleague", "newcomer", "visitor")
+_NUMBERED = {"remarks": "remark", "quick_polls": "poll"}
+"""Tables whose new rows people call by a number that no event has as its subject."""
+_CODE = re.compile(r"\b[0-9A-Z]{4,5}(?:-[0-9A-Z]{4,5})+\b")
+
+
+def _find_vacant_seat(tx: Transaction, things: Mapping[str, str]) -> str | None:
+    """A seat with a vote that a candidate can take."""
+    entries = (one for one in tx.community.seats if one.kind == "elected" and not one.chair)
+    fitting = {one.slug for one in entries if (one.constituency or "ngo") == "ngo"}
+    fitting -= {slug for one in tx.elections.list_in_state(*UNDER_WAY, limit=100) for slug in one.seats}
+    return next((one.slug for one in tx.seats.all() if one.slug in fitting and not one.holder_id), None)
+
+
+def _find_election_vote(tx: Transaction, things: Mapping[str, str]) -> int | None:
+    return next((one.id for one in list_current_votes(tx, tx.elections.get(int(things["election"])))), None)
+
+
+_LOOKUPS: Mapping[str, Callable[..., object]] = {
+    "next meeting": lambda tx, things: next((one.id for one in tx.meetings.upcoming()), None),
+    "body": lambda tx, things: next((one.body for one in tx.community.seats), None),
+    "chair's seat": lambda tx, things: next((one.slug for one in tx.community.seats if one.chair), None),
+    "vacant seat": _find_vacant_seat,
+    "election's vote": _find_election_vote,
+}
+"""Slots for what people look up. Afterwards the last word alone names the same thing."""
 
 
 @cache
@@ -47,8 +78,15 @@ class Errand:
     steps: list[str]
     due: datetime
     things: dict[str, str] = field(default_factory=dict)
-    """its group, and the number of each kind of thing that its steps have dealt with last"""
+    """its group, and the first thing of each kind that its steps have dealt with"""
     cast: dict[str, Person] = field(default_factory=dict)
+    answers: dict[Person, Act] = field(default_factory=dict)
+    """the last act of each person"""
+
+    def get_number(self, kind: str) -> int:
+        if kind not in self.things:
+            raise NoChoice
+        return int(self.things[kind])
 
 
 class Errands:
@@ -73,45 +111,73 @@ class Errands:
         self._run(errand, dice)
 
     def _run(self, errand: Errand, dice: Dice) -> None:
-        """Takes the steps up to the next wait. After a refusal, people give up."""
+        """Takes the steps up to the next long wait. After a refusal, people give up."""
         while errand.steps:
             who, _, line = errand.steps.pop(0).partition(": ")
-            if who == "wait":
-                errand.due = self._find_end_of_wait(line)
+            if who.startswith("perhaps "):
+                with suppress(NoChoice):
+                    self._take_step(errand, who.removeprefix("perhaps "), line, dice)
+            elif who != "wait":
+                if not self._take_step(errand, who, line, dice):
+                    return
+            elif line.endswith(" min"):
+                self._world.pass_time(self._world.now + timedelta(minutes=int(line.removesuffix(" min"))))
+            else:
+                errand.due = self._find_end_of_wait(errand, line)
                 self._open.append(errand)
                 return
-            acts = [self._type(errand, person, line, dice) for person in self._choose(errand, who, dice)]
-            if all(act.is_refused for act in acts):
-                return
 
-    def _find_end_of_wait(self, words: str) -> datetime:
-        if words != "for the meeting":
-            return self._world.now + timedelta(hours=float(words.removesuffix(" h")))
-        return self._world.read(lambda tx: tx.meetings.get(self._find_meeting()).starts_at)
+    def _take_step(self, errand: Errand, who: str, line: str, dice: Dice) -> bool:
+        """Returns whether anybody has succeeded."""
+        people = self._choose(errand, who, dice)
+        acts = [self._act(errand, Sitting(self._crowd, person, dice), line) for person in people]
+        return not all(act.is_refused for act in acts)
 
-    def _find_meeting(self) -> int:
-        for number, _ in self._world.query(_NEXT_MEETING, self._world.microseconds):
-            return number
-        raise NoChoice
+    def _find_end_of_wait(self, errand: Errand, words: str) -> datetime:
+        if words == "for the meeting":
+            return self._world.read(lambda tx: tx.meetings.get(errand.get_number("meeting")).starts_at)
+        if words == "for the close":
+            return self._world.read(lambda tx: tx.votes.get(errand.get_number("vote")).closes_at)
+        return self._world.now + timedelta(hours=float(words.removesuffix(" h")))
 
     def _choose(self, errand: Errand, who: str, dice: Dice) -> list[Person]:
         if who == "everybody":
             return [*self._list_people(_VOTERS)]
+        if who.endswith(" half"):
+            voters = [one for one in self._crowd.people if self._votes_in(errand, one)]
+            return voters[who == "other half" :: 2][: len(voters) // 2]
+        if who in ("newcomer", "visitor") and who not in errand.cast:
+            tenant = OTHER_WORKSPACE if who == "visitor" else TENANTS["slack"]
+            errand.cast[who] = add_person(self._crowd, dice, tenant)
         if who not in errand.cast:
-            free = (one for one in self._list_fitting(errand, who) if one not in errand.cast.values())
-            errand.cast[who] = dice.pick((one.name, 1, one) for one in free)
+            fitting = self._list_fitting(errand, who.rstrip("0123456789"))
+            errand.cast[who] = dice.pick(
+                (one.name, 0.001 if one in errand.cast.values() else 1, one) for one in fitting
+            )
         return [errand.cast[who]]
+
+    def _votes_in(self, errand: Errand, person: Person) -> bool:
+        number, member_id = errand.get_number("vote"), self._world.find_member_id(person)
+        acting = self._world.read(lambda tx: tx.voters.find_unit_of(tx.votes.get(number), member_id))
+        return bool(acting) and acting[1] is Rank.DELEGATE and not person.is_gone
 
     def _list_fitting(self, errand: Errand, who: str) -> Iterator[Person]:
         if who in ("secretary", "chair"):
             return self._list_people(_OFFICERS, who)
         if who == "lead":
             return self._list_people(_IN_GROUP, errand.things["group"], "lead")
-        if who.startswith("delegate"):
+        if who == "colleague":
+            return self._list_people(_COLLEAGUES)
+        if who == "member":
+            return self._list_people(
+                f"{_IN_GROUP} AND {_HAS_NO_OFFICE}", errand.things["group"], "representative"
+            )
+        if who == "delegate":
             return self._list_people(f"{_VOTERS} AND {_HAS_NO_OFFICE}")
-        return self._list_people(
-            f"{_IN_GROUP} AND {_HAS_NO_OFFICE}", errand.things["group"], "representative"
-        )
+        people = self._list_people(f"{_COLLEAGUES} UNION {_VOTERS} AND {_HAS_NO_OFFICE}")
+        holders = {seat.holder_id for seat in self._world.read(lambda tx: tx.seats.all())}
+        free = (one for one in people if self._world.find_member_id(one) not in holders)
+        return (one for one in free if ORGANISATIONS[one.organisation] == "ngo")
 
     def _list_people(self, query: str, *values: str) -> Iterator[Person]:
         ids = {number for (number,) in self._world.query(query, *values)}
@@ -119,32 +185,81 @@ class Errands:
             one for one in self._crowd.people if not one.is_gone and self._world.find_member_id(one) in ids
         )
 
-    def _type(self, errand: Errand, person: Person, pattern: str, dice: Dice) -> Act:
-        sitting = Sitting(self._crowd, person, dice)
+    def _act(self, errand: Errand, sitting: Sitting, pattern: str) -> Act:
+        person = sitting.person
         line = re.sub(r"\{(.*?)\}", lambda slot: self._fill_slot(errand, sitting, slot[1]), pattern)
-        if person.platform == "mail":
+        if person.platform == "mail" or line.startswith("/"):
             sign_in(sitting)
-        typed = sitting.type(line, CHANNELS[0] if person.only_channel else "")
-        act = sitting.agree(typed)
-        for change in (*typed.changes, *act.changes):
-            if change.table == "events" and not change.old:
-                kind, number = split_key(change.new["subject"])
-                errand.things |= {} if kind == "group" else {kind: number}
-            elif change.table == "groups" and not change.old:
-                errand.things["group"] = change.new["slug"]
+        start = len(self._crowd.acts)
+        if line.startswith("/"):
+            act = sitting.open(line)
+        elif line.startswith("["):
+            act = _press(sitting, errand.answers.get(person), line.strip("[]"))
+        else:
+            act = sitting.type(line, CHANNELS[0] if person.only_channel else "")
+        errand.answers[person] = act = sitting.agree(act)
+        for one in self._crowd.acts[start:]:
+            for kind, thing in _list_things(one).items():
+                if kind in ("group", "code") or kind not in errand.things:
+                    errand.things[kind] = thing
         return act
 
     def _fill_slot(self, errand: Errand, sitting: Sitting, name: str) -> str:
-        writer = sitting.writer
+        writer, things = sitting.writer, errand.things
         if "|" in name:
             return sitting.dice.choice(name.split("|"))
-        if name.endswith(" days"):
-            return f"{self._world.now + timedelta(days=int(name.split(maxsplit=1)[0])):%Y-%m-%d}"
+        if name[0].isdigit():
+            number, unit = name.split()
+            at = self._world.now + timedelta(**{unit: int(number)})
+            return f"{at:%Y-%m-%d}" if unit == "days" else f"{at:%Y-%m-%d %H:%M}"
         if name in ("text", "title"):
-            return writer.write(TITLES) if name == "title" else writer.write().replace("\n", " ")
-        if name == "next meeting":
-            return str(self._find_meeting())
-        if name in errand.things:
-            return errand.things[name]
+            words = writer.write(TITLES) if name == "title" else writer.write().replace("\n", " ")
+            things[f"same {name}"] = words
+            return words
+        if name in _LOOKUPS:
+            if (thing := self._world.read(partial(_LOOKUPS[name], things=things))) is None:
+                raise NoChoice
+            name = name.rsplit(maxsplit=1)[-1]
+            things[name] = str(thing)
+        if name in things:
+            return things[name]
         who, _, part = name.partition(".")
-        return getattr(self._choose(errand, who, sitting.dice)[0], part or "mail")
+        if who.rstrip("0123456789") not in _ROLES:
+            raise NoChoice
+        (person,) = self._choose(errand, who, sitting.dice)
+        if part == "unit":
+            part = "name" if self._world.read(lambda tx: tx.community.is_of_people) else "organisation"
+        return getattr(person, part or "mail")
+
+
+def _press(sitting: Sitting, answer: Act | None, command: str) -> Act:
+    """Presses the first button for a command, and fills in the form that it opens."""
+    if answer is None or not _find_offer(answer.screen, command):
+        looks = [look for look in list_inbox(sitting)[-4:] if _find_offer(look(), command)]
+        if not looks:
+            raise NoChoice
+        answer = sitting.read(looks[-1])
+    offer = _find_offer(answer.screen, command)
+    act = sitting.take(answer, offer, sitting.writer.fill(offer, eagerness=0))
+    form = None if act.facts else _find_offer(act.screen, command)
+    return sitting.take(act, form, sitting.writer.fill(form, eagerness=0.5)) if form else act
+
+
+def _find_offer(screen: Screen, command: str) -> Offer | None:
+    """In a mail, a button is a link whose first argument is the command."""
+    offers = (one for one in screen.offers if command in (one.command, *one.args[: one.is_link]))
+    return min(offers, key=lambda one: one.style is not Style.PRIMARY, default=None)
+
+
+def _list_things(act: Act) -> dict[str, str]:
+    """What people call the things that an act has dealt with, by their kinds."""
+    things = {"code": code[0]} if (code := _CODE.search(act.screen.text)) else {}
+    for change in (one for one in act.changes if not one.old):
+        if change.table == "events":
+            kind, number = split_key(change.new["subject"])
+            things |= {} if kind == "group" else {kind: number}
+        elif change.table == "groups":
+            things["group"] = change.new["slug"]
+        elif change.table in _NUMBERED:
+            things[_NUMBERED[change.table]] = str(change.new["id"])
+    return things

@@ -5,17 +5,21 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import timedelta
 
+from bot.domain.people.people import Platform
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
+from bot.people import workspaces
 from bot.ports import Transaction
+from bot.ports.people import Installation
 from bot.votes.restoring import begin_epoch
 from tests.crowd import editing
 from tests.crowd.chat import OTHER_WORKSPACE
 from tests.crowd.crowd import Crowd
-from tests.crowd.dice import Dice, NoChoice
-from tests.crowd.founding import NAMES, add_person
+from tests.crowd.dice import Dice
+from tests.crowd.founding import add_person
 from tests.crowd.moves import look_at_home
-from tests.crowd.screens import CHANNELS
+from tests.crowd.screens import CHANNELS, Screen
 from tests.crowd.sitting import Sitting
+from tests.crowd.writing import TEXTS
 
 Event = Callable[[Crowd, Dice], str]
 
@@ -28,8 +32,6 @@ def edit_file(crowd: Crowd, dice: Dice) -> str:
 
 
 def bring_newcomer(crowd: Crowd, dice: Dice) -> str:
-    if len(crowd.people) == len(NAMES):
-        raise NoChoice
     sitting = Sitting(crowd, add_person(crowd, dice, OTHER_WORKSPACE if dice.happens(0.3) else ""), dice)
     sitting.go_on(look_at_home(sitting))
     return ""
@@ -54,7 +56,18 @@ def close_account(crowd: Crowd, dice: Dice) -> str:
 
 
 def stop_server(crowd: Crowd, dice: Dice) -> str:
-    hours = dice.choice((3, 30, 80))
+    return _stop_for(crowd, dice.choice((3, 30, 80)))
+
+
+def miss_close(crowd: Crowd, dice: Dice) -> str:
+    """The server is down when a vote closes."""
+    world = crowd.world
+    closes = world.query("SELECT closes_at - ? FROM votes WHERE state = 'open'", world.microseconds)
+    hours = (microseconds // 3_600_000_000 + 2 for (microseconds,) in closes)
+    return _stop_for(crowd, dice.pick(("a close", 0 < one < 60, one) for one in hours))
+
+
+def _stop_for(crowd: Crowd, hours: int) -> str:
     crowd.world.now += timedelta(hours=hours)
     crowd.world.start(crowd.world.file.read_text("utf-8"))
     crowd.world.rest()
@@ -70,9 +83,57 @@ def restore_backup(crowd: Crowd, dice: Dice) -> str:
     if loses_keys := dice.happens(0.5):
         for vote in crowd.world.seals.list_votes():
             crowd.world.seals.destroy(vote)
+    if dice.happens(0.7):
+        _resume_votes(crowd, dice)
     return (
         f"The operator restores a fresh backup{', without the keys of sealed votes' if loses_keys else ''}."
     )
+
+
+def _resume_votes(crowd: Crowd, dice: Dice) -> None:
+    """The first secretary reads that votes are paused, and lets them go on."""
+    crowd.world.rest()
+    sitting = Sitting(crowd, crowd.people[0], dice)
+    for (number,) in crowd.world.query("SELECT id FROM votes WHERE state = 'suspended'"):
+        if not sitting.person.is_gone:
+            sitting.agree(sitting.type(f"resume {number}"))
+
+
+def lose_keys(crowd: Crowd, dice: Dice) -> str:
+    vote = dice.pick(("a key", 1, vote) for vote in sorted(crowd.world.seals.list_votes()))
+    crowd.world.seals.destroy(vote)
+    return f"The operator loses the key of sealed vote {vote}."
+
+
+def try_out_app(crowd: Crowd, _: Dice) -> str:
+    """Does what Slack's adapter does when it hears of an installation or a removal."""
+    world, connection = crowd.world, (Platform.SLACK, "T0CURIOUS")
+
+    def install(tx: Transaction) -> None:
+        workspaces.record_installation(
+            tx, Installation(connection, "A0", "Curious", "U0", "", tx.now, "none")
+        )
+
+    for step in (install, lambda tx: workspaces.record_removal(tx, connection, tx.now), install):
+        world.do(step)
+        world.rest()
+    return "Somebody installs Plenary in another workspace, removes it, and installs it again."
+
+
+def write_at_length(crowd: Crowd, dice: Dice) -> str:
+    """Somebody answers in a thread with more words than a reply can have."""
+    person = dice.pick((one.name, one.platform != "mail" and not one.is_gone, one) for one in crowd.people)
+    sitting = Sitting(crowd, person, dice)
+    screens = [(look(), look) for look in crowd.chat.list_shared(person)[-12:]]
+    read = sitting.read(dice.pick((screen.title, _has_thread(screen), look) for screen, look in screens))
+    line = f"{sitting.writer.write(TEXTS[:1])}{' We have talked about this before.' * 60}"
+    sitting.act("answers", line, lambda: read.screen.answer(line))
+    return ""
+
+
+def _has_thread(screen: Screen) -> bool:
+    """Whether it shows an update or an open vote, whose threads Plenary reads."""
+    return bool(screen.answer) and any(one.command in ("reply update", "vote") for one in screen.offers)
 
 
 def date_secret(crowd: Crowd, _: Dice) -> str:
@@ -83,11 +144,15 @@ def date_secret(crowd: Crowd, _: Dice) -> str:
 
 EVENTS: dict[Event, float] = {
     edit_file: 2,
-    bring_newcomer: 6,
+    bring_newcomer: 4,
     invite_plenary: 1,
     close_account: 1,
-    stop_server: 2,
-    restore_backup: 0.6,
+    stop_server: 1,
+    miss_close: 4,
+    restore_backup: 1,
+    lose_keys: 3,
+    try_out_app: 0.5,
+    write_at_length: 3,
     date_secret: 0.4,
 }
-"""How often each happens in a half-year."""
+"""How often each is tried in a half-year. Some need an open vote, and so happen less often."""

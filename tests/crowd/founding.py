@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from unittest.mock import patch
+
 from adapters import community
+from adapters.program.settings import Settings
 from adapters.program.setup_community import NewCommunity
 from bot.domain.people.people import Platform
 from bot.people.start_codes import issue_start_code
 from tests.crowd import editing
 from tests.crowd.crowd import Act, Crowd
-from tests.crowd.dice import Dice
+from tests.crowd.dice import Dice, NoChoice
 from tests.crowd.moves import sign_in
 from tests.crowd.screens import CHANNELS, Person
 from tests.crowd.sitting import Sitting
 from tests.crowd.writing import ZONES
+from tests.rigs.mail_office import SERVER
 
 NAMES = (
     "Sol Quintero", "Ana Reyes", "Bruno Okafor", "Chloé Vasseur", "Dev Raghavan", "Elif Demirci",
@@ -31,11 +35,15 @@ ORGANISATIONS = {
     "River Clinics": "ngo",
 }
 PLATFORMS = ("slack", "slack", "teams", "slack", "mail", "teams")
+OFFICE_MAILBOX = "web:office@example.org"
+"""Some operators name it as a second secretary, although nobody reads it."""
 
 
 def add_person(crowd: Crowd, dice: Dice, tenant: str = "") -> Person:
     """The next of `NAMES`. Plenary does not know them yet."""
     number = len(crowd.people)
+    if number == len(NAMES):
+        raise NoChoice
     platform = "slack" if tenant else PLATFORMS[number % len(PLATFORMS)]
     person = Person(NAMES[number], platform, [*ORGANISATIONS][number % len(ORGANISATIONS)], tenant=tenant)
     if number > 2:
@@ -96,7 +104,12 @@ def _start_club(secretary: Sitting) -> tuple[str, str]:
 def _start_cluster(secretary: Sitting) -> tuple[str, str]:
     world, person = secretary.crowd.world, secretary.person
     source = editing.vary(community.find("logistics")[0], secretary.dice, world.now)
-    world.start(source, f"slack:{person.tenant}/{person.user}")
+    account = f"slack:{person.tenant}/{person.user}"
+    if secretary.dice.random() < 0.4:
+        with patch.object(Settings, "mail_server", SERVER):
+            world.start(source, account, OFFICE_MAILBOX)
+    else:
+        world.start(source, account)
     return "training", "procurement"
 
 

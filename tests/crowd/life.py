@@ -29,7 +29,7 @@ from tests.crowd.world import World
 from tests.rights.web_client import list_routes
 
 HALF_YEAR = timedelta(days=182)
-MOVES = 700
+MOVES = 500
 """About as many as a half-year has."""
 BURSTS_IN_SESSION = 4
 QUIET = timedelta(minutes=15)
@@ -110,7 +110,7 @@ def _plan_moves(plan: Plan, world: World) -> Iterator[Move]:
             at = world.now + (ends_at - starts_at) / BURSTS_IN_SESSION
         elif starts_at < at:
             at = starts_at + timedelta(minutes=1)
-        for _ in range(dice.randint(1, 6)):
+        for _ in range(dice.randint(1, 4)):
             yield Move(next(numbers), at)
 
 
@@ -174,7 +174,7 @@ class _Run:
         errands = self._errands
         if together := dice.pick([
             ("alone", 76, None),
-            ("a new errand", 11, errands.begin),
+            ("a new errand", 8, errands.begin),
             ("an errand", 150 * len(errands.list_due()), errands.go_on),
             ("news", 13, partial(take_up_news, crowd)),
         ]):  # fmt: skip
