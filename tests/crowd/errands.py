@@ -42,12 +42,13 @@ _NUMBERED = {"remarks": "remark", "quick_polls": "poll"}
 _CODE = re.compile(r"\b[0-9A-Z]{4,5}(?:-[0-9A-Z]{4,5})+\b")
 
 
-def _find_vacant_seat(tx: Transaction, things: Mapping[str, str]) -> str | None:
-    """A seat with a vote that a candidate can take."""
+def _find_elected_seat(tx: Transaction, things: Mapping[str, str]) -> str | None:
+    """A seat with a vote that a candidate can take; a vacant one if possible."""
     entries = (one for one in tx.community.seats if one.kind == "elected" and not one.chair)
     fitting = {one.slug for one in entries if (one.constituency or "ngo") == "ngo"}
     fitting -= {slug for one in tx.elections.list_in_state(*UNDER_WAY, limit=100) for slug in one.seats}
-    return next((one.slug for one in tx.seats.all() if one.slug in fitting and not one.holder_id), None)
+    seats = sorted(tx.seats.all(), key=lambda one: bool(one.holder_id))
+    return next((one.slug for one in seats if one.slug in fitting), None)
 
 
 def _find_election_vote(tx: Transaction, things: Mapping[str, str]) -> int | None:
@@ -58,7 +59,7 @@ _LOOKUPS: Mapping[str, Callable[..., object]] = {
     "next meeting": lambda tx, things: next((one.id for one in tx.meetings.upcoming()), None),
     "body": lambda tx, things: next((one.body for one in tx.community.seats), None),
     "chair's seat": lambda tx, things: next((one.slug for one in tx.community.seats if one.chair), None),
-    "vacant seat": _find_vacant_seat,
+    "elected seat": _find_elected_seat,
     "election's vote": _find_election_vote,
 }
 """Slots for what people look up. Afterwards the last word alone names the same thing."""
@@ -99,8 +100,11 @@ class Errands:
         return [errand for errand in self._open if errand.due <= self._world.now]
 
     def begin(self, dice: Dice) -> None:
+        """Long errands tend to begin first, so that they end within the half-year."""
         tried = self._crowd.tried
-        title = dice.pick((title, 1 / (1 + tried[title]) ** 3, title) for title in read_errands())
+        title = dice.pick(
+            (title, len(steps) / (1 + tried[title]) ** 4, title) for title, steps in read_errands().items()
+        )
         tried[title] += 1
         group = dice.pick((slug, 1, slug) for (slug,) in self._world.query(_LED_GROUPS) or [("none",)])
         self._run(Errand(title, [*read_errands()[title]], self._world.now, {"group": group}), dice)
