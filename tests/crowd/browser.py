@@ -16,6 +16,7 @@ from typing import Any
 from urllib.parse import parse_qs, unquote, urlencode
 
 from adapters.web import session
+from bot.ports import Transaction
 from bot.views import Style
 from tests.crowd.screens import Box, Kind, Look, Offer, Person, Screen
 from tests.crowd.world import URL, World
@@ -160,8 +161,15 @@ class Browser:
         token = session.form_token(person.cookies.get("plenary", ""))
         return self.open(person, "/chat", {"token": token, "once": secrets.token_hex(8), "text": line})
 
-    def is_signed_in(self, person: Person) -> bool:
-        return self._world.read(lambda tx: session.find(tx, person.cookies.get("plenary", ""))) is not None
+    def find_member_id(self, person: Person) -> int:
+        """The member as whom somebody's browser is signed in, or 0."""
+
+        def find(tx: Transaction) -> int:
+            signed_in = session.find(tx, person.cookies.get("plenary", ""))
+            account = signed_in and tx.accounts.get(signed_in.identity)
+            return account.member_id if account else 0
+
+        return self._world.read(find)
 
     def _read_control(self, person: Person, control: _Control) -> Offer | None:
         given, form, label = control.attributes, control.form, " ".join(control.label.split())

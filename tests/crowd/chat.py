@@ -192,7 +192,7 @@ def _list_boxes(form: Form) -> Iterator[Box]:
             case Choice():
                 yield Box(field.name, "one", field.value, tuple(dict(field.options)), field.optional)
             case Several():
-                chosen = ",".join(field.values)
+                chosen = ",".join(value for value, _ in field.options if value in field.values)
                 yield Box(field.name, "several", chosen, tuple(dict(field.options)), field.optional)
             case Ranking():
                 places = tuple(str(place + 1) for place in range(len(field.options)))

@@ -100,11 +100,12 @@ class Judge:
         gone = {person.user for person in self.crowd.people if person.is_gone}
         return [one for one in in_chats if not (one.address.person and one.address.person.user in gone)]
 
-    def find_reader(self, message: Message) -> Person | None:
-        """None for a channel."""
+    def find_reader(self, message: Message) -> tuple[Person | None, int]:
+        """The person who gets a message, and the member to whom it is written; nobody for a channel."""
         address = message.address
         key = address.conversation.id if message.is_mail or not address.person else address.person.user
-        return next((person for person in self.crowd.people if key in (person.user, person.mail)), None)
+        person = next((person for person in self.crowd.people if key in (person.user, person.mail)), None)
+        return person, address.envelope.member_id or (self.world.find_member_id(person) if person else 0)
 
     def notice_new_file(self) -> bool:
         """Whether the community file was edited since the last call."""

@@ -9,6 +9,7 @@ from tests.crowd.life import Life
 
 EXCEPTIONS = {
     "law 3: offered by /sign-in, then refused: /*": "It leads on to the address that somebody has typed.",
+    "law 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
     "law 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
     "law 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
     "law 7: reply to a removed update: /my-data*": "People can download all that they have written.",

@@ -9,8 +9,10 @@ from __future__ import annotations
 import difflib
 import logging
 from collections.abc import Callable, Iterator
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.domain.prompts.daytime import find_next_decent
 from bot.domain.prompts.prompts import ASKED
 from bot.prompts.kinds import ASKING, KINDS
 from bot.service.diagnosis import find_problems
@@ -57,6 +59,12 @@ def nothing_logs_an_error(judge: Judge) -> Found:
         yield blur(f"{record.getMessage()}: {cause}"), logging.Formatter().format(record)
     for complaint in judge.crowd.chat.take_complaints():
         yield blur(f"the platform complains: {complaint[:60]}"), complaint
+
+
+@law(1, AT_PAUSE)
+def no_timer_is_refused(judge: Judge) -> Found:
+    for (reason,) in judge.world.query("SELECT payload FROM events WHERE kind = 'timer-refused'"):
+        yield f"a timer is refused: {reason}", reason
 
 
 @law(1, ON_ACT)
@@ -152,14 +160,15 @@ def nobody_reads_without_the_right(judge: Judge, act: Act) -> Found:
     """Messages have their own checks, because Plenary cannot edit a mail."""
     boxes = (box.value for offer in act.screen.offers for box in offer.boxes)
     text = "" if act.verb == "reads" else "\n".join((act.screen.text, *boxes))
-    for word, reason in judge.ledger.list_forbidden(text, act.person):
+    reader = (judge.crowd.browser if act.screen.path else judge.world).find_member_id(act.person)
+    for word, reason in judge.ledger.list_forbidden(text, act.person, reader):
         if word not in f"{act.what} {act.touched} {act.offer}":
             yield f"{reason}: {act.place}", witnesses.quote(text, word)
 
 
 @law(7, ON_MESSAGE)
 def no_message_shows_what_its_reader_must_not_read(judge: Judge, message: Message) -> Found:
-    for word, reason in judge.ledger.list_forbidden(message.text, judge.find_reader(message)):
+    for word, reason in judge.ledger.list_forbidden(message.text, *judge.find_reader(message)):
         kind = witnesses.name_kind(judge.world, message)
         yield f"{reason}: message {kind}", witnesses.quote(message.text, word)
 
@@ -167,7 +176,7 @@ def no_message_shows_what_its_reader_must_not_read(judge: Judge, message: Messag
 @law(7, AT_REST)
 def what_is_gone_leaves_every_message(judge: Judge) -> Found:
     for message in judge.list_editable():
-        for word, reason in judge.ledger.list_gone(message.text, judge.find_reader(message)):
+        for word, reason in judge.ledger.list_gone(message.text, *judge.find_reader(message)):
             kind = witnesses.name_kind(judge.world, message)
             yield f"{reason}: old message {kind}", witnesses.quote(message.text, word)
 
@@ -221,6 +230,22 @@ def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> F
             yield f"despite “fewer”: {kind.name}", message.text
         if member.has_stopped_mail and message.is_mail and not kind.awaited:
             yield f"despite “Stop all mails”: {kind.name}", message.text
+
+
+@law(9, ON_MESSAGE)
+def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: Message) -> Found:
+    member = witnesses.find_recipient(judge.world, message)
+    for prompt in witnesses.list_prompts(judge.world, message):
+        can_wait = prompt.kind in ASKING and prompt.deadline > message.at + timedelta(days=4)
+        if (
+            can_wait
+            and not KINDS[prompt.kind].awake
+            and find_next_decent(message.at - timedelta(minutes=5), member.zone, member.hours) > message.at
+        ):
+            yield (
+                f"outside the reader's hours: {prompt.kind}",
+                f"{message.at} in {member.zone}, {member.hours}",
+            )
 
 
 @law(9, ON_MESSAGE)

@@ -68,26 +68,31 @@ class Ledger:
     def _contains(self, texts: str, word: str) -> bool:
         return bool(self._world.query(f"SELECT 1 FROM ({texts}) WHERE instr(words, ?)", word))
 
-    def list_gone(self, text: str, person: Person | None) -> Reasons:
+    def _has_written(self, word: str, person: Person | None, member_id: int) -> bool:
+        author = self._authors.get(word)
+        is_author = author and (author is person or self._world.find_member_id(author) == member_id)
+        return person is not None and bool(is_author or word in person.name)
+
+    def list_gone(self, text: str, person: Person | None, member_id: int) -> Reasons:
         """What nobody but its author may read any more, unless another text or person has the same word."""
         for word, reason in [*self._gone.items()]:
-            if word not in text or (person and (self._authors.get(word) is person or word in person.name)):
+            if word not in text or self._has_written(word, person, member_id):
                 continue
             if self._contains(_STANDING, word):
                 del self._gone[word]
             else:
                 yield word, reason
 
-    def list_forbidden(self, text: str, person: Person | None) -> Reasons:
+    def list_forbidden(self, text: str, person: Person | None, member_id: int) -> Reasons:
         """The same with what a person has no right to read. Without a person it is a channel."""
-        yield from self.list_gone(text, person)
+        yield from self.list_gone(text, person, member_id)
         places = sorted(find_places(text) & self._homes.keys()) if person else ()
-        member = self._world.find_member(person) if places else None
+        member = self._world.read(lambda tx: tx.people.member(member_id)) if places and member_id else None
         for place in places:
-            reason = (
-                "" if self._authors.get(place) is person else self._deny(self._homes[place], person, member)
-            )
-            if reason and not self._contains(_PUBLISHED, place):
+            reason = self._deny(self._homes[place], person, member)
+            if reason and not (
+                self._has_written(place, person, member_id) or self._contains(_PUBLISHED, place)
+            ):
                 yield place, reason
 
     def _deny(self, home: Change, person: Person, member: Member | None) -> str:

@@ -76,7 +76,7 @@ def _choose_command(sitting: Sitting) -> Command:
 def sign_in(sitting: Sitting) -> None:
     """Asks for a link to the pages, unless the browser has a session."""
     crowd, person = sitting.crowd, sitting.person
-    if crowd.browser.is_signed_in(person) or person.is_gone:
+    if crowd.browser.find_member_id(person) or person.is_gone:
         return
     if person.platform == "mail":
         asked = sitting.open("/sign-in")

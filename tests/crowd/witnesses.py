@@ -95,11 +95,15 @@ def find_recipient(world: World, message: Message) -> Member | None:
 
 
 def list_due_times(world: World, prompt: Prompt) -> list[int]:
-    """When each message was due that a reader has got about the same thing and deadline, without nudges."""
+    """When each message was due that a reader has got about the same thing and deadline.
+
+    Nudges do not count, nor does what came before the last change of a meeting, which may have moved a deadline.
+    """
     rows = world.query(
         "SELECT min(due_at) FROM deliveries WHERE (kind, subject_id, unit, member_id, deadline) ="
         " (SELECT kind, subject_id, unit, member_id, deadline FROM deliveries WHERE key = ?)"
-        " AND state = 'sent' AND key NOT LIKE 'nudge%' GROUP BY reference",
+        " AND state = 'sent' AND key NOT LIKE 'nudge%' AND sent_at >"
+        " (SELECT coalesce(max(at), 0) FROM events WHERE subject LIKE 'meeting:%' AND actor_id) GROUP BY reference",
         prompt.key,
     )
     return [at for (at,) in rows]

@@ -26,6 +26,7 @@ from bot.ports.messenger import BY_MAIL, Connection
 from bot.requests import Reply, Request
 from bot.sending import Couriers
 from bot.service import handling
+from bot.service.dispatch import NotForUs
 from bot.service.erasure import erase_due_people
 from bot.views import Card
 from tests.crowd.screens import Person, read_view
@@ -207,13 +208,22 @@ class World(Office):
             handled.append(call_handler(ctx))
             return handled[-1]
 
+        def note(reply: Reply) -> Reply:
+            command, introduction = begun[-1] if begun else ("", sys.maxsize)
+            changes = self.collect_changes(introduction)
+            self.exchanges.append(
+                Exchange(request, reply, changes, command, bool(handled) and not reply.refused)
+            )
+            return reply
+
         self.collect_changes()
         with patch.multiple(handling, fill_values=fill, _call_handler=call):
-            reply = await self._dispatch(request)
-        command, introduction = begun[-1] if begun else ("", sys.maxsize)
-        changes = self.collect_changes(introduction)
-        self.exchanges.append(Exchange(request, reply, changes, command, bool(handled) and not reply.refused))
-        return reply
+            try:
+                return note(await self._dispatch(request))
+            except NotForUs:  # words to colleagues get no answer, although a command may have run
+                for reply in handled:
+                    note(reply)
+                raise
 
     def ask_again(self, request: Request) -> Reply:
         """The answer that a request would get now. Nothing is stored."""
