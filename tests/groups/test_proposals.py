@@ -149,6 +149,13 @@ def test_an_information_sharing_group_needs_a_name_only(delegates: Timely, kind:
     assert delegates.do(lambda tx: tx.groups.all())[-1].state is GroupState.ACTIVE
 
 
+def test_the_mandate_of_an_information_sharing_group_is_not_dropped_silently(delegates: Timely) -> None:
+    answer = delegates.fills("a", "propose", {**FORM, "kind": "information"})
+
+    assert "Working groups have one" in answer
+    assert "Group proposed" not in answer
+
+
 def test_a_proposal_is_declined_with_a_reason(delegates: Timely) -> None:
     proposed(delegates)
     assert "Say why you do not approve it" in delegates.says(

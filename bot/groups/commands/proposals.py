@@ -16,6 +16,7 @@ from bot.domain.groups.mandate_text import EMPTY, revise_charter
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
 from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.cards import mandates as cards
@@ -72,6 +73,11 @@ def propose(ctx: Context) -> Reply:
     has_mandate = kind is GroupKind.WORKING
     if has_mandate and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
         return Reply(open_form(ctx, ctx.words))
+    if not has_mandate and any(ctx.text(param.name) for param in (OBJECTIVES, END, DELIVERABLES)):
+        with name_parameter(KIND.name):
+            raise Refusal(
+                "{group} has no mandate.", group=ctx.text("name"), remedy="Working groups have one."
+            )
     charter = _read_charter(ctx) if has_mandate else None
     purpose = () if has_mandate else check_purpose(read_translated(ctx, "purpose", given))
     entry = GroupEntry(make_slug(ctx.tx, names), kind, names, (), purpose=purpose)
