@@ -9,7 +9,9 @@ from tests.crowd.life import Life
 
 EXCEPTIONS = {
     "law 3: offered by /sign-in, then refused: /*": "It leads on to the address that somebody has typed.",
+    "law 3: offered by a choice, *": "It only says which person or thing the reader's own line has meant.",
     "law 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
+    "law 3: offered by cast, then refused: fill": "Only a form sends this command, and that has a vote.",
     "law 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
     "law 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
     "law 7: reply to a removed update: /my-data*": "People can download all that they have written.",
@@ -34,6 +36,8 @@ _BY_ISSUE = {
         "law 9: despite “fewer”: call",
     ),
     68: (
+        "law 3: offered by a sentence, *",
+        "law 4: form lost: vote",
         "law 4: form refused: *",
         "law 4: line refused: *",
         "law 4: line cut: *",

@@ -90,7 +90,10 @@ def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
 def what_is_offered_to_one_reader_works(_: Judge, act: Act) -> Found:
     is_own = act.is_fresh and not act.source.is_shared
     if is_own and act.is_refused and not act.offer.boxes:
-        yield f"offered by {act.cause.place}, then refused: {act.command}", act.screen.text[:300]
+        is_choice = act.cause.is_refused and act.cause.command == act.command
+        is_guess = act.cause.command == "sentence" or act.cause.verb.startswith(("writes", "answers"))
+        source = "a choice" if is_choice else "a sentence" if is_guess else act.cause.place
+        yield f"offered by {source}, then refused: {act.command}", act.screen.text[:300]
 
 
 @law(3, ON_ACT)
@@ -126,11 +129,8 @@ def an_edit_changes_only_what_was_edited(_: Judge, act: Act) -> Found:
     if act.edit is None or not act.edit.places <= find_places(act.screen.text, act.screen.offers):
         return
     before, after = act.edit.source, act.screen
-    if (
-        lost := find_places(before.text, before.offers)
-        - act.edit.struck
-        - find_places(after.text, after.offers)
-    ):
+    shown = find_places(before.text if before.path else "", act.edit.offer.boxes)
+    if lost := shown - act.edit.struck - find_places(after.text, after.offers):
         yield f"words lost: {act.edit.command}", f"Lost: {sorted(lost)}"
     elif plain := find_places(before.bold) - act.edit.struck - find_places(after.bold):
         yield f"shape lost: {act.edit.command}", f"No longer bold: {sorted(plain)}"

@@ -71,7 +71,7 @@ class Ledger:
     def _has_written(self, word: str, person: Person | None, member_id: int) -> bool:
         author = self._authors.get(word)
         is_author = author and (author is person or self._world.find_member_id(author) == member_id)
-        return person is not None and bool(is_author or word in person.name)
+        return bool((member_id or person) and (is_author or (person and word in person.name)))
 
     def list_gone(self, text: str, person: Person | None, member_id: int) -> Reasons:
         """What nobody but its author may read any more, unless another text or person has the same word."""
