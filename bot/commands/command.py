@@ -10,7 +10,7 @@ from functools import cached_property
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Required, TypedDict
 
-from bot.domain.policy import Action, depends_on_group, depends_on_people
+from bot.domain.policy import Action, Actor, can_be_allowed, depends_on_group, depends_on_people
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import LIMIT
 from bot.requests import Reply
@@ -152,6 +152,10 @@ class Command:
     """builds its form with `build_form`, if that needs more than an input for each parameter"""
     lists: str = ""
     """another command that runs if somebody types only this one's name: `vote` alone runs `votes`"""
+
+    def is_open_to(self, actor: Actor) -> bool:
+        """Whether somebody may run it in some case."""
+        return any(can_be_allowed(actor, action) for action in self.actions)
 
     @property
     def reads(self) -> bool:

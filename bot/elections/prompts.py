@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.domain.policy import Action
 from bot.elections.cards import notices, seats
 from bot.facts.elections import find_voting_group
 from bot.facts.prompt_kinds import PromptKind
@@ -23,14 +24,14 @@ NOT_STANDING = PromptKind("not-standing", notices.render_not_standing)
 CANDIDATE_OUTCOME = PromptKind("candidate-outcome", notices.render_outcome)
 
 ELECTION_DRAFTED = PromptKind("election-drafted", notices.render_drafted, waits=True)
-ELECTION_SETTLED = PromptKind("election-settled", notices.render_settled, waits=True)
+ELECTION_SETTLED = PromptKind("election-settled", notices.render_settled, waits=True, right=Action.ADMINISTER)
 ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled)
 
-SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy)
+SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy, right=Action.ADMINISTER)
 SEAT_OFFERED = PromptKind(
     "seat-offered", notices.render_offer, afterwards=notices.render_nomination_over, is_to_do=True
 )
-TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True)
+TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True, right=Action.ADMINISTER)
 
 ELECTION_CALLED = PromptKind(
     "election-called",

@@ -294,3 +294,9 @@ def is_challenged(tx: Transaction, vote: Vote) -> bool:
     """Whether a challenge to its result waits to be decided."""
     may_change = vote.state is VoteState.CLOSED and not is_final(vote)
     return may_change and bool(list_open_challenges(tx.vote_history.steps(vote.id)))
+
+
+def find_draft_command(tx: Transaction, draft: Vote) -> tuple[str, str]:
+    """The command that shows a draft, with its number. An election shows its own drafts."""
+    election = tx.elections.of_vote(draft.id)
+    return ("election", str(election.id)) if election else ("drafts", str(draft.id))

@@ -8,8 +8,10 @@ from datetime import datetime
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import ASKED_APART, SILENCE
 from bot.facts.groups import list_lead_ids, list_member_ids
-from bot.groups.prompts import NEWS_ASKED
 from bot.ports import Transaction
+
+REQUEST_KIND = "news-asked"
+"""The name of the messages with which a lead asks for news."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +32,7 @@ class Audience:
 
 def find_audience(tx: Transaction, group: Group, asker_id: int) -> Audience:
     people = frozenset(list_member_ids(tx, group.id) - {asker_id})
-    requests = (planned.prompt for planned in tx.deliveries.list_about(NEWS_ASKED.names, group.id))
+    requests = (planned.prompt for planned in tx.deliveries.list_about((REQUEST_KIND,), group.id))
     asked = {p.member_id: p.due_at + ASKED_APART for p in requests if p.due_at + ASKED_APART > tx.now}
     return Audience(
         people.difference(asked),

@@ -12,6 +12,7 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
 from bot.domain.groups.lifecycle import find_review_date
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.people.people import Member
+from bot.domain.policy import Action
 from bot.domain.prompts.prompts import (
     AHEAD,
     BEGINNING_OF_TIME,
@@ -38,6 +39,7 @@ from bot.groups.cards import (
     updates,
 )
 from bot.groups.cards.roles import render_new_role, render_unrepresented, render_vacancy, render_vacancy_over
+from bot.groups.news_requests import REQUEST_KIND
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
@@ -159,7 +161,7 @@ NEWS_DUE = Reminder(
     label=marked("Request for news"),
 )
 NEWS_ASKED = PromptKind(
-    "news-asked",
+    REQUEST_KIND,
     news_requests.render_lead_request,
     afterwards=news_requests.render_request_over,
     topic=NEWS_DUE.topic,
@@ -248,14 +250,22 @@ ROLE_VACANT = Reminder(
     whom="secretary",
     why=AS_SECRETARY,
     is_on_desk=True,
+    right=Action.ADMINISTER,
 )
 
 COME_TO: Mapping[GroupState, PromptKind] = {
-    state: PromptKind(f"group-{state.value}", partial(lifecycle.render_new_state, state), waits=True)
+    state: PromptKind(
+        f"group-{state.value}",
+        partial(lifecycle.render_new_state, state),
+        waits=True,
+        right=Action.ADMINISTER if state is GroupState.PROPOSED else Action.SEE,
+    )
     for state in GroupState
 }
 """the notice to a group's people for each new state"""
-REST = PromptKind("group-rest", lifecycle.render_rest_proposal, waits=True, waits_for_return=True)
+REST = PromptKind(
+    "group-rest", lifecycle.render_rest_proposal, waits=True, waits_for_return=True, right=Action.REST_GROUP
+)
 MANDATE_ADOPTED = PromptKind("mandate-adopted", mandates.render_adopted, waits=True)
 
 STANDING_RISK = PromptKind("standing-risk", standing.render_warning, waits=True)

@@ -9,6 +9,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key, split_key
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
+from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.changes import (
     Facts,
@@ -82,7 +83,7 @@ MEETING_CHANGED = PromptKind(
     why=marked("You get this because you have heard of this meeting or take part in it."),
     calendar=list_meeting_events,
 )
-OPEN_AT_MOVE = PromptKind("open-at-move", render_open_at_move)
+OPEN_AT_MOVE = PromptKind("open-at-move", render_open_at_move, right=Action.OPEN_PLENARY_VOTE)
 
 # Only earlier versions have planned these four.
 _declare_earlier = partial(

@@ -96,7 +96,7 @@ ACTION_DUE = Reminder(
 )
 
 SIGNED_OFF = PromptKind("signed-off", render_signed_off)
-MINUTES_STEP = PromptKind("note", render_next_step)
+MINUTES_STEP = PromptKind("note", render_next_step, right=Action.DECIDE)
 MINUTES_CORRECTED = PromptKind(
     "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending
 )

@@ -9,6 +9,7 @@ from bot.commands.due_timers import DueTimer, Steps
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
+from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import renew_requests, tell
@@ -25,9 +26,11 @@ from bot.votes.finality import make_final
 from bot.votes.officers import list_certifiers
 from bot.votes.routine import open_as_planned
 
-FINAL_NOTICE = PromptKind("routine-final", cards.render_final_notice, afterwards=cards.render_results_over)
+FINAL_NOTICE = PromptKind(
+    "routine-final", cards.render_final_notice, afterwards=cards.render_results_over, right=Action.DECIDE
+)
 PUBLISH_NOTICE = PromptKind(
-    "routine-publish", cards.render_publish_notice, afterwards=cards.render_minutes_over
+    "routine-publish", cards.render_publish_notice, afterwards=cards.render_minutes_over, right=Action.DECIDE
 )
 _KINDS = {Routine.FINAL: FINAL_NOTICE, Routine.PUBLISH: PUBLISH_NOTICE}
 _TIMERS = {

@@ -16,7 +16,6 @@ from bot.commands.rich_text import check_lengths, shape_values
 from bot.commands.seen_values import SEEN
 from bot.commands.unused_words import Watched, place_office, split_leftovers
 from bot.commands.values import measure_names, resolve_values
-from bot.domain.policy import can_be_allowed
 from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import stamps
@@ -208,7 +207,7 @@ def _describe_vote(ctx: Context, named: str) -> tuple[Element, ...]:
 
 def _refuse_form(ctx: Context) -> None:
     """Refuses instead of showing a form that the reader could only send in vain."""
-    if not any(can_be_allowed(ctx.actor, action) for action in ctx.command.actions):
+    if not ctx.command.is_open_to(ctx.actor):
         ctx.authorise(ctx.command.actions[0])
 
 

@@ -16,7 +16,6 @@ from bot.commands.forms import name_act, name_form
 from bot.commands.proposals import EDIT
 from bot.commands.registry import Registry
 from bot.commands.rich_text import shape_words
-from bot.domain.policy import can_be_allowed
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.reading import read_under_notice, read_under_update
 from bot.home.reading.guesses import Guess
@@ -133,7 +132,7 @@ def _is_statement(line: Line, exact: Attempt, guess: Guess) -> bool:
 
 
 def _may_run(line: Line, exact: Attempt) -> bool:
-    return any(can_be_allowed(line.ctx.actor, action) for action in exact.command.actions)
+    return exact.command.is_open_to(line.ctx.actor)
 
 
 def _may_fit_by_chance(line: Line, exact: Attempt, guess: Guess) -> bool:

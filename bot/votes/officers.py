@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import LEADING
 from bot.domain.people.people import Member
@@ -10,6 +12,10 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.routine import MOST_RESULTS
 from bot.facts.votes import is_challenged
 from bot.ports import Transaction
+
+
+def is_among(member: Member, officers: Iterable[Member]) -> bool:
+    return any(officer.id == member.id for officer in officers)
 
 
 def list_chairs(tx: Transaction, group_id: int) -> list[Member]:

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
+from bot.domain.policy import Action
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Deadline, Prompt
 from bot.domain.votes.history import WITHOUT_RESULT, is_final, list_open_challenges
@@ -204,7 +205,7 @@ LOT = PromptKind(
 NO_RESULT = PromptKind(
     "no-result", officer_cards.render_no_result, afterwards=officer_cards.render_over, topic=_name_topic
 )
-KEY_LOST = PromptKind("key-lost", officer_cards.render_key_lost, topic=_name_topic)
+KEY_LOST = PromptKind("key-lost", officer_cards.render_key_lost, topic=_name_topic, right=Action.ADMINISTER)
 CERTIFY = PromptKind(
     "certify",
     officer_cards.render_certify,
@@ -212,6 +213,7 @@ CERTIFY = PromptKind(
     topic=_name_topic,
     is_to_do=True,
     is_on_desk=True,
+    right=Action.DECIDE,
 )
 NOT_OPENED = PromptKind(
     "not-opened",

@@ -9,7 +9,7 @@ from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member
-from bot.domain.policy import Target
+from bot.domain.policy import Action, Target
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
@@ -39,6 +39,10 @@ def find_who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
         or tx.voters.find_unit_of(vote, member.id) is not None
     )
     return Target(voters=frozenset({member.id}) if concerned else frozenset())
+
+
+def may_comment(ctx: Context, vote: Vote) -> bool:
+    return ctx.is_allowed(Action.COMMENT, find_who_may_comment(ctx.tx, vote, ctx.member))
 
 
 def find_answered(ctx: Context) -> tuple[str, str]:

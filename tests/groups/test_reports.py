@@ -17,7 +17,7 @@ from bot.prompts.forecast import forecast_prompts
 from bot.requests import Args
 from bot.views import Button, Card, Form, Paragraph, Several
 from tests.groups.steps import save_form
-from tests.rigs.office import as_card, as_form, find_group
+from tests.rigs.office import as_card, as_form, find_group, list_commands
 from tests.rigs.outgoing import deliver
 from tests.rigs.room import DAY, Room, words
 
@@ -447,3 +447,10 @@ def test_no_news_pressed_twice_is_noted_once(room: Room) -> None:
         room.says("ana", "no-news training")
 
     assert room.says("bob", "updates training").count("Nothing to report.") == 1
+
+
+def test_a_lead_is_not_offered_to_ask_those_who_were_asked_this_week(room: Room) -> None:
+    assert "ask for news" in list_commands(expect(show_request(room, "update")))
+    room.office.confirms("lead", "ask for news training")
+
+    assert "ask for news" not in list_commands(expect(show_request(room, "update")))

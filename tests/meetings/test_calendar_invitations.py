@@ -14,7 +14,7 @@ from bot.facts.calendar_buttons import offer_calendar
 from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
 from tests.rigs.mail_office import Letter, MailOffice
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import WORDS, Office, list_commands
 
 pytestmark = pytest.mark.slow
 LINK = "https://meet.example.org/a"
@@ -229,3 +229,10 @@ def test_ending_the_meeting_early_cancels_only_the_later_sessions(post: MailOffi
     assert cancelled.dtstart.value > post.now
     assert cancelled.summary.value == "Autumn: Session"
     assert any("The meeting has ended" in letter.text + letter.mail["Subject"] for letter in letters)
+
+
+def test_invitations_are_offered_only_to_somebody_whom_mail_reaches(post: MailOffice) -> None:
+    assert "calendar-mails" in list_commands(post.chats("sam", "calendar"))
+    post.member("noa")
+
+    assert "calendar-mails" not in list_commands(post.chats("noa", "calendar"))

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from bot.domain.expecting import expect
 from bot.facts.agenda import list_agenda_items
+from bot.ports import Transaction
 from tests.meetings.noting import HeldMeeting, read
+from tests.rigs.office import list_commands
 
 
 def list_labels(held: HeldMeeting, name: str) -> list[str]:
@@ -63,3 +65,23 @@ def test_the_link_to_the_call_says_what_it_shows(held: HeldMeeting) -> None:
     held.passes(days=11)
 
     assert "See whether anybody objected" in held.says("Alba", "note 1")
+
+
+def test_the_call_itself_offers_only_an_objector_to_withdraw(held: HeldMeeting) -> None:
+    call = held.circulate()
+    held.says("Dede", f"object {call} We were online.")
+
+    for name, expected in (("Dede", {"retract"}), ("Alba", {"object"}), ("chair", set())):
+        assert list_commands(held.office.chats(name, f"vote {call}")) & {"object", "retract"} == expected
+
+
+def test_minutes_that_nobody_could_agree_to_are_not_offered_to_be_sent_round(minuted: HeldMeeting) -> None:
+    def sign_off(tx: Transaction) -> None:
+        for registration in tx.sign_ups.registrations(1):
+            tx.sign_ups.drop(1, registration.organisation_id)
+
+    minuted.passes(days=5)
+    minuted.office.do(sign_off)
+
+    assert "Send it round" not in list_labels(minuted, "clerk")
+    assert "Nobody could agree to the minutes" in minuted.says("clerk", "desk")

@@ -9,7 +9,7 @@ import pytest
 
 from bot.requests import Args, split_command
 from bot.views import Card, Form
-from tests.rigs.office import HOME, Office, add_person, as_card
+from tests.rigs.office import HOME, Office, add_person, as_card, list_commands
 from tests.rigs.timely import Timely
 from tests.store.scene import branch
 
@@ -178,3 +178,11 @@ def test_the_person_for_whom_an_organisation_is_added_votes_for_it(staffed: Offi
     staffed.says("nadia", f"vote {number} yes")
 
     assert staffed.do(lambda tx: tx.ballots.turnout(number)).cast == 1
+
+
+def test_a_secretary_who_ends_their_own_membership_is_not_led_to_the_list(directory: Timely) -> None:
+    directory.member("second", "secretary")
+
+    answer = directory.chats("second", directory.chats("second", f"end membership {HOME}").buttons[0])
+
+    assert (answer.title, list_commands(answer)) == (f"{HOME} is no longer a member", set())

@@ -61,3 +61,8 @@ def test_a_command_is_found_by_what_it_does(people: Office) -> None:
 def _explained(reply: Reply) -> list[str]:
     assert isinstance(reply.view, Card)
     return [name for element in reply.view.body if isinstance(element, Fields) for name, _ in element.pairs]
+
+
+def test_only_somebody_who_may_run_a_command_is_offered_to_try_it(people: Office) -> None:
+    assert "Try it" in people.says("secretary", "help desk")
+    assert "Try it" not in people.says("member", "help desk")

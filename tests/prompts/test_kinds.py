@@ -52,7 +52,7 @@ from store.schema.groups import updates
 from store.schema.outgoing import deliveries
 from store.schema.record import epochs
 from tests.rigs.communities import described
-from tests.rigs.office import WORDS, Office, find_group
+from tests.rigs.office import WORDS, Office, add_person, find_group
 from tests.rigs.outgoing import deliver
 from tests.rigs.page_links import URL, list_faults
 from tests.rigs.server import ROOT
@@ -72,6 +72,7 @@ ASKS_FOR_TYPING = re.compile(
     r"(answer|reply|write|type)\w* (here|below|to me)|send me\b|thread|Typed\(", re.IGNORECASE
 )
 """Nobody reads an answer to a mail. Ana has no chat."""
+FOR_OPENERS = ("not-opened", "suspended")
 AFTER_THREADS = {"reply-unconfirmed", "remark-cut", "remark-file"}
 """These only go to somebody who has just written in a chat."""
 HERE = (Platform.SLACK, "T1")
@@ -187,6 +188,13 @@ class World:
         if days:
             self.tx.seats.fill("sag-ngo-1", self.ana.id, until=self.tx.now + timedelta(**days))
         return next(s.id for s in self.tx.seats.all() if s.slug == "sag-ngo-1")
+
+    def chair_body(self) -> World:
+        """The same world about a body whose chair is Ana."""
+        slug = next(entry.slug for entry in self.tx.community.seats if entry.chair)
+        self.tx.seats.fill(slug, self.ana.id, until=self.tx.now + 100 * DAY)
+        seat = next(s for s in self.tx.seats.all() if s.slug == slug)
+        return replace(self, group=self.tx.groups.get(seat.group_id))
 
     def move(self) -> int:
         return self.tx.meetings.move(self.meeting.id, self.meeting.starts_at + DAY, self.ben.id).id
@@ -361,8 +369,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "reply-unconfirmed": lambda w: w.reply(),
     "remark-cut": lambda _: 1500,
     "remark-file": lambda _: 0,
-    "tie": lambda w: w.vote(VoteState.CLOSED, result=Result.TIED, tie_break=True),
-    "lot": lambda w: w.vote(VoteState.CLOSED, result=Result.TIED, kind=Kind.IRV),
+    "tie": lambda w: w.chair_body().vote(VoteState.CLOSED, result=Result.TIED, tie_break=True),
+    "lot": lambda w: w.chair_body().vote(VoteState.CLOSED, result=Result.TIED, kind=Kind.IRV),
     "no-result": lambda w: w.vote(VoteState.CLOSED, result=Result.NO_QUORUM),
     "key-lost": lambda w: w.vote(VoteState.VOID, StepKind.VOIDED, result=Result.VOID),
     "voided": lambda w: w.vote(VoteState.VOID, StepKind.VOIDED, result=Result.VOID),
@@ -476,7 +484,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         subject, unit = about if isinstance(about, tuple) else (about, "")
         prompt = Prompt("1", name, subject, tx.now, meeting.starts_at, unit)
         kind = KINDS[name]
-        if kind.right is Action.ADMINISTER:
+        if kind.right not in (Action.SEE, Action.HELP, Action.CONFIRM_CLAIM) or name in FOR_OPENERS:
             tx.people.grant(ana.id, "secretary")
         reader = tx.people.member(ana.id)
         said = [WORDS(language) for language in languages()]
@@ -521,3 +529,27 @@ def test_every_declared_kind_is_known_and_nothing_is_stored_under_another() -> N
                     names.append(attrgetter(ast.unparse(constant))(module))
 
     assert sorted(names) == sorted(name for name in KINDS if name not in STATES)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "role-vacant", "group-rest", "group-proposed", "election-settled", "seat-vacant", "term-ending",
+        "open-at-move", "note", "routine-final", "routine-publish", "certify", "key-lost", "not-opened",
+        "suspended", "tie", "lot",
+    ],
+)  # fmt: skip
+def test_a_request_to_officers_ends_for_somebody_without_the_office(idle_office: Office, name: str) -> None:
+    def happens(tx: Transaction) -> None:
+        (ana,), (ben,) = tx.people.find_by_name("Ana"), tx.people.find_by_name("Ben")
+        meeting = expect(tx.meetings.next())
+        about = HAPPENS[name](World(tx, idle_office.home(tx), ana, ben, find_group(tx), meeting))
+        subject, unit = about if isinstance(about, tuple) else (about, "")
+        prompt = Prompt("1", name, subject, tx.now, meeting.starts_at, unit)
+        reader = add_person(tx, "Cleo", idle_office.home(tx).id)
+        raise Shown([render_prompt(tx, prompt, reader, WORDS("en"), URL)])
+
+    with pytest.raises(Shown) as shown:
+        idle_office.do(happens)
+
+    assert shown.value.cards == [None]

@@ -230,3 +230,12 @@ def test_the_list_of_votes_leads_only_voters_to_a_ballot(office: Office) -> None
     shown = office.presses("other", office.chats("other", "votes"), "1. Adopt the list?")
 
     assert "Yes" not in [button.label for button in shown.buttons]
+
+
+def test_the_record_of_a_vote_has_a_page_only_once_it_has_opened(office: Office) -> None:
+    office.add_voting_lead("voter")
+    number = drafted(office, "motion training “Adopt the list?”")
+    assert "/check" not in office.says("lead", f"export {number}")
+    office.does("lead", f"open {number}")
+
+    assert f"/votes/{number}/check" in office.says("lead", f"export {number}")

@@ -17,7 +17,7 @@ from bot.sending import Parcel
 from bot.service.message_builder import MessageBuilder
 from bot.views import Paragraph, Prose
 from store.schema.votes import remarks
-from tests.rigs.office import WORDS, as_card, as_form
+from tests.rigs.office import WORDS, as_card, as_form, list_commands
 from tests.rigs.timely import Timely
 
 
@@ -238,3 +238,15 @@ def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
     parcel = debate.do(lambda tx: preparing.build_notice(tx, reply))
     assert parcel
     assert (parcel.address.under, parcel.card.title) == ("there", "cleo, Blue Ridge Relief")
+
+
+@pytest.mark.parametrize("line", ["vote 1", "comments 1"])
+def test_only_those_who_may_comment_are_offered_to(debate: Timely, line: str) -> None:
+    assert {"comment", "unclear"} <= list_commands(debate.chats("cleo", line))
+    assert not {"comment", "unclear"} & list_commands(debate.chats("dan", line))
+
+
+@pytest.mark.parametrize("line", ["own 1", "change 1"])
+def test_somebody_who_is_not_in_the_vote_gets_no_ballot(debate: Timely, line: str) -> None:
+    assert "Yes" in [button.label for button in debate.chats("ana", line).buttons]
+    assert "Yes" not in [button.label for button in debate.chats("dan", line).buttons]

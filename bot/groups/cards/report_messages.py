@@ -13,10 +13,11 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import AHEAD, MOST_UNANSWERED, Prompt
 from bot.facts import reports
-from bot.facts.groups import list_member_ids, list_roles
+from bot.facts.groups import list_roles
 from bot.facts.meetings import find_coming_meeting, find_meeting_at, find_report_deadline
 from bot.groups.cards.news_requests import offer_asking
 from bot.groups.cards.reports import count_work, name_period, offer_nothing, render_report_notice
+from bot.groups.news_requests import find_audience
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -33,14 +34,14 @@ def render_report_request(
     if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
         return None
     nothing = offer_nothing(group, speech)
-    has_others = bool(list_member_ids(tx, group.id) - {member.id})
+    can_ask = bool(find_audience(tx, group, member.id).askable)
     card = speech.card(
         _name_deadline(tx, group, meeting, member.zone, speech),
         _describe_draft(tx, group, meeting, speech),
         *endorsements.render_endorsed_mandates(tx, [group], speech, url),
         *_explain_escalation(tx, prompt, member, held, speech),
         speech.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-        replace(offer_asking(group, speech), label=speech.words("Ask for news")) if has_others else None,
+        replace(offer_asking(group, speech), label=speech.words("Ask for news")) if can_ask else None,
         nothing,
     )
     answer = TextAnswer("preview-report", "text", (("group", group.slug),))

@@ -10,6 +10,7 @@ from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_
 from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.rolls import build_plenary_roll
 from bot.domain.votes.votes import Vote
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
@@ -33,6 +34,8 @@ class NextStep:
     """Plenary takes the step; the button is for somebody who does not want to wait"""
     fails_at: datetime | None = None
     """when the minutes are not agreed, if an objection is still left"""
+    is_stuck: bool = False
+    """whether waiting does not help, although there is no button"""
 
 
 def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
@@ -105,6 +108,9 @@ def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
 
 
 def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+    if not build_plenary_roll(tx.sign_ups.registrations(meeting.id), tx.organisations.by_id()):
+        why = speech.say("Only organisations that signed up for the meeting can vote.")
+        return NextStep(speech.words("Nobody could agree to the minutes"), why, is_stuck=True)
     for vote in facts.list_minuted_votes(tx, meeting):
         if waits_for_certifier(tx, vote):
             then = speech.say("Then you can send the minutes round.")

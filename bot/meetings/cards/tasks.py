@@ -24,6 +24,7 @@ from bot.facts.missing import Missing, find_missing
 from bot.facts.people import name_own_organisation
 from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.tasks import Task, join_names
+from bot.facts.votes import find_draft_command
 from bot.meetings.cards import agenda
 from bot.meetings.cards.minutes_steps import find_next_step
 from bot.phrases import Speech
@@ -155,7 +156,7 @@ def _list_votes_to_open(
         return
     title = speech.count_words("{count} vote to open", "{count} votes to open", len(due))
     questions = join_names([plain(say_numbered_question(vote, speech)) for vote in due], speech, 2)
-    see = speech.button("See the vote", "drafts", str(due[0].id))
+    see = speech.button("See the vote", *find_draft_command(tx, due[0]))
     yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 
 
@@ -229,6 +230,8 @@ def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> It
     if step.fails_at:
         correct = speech.button("Correct it", "correct", str(meeting.id))
         yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
+    elif step.is_stuck:
+        yield Task(Need.MINUTES, step.title, about, buttons=(read,))
     elif step.button and step.button.command != "certify":
         buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
         yield Task(Need.MINUTES, step.title, about, buttons=buttons)

@@ -13,6 +13,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
+from bot.facts.addresses import find_calendar_address
 from bot.meetings.calendar_entries import gets_invitations
 from bot.requests import Reply
 from bot.views import Button, Element, Style, Text
@@ -44,7 +45,7 @@ def calendar(ctx: Context) -> Reply:
 
 
 def _offer_invitations(ctx: Context) -> Button | None:
-    if not ctx.mails:
+    if not ctx.mails or find_calendar_address(ctx.tx, ctx.member) is None:
         return None
     if gets_invitations(ctx.tx, ctx.member):
         return ctx.button("Stop invitations", "calendar-mails", "off")

@@ -205,7 +205,7 @@ def end_membership(ctx: Context) -> Reply:
     return ctx.show(
         ctx.speech.words("{organisation} is no longer a member", organisation=organisation.name),
         ctx.speech.text("I have told its people. Old results keep its name."),
-        ctx.button("People", "people"),
+        ctx.button("People", "people") if ctx.tx.people.member(ctx.member.id).is_in_community else None,
     )
 
 

@@ -26,11 +26,12 @@ from bot.votes.cards import history, votes
 from bot.votes.cards.notices import render_with_state
 from bot.votes.cards.questions import build_details_button, name_question, render_news
 from bot.votes.cards.results import say_outcome
+from bot.votes.officers import is_among, list_chairs, list_judges, list_lot_drawers, list_openers
 
 
-def render_tie(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_tie(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not awaits_chair(vote):
+    if vote is None or not awaits_chair(vote) or not is_among(member, list_chairs(tx, vote.group_id)):
         return None
     choices = (
         Button(speech.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key)) for key in (YES, NO)
@@ -39,9 +40,9 @@ def render_tie(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech,
     return render_with_state(tx, vote, speech, title, *choices)
 
 
-def render_lot(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_lot(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not awaits_lot(vote):
+    if vote is None or not awaits_lot(vote) or not is_among(member, list_lot_drawers(tx, vote)):
         return None
     button = speech.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
     title = speech.words("A lot decides: your number, vote {number}", number=vote.id)
@@ -49,14 +50,15 @@ def render_lot(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech,
 
 
 def render_no_result(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
         return None
     title = speech.words("No result: vote {number}", number=vote.id)
     buttons = [speech.button("See result", "result", str(vote.id))]
-    if prompt.unit == ASKED and may_run_again(vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None):
+    is_asked = prompt.unit == ASKED and is_among(member, list_openers(tx, vote))
+    if is_asked and may_run_again(vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None):
         buttons.insert(0, speech.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
     return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), *buttons)
 
@@ -73,7 +75,7 @@ def render_certify(
 
 
 def render_challenge(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     waiting = list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
@@ -83,7 +85,8 @@ def render_challenge(
         speech.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
         speech.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
     )
-    buttons = (*(ruling if prompt.unit == ASKED else ()), speech.button("See result", "result", str(vote.id)))
+    is_asked = prompt.unit == ASKED and is_among(member, list_judges(tx, vote))
+    buttons = (*(ruling if is_asked else ()), speech.button("See result", "result", str(vote.id)))
     title = speech.words("The result of vote {number} is challenged", number=vote.id)
     reasons = [_render_challenge_reason(tx, vote, step, speech) for step in waiting]
     return render_with_state(tx, vote, speech, title, *reasons, *buttons)
@@ -96,10 +99,10 @@ def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, speech: Sp
 
 
 def render_suspended(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.SUSPENDED:
+    if vote is None or vote.state is not VoteState.SUSPENDED or not is_among(member, list_openers(tx, vote)):
         return None
     buttons = (
         *([speech.button("Let it go on", "resume", str(vote.id))] if can_be_resumed(vote, tx.now) else ()),
@@ -170,10 +173,9 @@ def render_forecast(
     if 0 < len(likely) < missing:
         body.append(speech.text("That is not enough. Contact the others too.", Style.NOTICE))
     title = speech.words("Quorum at half-time: vote {number}", number=vote.id)
-    buttons = (
-        speech.button("See the vote", "vote", str(vote.id)),
-        speech.button("Extend the vote", "extend", str(vote.id)),
-    )
+    buttons = [speech.button("See the vote", "vote", str(vote.id))]
+    if is_among(member, list_openers(tx, vote)):
+        buttons.append(speech.button("Extend the vote", "extend", str(vote.id)))
     return render_news(vote, title, speech, *body, *buttons)
 
 
@@ -207,17 +209,16 @@ def render_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
 
 
 def render_not_opened(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.DRAFT:
+    if vote is None or vote.state is not VoteState.DRAFT or not is_among(member, list_openers(tx, vote)):
         return None
     return speech.card(
         speech.words("I could not open vote {number}", number=vote.id),
         speech.paragraph(name_question(vote.rule, speech)),
         speech.text("Open it yourself. If it still cannot open, I tell you why."),
-        speech.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY),
-        speech.button("See the draft", "drafts", str(vote.id)),
+        speech.button("See the draft", *facts.find_draft_command(tx, vote), style=Style.PRIMARY),
     )
 
 

@@ -31,7 +31,7 @@ from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
 from bot.facts.prompts import tell
 from bot.facts.routine import find_vote_item, will_plenary_take
-from bot.facts.votes import lock_vote, read_vote
+from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
 from bot.votes import new_votes
@@ -72,7 +72,7 @@ def drafts(ctx: Context) -> Reply:
     for vote in list_drafts(ctx.tx, ctx.member.id):
         group = ctx.tx.groups.get(vote.group_id).name_in(ctx.language)
         line = (*questions.say_numbered_question(vote, ctx.speech), f" — {group}")
-        see = ctx.button("Preview", "drafts", str(vote.id))
+        see = ctx.button("Preview", *find_draft_command(ctx.tx, vote))
         discard = ctx.button("Discard", "discard", str(vote.id))
         body += [ctx.speech.paragraph(*line), Actions((see, discard))]
     return ctx.done("Your drafts", *(body or [ctx.speech.text("You have no drafts.")]))

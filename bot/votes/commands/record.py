@@ -61,7 +61,8 @@ def receipt(ctx: Context) -> Reply:
     title="The record of votes",
 )
 def export(ctx: Context) -> Reply:
-    page = f"/votes/{find_visible_vote(ctx).id}/check" if ctx.text("vote") else "/record"
+    vote = find_visible_vote(ctx) if ctx.text("vote") else None
+    page = f"/votes/{vote.id}/check" if vote and vote.opened_at else "/record"
     return ctx.done(
         "The record of votes",
         ctx.speech.text(

@@ -133,7 +133,7 @@ def comments(ctx: Context) -> Reply:
     return ctx.show(
         questions.name_vote_with_group(ctx.tx, vote, ctx.speech),
         *body,
-        *cards.build_comment_buttons(vote, ctx.speech),
+        *(cards.build_comment_buttons(vote, ctx.speech) if remark_steps.may_comment(ctx, vote) else ()),
     )
 
 
