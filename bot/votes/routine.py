@@ -1,4 +1,4 @@
-"""Opens a vote that is on an agenda, in a community that runs itself."""
+"""Opens a vote at its time: one that is scheduled, or on an agenda in a community that runs itself."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.domain.keys import Key
 from bot.domain.meetings.routine import Routine
 from bot.domain.refusal import Refusal
-from bot.domain.votes.votes import Vote
+from bot.domain.votes.votes import Vote, VoteState
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes import prompts
@@ -22,7 +22,27 @@ def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:
     try:
         open_vote(tx, planned, seals, None)
     except Refusal:
-        tx.routine.hold(Routine.OPEN, vote.id)
-        prompts.ask_officers(tx, vote, prompts.NOT_OPENED, list_openers(tx, vote), tx.now.isoformat())
+        _leave_to_openers(tx, vote)
         return
     tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.OPEN.value})
+
+
+def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
+    """Opens a vote that is still scheduled. If the rules refuse that, it becomes a draft again."""
+    vote = tx.votes.get(vote_id)
+    if vote is None or vote.state is not VoteState.SCHEDULED:
+        return
+    try:
+        open_vote(tx, vote, seals, None)
+    except Refusal:
+        if not tx.votes.unschedule(vote.id):
+            return
+        if vote.meeting_id is not None:
+            tx.slots.touch(Key.AGENDA.of(vote.meeting_id))
+        tx.log.append("vote-unscheduled", Key.VOTE.of(vote.id), {})
+        _leave_to_openers(tx, vote)
+
+
+def _leave_to_openers(tx: Transaction, vote: Vote) -> None:
+    tx.routine.hold(Routine.OPEN, vote.id)
+    prompts.ask_officers(tx, vote, prompts.NOT_OPENED, list_openers(tx, vote), tx.now.isoformat())

@@ -9,12 +9,13 @@ import pytest
 
 from bot.domain.counting.lots import hash_commitment
 from bot.domain.expecting import expect
-from bot.domain.profiles import Kind, Quorum, QuorumOf, Secrecy
+from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json
 from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.votes.opening import schedule_vote
+from tests.rigs.office import list_commands
 from tests.rigs.timely import Timely
 from tests.store import scene
 from tests.votes.voters import PLACES, WINDOW, draft_vote, get_vote, read_entry, start_vote
@@ -127,3 +128,25 @@ def test_the_secretary_is_asked_to_certify_when_the_time_for_challenges_ends(tim
     timely.later(microseconds=1)
 
     assert "[certify 1]" in timely.told("clerk")
+
+
+def test_a_scheduled_vote_that_cannot_open_is_a_draft_for_its_openers(timely: Timely) -> None:
+    def schedule(tx: Transaction) -> None:
+        draft = draft_vote(tx, profile="plenary-motion", body=Body.PLENARY)  # nobody has signed up
+        schedule_vote(tx, replace(draft, opens_at=tx.now + scene.DAY), None)
+
+    timely.do(schedule)
+    timely.later(days=1)
+
+    assert get_vote(timely).state is VoteState.DRAFT
+    assert "Open it yourself" in timely.told("chair")
+    card = expect(timely.shows("chair", "not-opened", 1, timely.now))
+    assert "Nobody could vote in it" in str(timely.chats("chair", card.buttons[0]))
+
+
+def test_only_somebody_who_may_extend_a_vote_is_offered_to(timely: Timely) -> None:
+    start_vote(timely)
+    timely.member("former")
+
+    assert "extend" in list_commands(expect(timely.shows("clerk", "forecast", 1, timely.now)))
+    assert "extend" not in list_commands(expect(timely.shows("former", "forecast", 1, timely.now)))
