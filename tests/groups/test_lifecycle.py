@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 from adapters.community import find
-from bot.domain.groups.groups import GroupState, Role
+from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.domain.meetings.attendance import Presence
 from bot.groups.lifecycle import advance_all_groups
 from bot.ports import Transaction
@@ -278,3 +278,20 @@ def test_a_mandate_that_had_ended_when_it_was_loaded_hinders_nobody_and_one_pres
         ends = late.do(lambda tx: {mandate.charter.end for mandate in tx.mandates.all_current().values()})
         assert ends == {date(2027, 12, 31)}
         assert "had ended" not in late.reads("clerk", "desk")
+
+
+def test_a_focal_point_is_not_offered_to_start_a_review(started: Timely) -> None:
+    started.says("clerk", "group training extend until 2029-06-30 under “Decision 4”")
+    started.later(weeks=26)
+
+    assert "Start the review" in asked(started, "review-due", "clerk")
+    assert "Start the review" not in asked(started, "review-due", "focal")
+
+
+def test_nobody_is_offered_to_join_a_closed_group_again(started: Timely) -> None:
+    started.do(lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(GroupState.CLOSED, tx.now)))
+
+    answer = started.says("member", "leave training yes")
+
+    assert "You have left" in answer
+    assert "Join again" not in answer

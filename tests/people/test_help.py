@@ -6,7 +6,7 @@ import pytest
 
 from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
-from tests.rigs.office import REGISTRY, Office, as_card
+from tests.rigs.office import REGISTRY, Office, add_person, as_card, list_commands
 
 pytestmark = pytest.mark.slow
 
@@ -66,3 +66,10 @@ def _explained(reply: Reply) -> list[str]:
 def test_only_somebody_who_may_run_a_command_is_offered_to_try_it(people: Office) -> None:
     assert "Try it" in people.says("secretary", "help desk")
     assert "Try it" not in people.says("member", "help desk")
+
+
+def test_a_newcomer_is_not_offered_to_set_a_time_zone(people: Office) -> None:
+    people.do(lambda tx: add_person(tx, "new", None))
+
+    assert "timezone" in list_commands(people.chats("member", "me"))
+    assert "timezone" not in list_commands(people.chats("new", "me"))

@@ -293,3 +293,11 @@ def test_a_club_offers_its_members_nothing_about_organisations(club: Club, line:
     club.do(lambda tx: tx.meetings.add("Meeting", tx.now + timedelta(1), tx.now + timedelta(2), "UTC", "key"))
 
     assert command not in list_commands(club.chats("clerk", line))
+
+
+def test_somebody_who_cannot_write_to_the_secretariat_is_not_offered_to(club: Club) -> None:
+    for line in ("organisation", "votes"):
+        answer = club.writes("U9", line, tenant="T-OTHER", name="Una")
+
+        assert "not confirmed yet" in answer
+        assert "Write to the secretariat" not in answer

@@ -18,7 +18,7 @@ from bot.votes.opening import schedule_vote
 from tests.rigs.office import list_commands
 from tests.rigs.timely import Timely
 from tests.store import scene
-from tests.votes.voters import PLACES, WINDOW, draft_vote, get_vote, read_entry, start_vote
+from tests.votes.voters import PLACES, VOTERS, WINDOW, draft_vote, get_vote, read_entry, start_vote
 
 pytestmark = pytest.mark.usefixtures("five_voters")
 
@@ -150,3 +150,11 @@ def test_only_somebody_who_may_extend_a_vote_is_offered_to(timely: Timely) -> No
 
     assert "extend" in list_commands(expect(timely.shows("clerk", "forecast", 1, timely.now)))
     assert "extend" not in list_commands(expect(timely.shows("former", "forecast", 1, timely.now)))
+
+
+def test_an_organisation_that_stays_out_is_offered_no_ballot(timely: Timely) -> None:
+    start_vote(timely, recusal=True)
+    assert "Yes" in [button.label for button in timely.chats(VOTERS[0], "vote 1").buttons]
+    timely.does(VOTERS[0], "stay out 1")
+
+    assert "Yes" not in [button.label for button in timely.chats(VOTERS[0], "vote 1").buttons]

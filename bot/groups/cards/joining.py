@@ -145,7 +145,9 @@ def name_wished_groups(tx: Transaction, member_id: int, speech: Speech) -> str:
     return ", ".join(tx.groups.get(g).name_in(speech.language) for g in tx.join_wishes.of_member(member_id))
 
 
-def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button) -> Card:
+def render_waiting(
+    tx: Transaction, claim: Claim, speech: Speech, *more: Button, may_write: bool = True
+) -> Card:
     """What somebody waits for whose organisation is not confirmed, and who was asked."""
     organisation = tx.organisations.get(claim.organisation_id)
     wished = name_wished_groups(tx, claim.member_id, speech)
@@ -171,7 +173,7 @@ def render_waiting(tx: Transaction, claim: Claim, speech: Speech, *more: Button)
         if delegate
         else speech.text("I asked the secretariat {at}.", at=claim.made_at),
         None if wished else speech.button("See groups", "groups"),
-        speech.button("Write to the secretariat", "contact", form=True),
+        speech.button("Write to the secretariat", "contact", form=True) if may_write else None,
         None if organisation.is_person else change,
         *more,
     )

@@ -64,7 +64,7 @@ def _offer_renewals(tx: Transaction, group: Group, member: Member, speech: Speec
 
 
 def render_review_request(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     due = find_group_life(tx, group).unreviewed_since(tx.now)
@@ -76,4 +76,5 @@ def render_review_request(
     )
     start = speech.button("Start the review", "review", group.slug, style=Style.PRIMARY)
     show = speech.button("Show the mandate", "mandate", group.slug)
-    return speech.card(title, headline, Actions((start, show)))
+    may_review = bool(list_roles(tx, group, member) - {Role.FOCAL_POINT})
+    return speech.card(title, headline, Actions((start, show) if may_review else (show,)))

@@ -9,7 +9,7 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, I_AM_SURE, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
 from bot.commands.registry import Router
-from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, require_active
+from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, can_be_joined, require_active
 from bot.domain.groups.memberships import find_represented
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
@@ -186,7 +186,7 @@ def leave(ctx: Context) -> Reply:
     return ctx.show(
         ctx.speech.words("You have left: {group}", group=group),
         *render_lapses(ctx.tx, lapsed, ctx.speech),
-        ctx.button("Join again", "join", group.slug) if group.kind in JOINABLE else None,
+        ctx.button("Join again", "join", group.slug) if can_be_joined(group) else None,
     )
 
 

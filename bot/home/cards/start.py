@@ -161,7 +161,7 @@ def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Elem
     buttons = [
         speech.button("Name", "name"),
         speech.button("Language", "language"),
-        speech.button("Time zone", "timezone"),
+        *([speech.button("Time zone", "timezone")] if member.is_in_community else ()),
         speech.button("Link an account", "link"),
     ]
     if member.find_absence_end(tx.now):

@@ -79,7 +79,7 @@ def show_profile(ctx: Context) -> Reply:
         ctx.button("I am back", "away", "back") if member.find_absence_end(ctx.now) else None,
         ctx.button("Name", "name"),
         ctx.button("Language", "language"),
-        ctx.button("Time zone", "timezone"),
+        ctx.button("Time zone", "timezone") if ctx.is_allowed(Action.OWN_SETTINGS) else None,
         ctx.button("Link an account", "link"),
     )
 
