@@ -195,6 +195,8 @@ class Errands:
         if person.platform == "mail" or line.startswith("/"):
             sign_in(sitting)
         start = len(self._crowd.acts)
+        if line == "…" and person in errand.answers:
+            return sitting.go_on(errand.answers[person])
         if line.startswith("/"):
             act = sitting.open(line)
         elif line.startswith("["):
@@ -217,7 +219,7 @@ class Errands:
             at = self._world.now + timedelta(**{unit: int(number)})
             return f"{at:%Y-%m-%d}" if unit == "days" else f"{at:%Y-%m-%d %H:%M}"
         if name in ("text", "title"):
-            words = writer.write(TITLES) if name == "title" else writer.write().replace("\n", " ")
+            words = writer.write(TITLES) if name == "title" else writer.write()
             things[f"same {name}"] = words
             return words
         if name in _LOOKUPS:

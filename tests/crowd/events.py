@@ -143,7 +143,7 @@ def date_secret(crowd: Crowd, _: Dice) -> str:
 
 
 EVENTS: dict[Event, float] = {
-    edit_file: 2,
+    edit_file: 4,
     bring_newcomer: 4,
     invite_plenary: 1,
     close_account: 1,

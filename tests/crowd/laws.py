@@ -1,7 +1,8 @@
 """What must always hold. A check names no command, and yields the name and the evidence of each breach.
 
 `ON_ACT` are checked after everything that somebody does, `ON_MESSAGE` for each message that Plenary sends,
-`ON_MOVE` after each sitting or event, and `AT_REST` when Plenary has had time to send everything.
+`ON_MOVE` after each sitting or event, `AT_PAUSE` after each burst of moves, and `AT_REST` when Plenary has
+had time to send everything.
 """
 
 from __future__ import annotations
@@ -110,7 +111,7 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
 def every_word_is_stored_or_shown_back(_: Judge, act: Act) -> Found:
     replies = [one.reply for one in act.exchanges]
     kept = find_places(
-        *(one.new for one in act.changes if one.table != "requests"),
+        *(one.new for one in act.changes if one.table not in ("requests", "questions")),
         act.screen.text,
         act.screen.offers,
         *replies,
@@ -236,16 +237,10 @@ def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> F
 def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
     for prompt in witnesses.list_prompts(judge.world, message):
-        can_wait = prompt.kind in ASKING and prompt.deadline > message.at + timedelta(days=4)
-        if (
-            can_wait
-            and not KINDS[prompt.kind].awake
-            and find_next_decent(message.at - timedelta(minutes=5), member.zone, member.hours) > message.at
-        ):
-            yield (
-                f"outside the reader's hours: {prompt.kind}",
-                f"{message.at} in {member.zone}, {member.hours}",
-            )
+        is_urgent = KINDS[prompt.kind].awake or prompt.deadline < message.at + timedelta(days=4)
+        decent = find_next_decent(message.at - timedelta(minutes=5), member.zone, member.hours)
+        if prompt.kind in ASKING and not is_urgent and decent > message.at:
+            yield f"outside the reader's hours: {prompt.kind}", f"{message.at}, {member.zone}, {member.hours}"
 
 
 @law(9, ON_MESSAGE)

@@ -53,9 +53,10 @@ class Sitting:
         """Presses a button of what an act has shown. A text that waits for this press goes along."""
         touched = touched or {}
         places = find_places(*touched.values()) - find_places(*offer.boxes)
-        if cause.is_question and offer.style is Style.PRIMARY:
+        is_first = offer is cause.screen.offers[0] or offer.style is Style.PRIMARY
+        if cause.is_question and is_first and cause.places & find_places(offer, cause.screen.text):
             overwritten = find_places(*(box.value for box in offer.boxes if box.name in touched))
-            places |= (cause.places & find_places(offer.args, offer.boxes, cause.screen.text)) - overwritten
+            places |= cause.places - overwritten
         verb = "follows" if offer.is_link else "presses"
         more = {"offer": offer, "source": cause.screen, "cause": cause, "touched": touched, "places": places}
         return self.act(verb, offer.label, lambda: offer.take(touched), **more)
@@ -80,18 +81,11 @@ class Sitting:
         offers = act.screen.offers
         alike = Counter(blur(offer.command) for offer in offers)
         for offer in offers:
-            weight = (
-                _WEIGHTS.get(offer.style, 1)
-                * self.crowd.weigh(offer.command)
-                / alike[blur(offer.command)] ** 0.7
-            )
+            weight = _WEIGHTS.get(offer.style, 1) * self.crowd.weigh(offer.command) * _weigh_shape(offer)
+            weight /= alike[blur(offer.command)] ** 0.7
             if act.is_question and offer.style is Style.PRIMARY:
                 weight += 2 if CONFIRMED in offer.args else 30
-            yield (
-                f"{offer.label} ({offer.command} {' '.join(offer.args[:2])})",
-                weight * _weigh_link(offer),
-                offer,
-            )
+            yield f"{offer.label} ({offer.command} {' '.join(offer.args[:2])})", weight, offer
 
     def _fill_in(self, cause: Act, offer: Offer) -> Act:
         """Fills in a form. If it has a text already, the person may correct one word and look again."""
@@ -114,8 +108,10 @@ class Sitting:
         return self.act("looks again at", cause.what, again, edit=edit)
 
 
-def _weigh_link(offer: Offer) -> float:
-    """People would rather act than read. Typesetting a document takes as long as a hundred presses."""
-    if offer.command.endswith((".pdf", ".docx")):
+def _weigh_shape(offer: Offer) -> float:
+    """People would rather act than read, and a text in a box invites a correction."""
+    if offer.command.endswith((".pdf", ".docx")):  # typesetting takes as long as a hundred presses
         return 0.02
-    return 0.15 if offer.is_link and offer.style is not Style.PRIMARY else 1
+    if offer.is_link and offer.style is not Style.PRIMARY:
+        return 0.15
+    return 5 if find_places(*offer.boxes) else 1

@@ -97,13 +97,14 @@ def find_recipient(world: World, message: Message) -> Member | None:
 def list_due_times(world: World, prompt: Prompt) -> list[int]:
     """When each message was due that a reader has got about the same thing and deadline.
 
-    Nudges do not count, nor does what came before the last change of a meeting, which may have moved a deadline.
+    Nudges do not count. A change of a meeting may move a deadline, so the count begins again.
     """
     rows = world.query(
         "SELECT min(due_at) FROM deliveries WHERE (kind, subject_id, unit, member_id, deadline) ="
         " (SELECT kind, subject_id, unit, member_id, deadline FROM deliveries WHERE key = ?)"
-        " AND state = 'sent' AND key NOT LIKE 'nudge%' AND sent_at >"
-        " (SELECT coalesce(max(at), 0) FROM events WHERE subject LIKE 'meeting:%' AND actor_id) GROUP BY reference",
+        " AND state = 'sent' AND key NOT LIKE 'nudge%'"
+        " AND sent_at > (SELECT coalesce(max(at), 0) FROM events WHERE subject LIKE 'meeting:%' AND actor_id)"
+        " GROUP BY reference",
         prompt.key,
     )
     return [at for (at,) in rows]
@@ -153,25 +154,31 @@ def list_unasked(crowd: Crowd) -> list[tuple[int, list[Person]]]:
 
 def compare_futures(world: World) -> tuple[dict[str, object], dict[str, object]]:
     """What the community expects, and what a new one with the same file would."""
-    with tempfile.TemporaryDirectory(prefix="fresh-") as folder, World(Path(folder), world.now) as fresh:
-        fresh.start(world.file.read_text("utf-8"))
-        futures = [one.read(_describe_future) for one in (world, fresh)]
-    if world.query(
-        "SELECT 1 FROM events WHERE kind LIKE 'meeting-%' AND actor_id OR kind LIKE 'session-%' AND actor_id"
-    ):
-        del futures[1]["meetings"]  # somebody has planned, moved or cancelled one by hand
-    return futures[0], futures[1]
+    with tempfile.TemporaryDirectory(prefix="fresh-") as folder, World(Path(folder), world.now) as new:
+        new.start(world.file.read_text("utf-8"))
+        edited, fresh = (one.read(_describe_file) for one in (world, new))
+        planned, expected = map(_list_untouched_meetings, (world, new))
+    edited["meetings"] = [at for at in planned if at <= max(expected)]
+    fresh["meetings"] = [at for at in expected if at in planned]
+    return edited, fresh
 
 
-def _describe_future(tx: Transaction) -> dict[str, object]:
+def _describe_file(tx: Transaction) -> dict[str, object]:
     in_file = {entry.slug for entry in tx.community.groups}
     return {
-        "meetings": [
-            f"{one.starts_at:%a %d %b %H:%M}"
-            for one in tx.meetings.all()
-            if one.starts_at > tx.now + timedelta(days=10)
-        ][:1],
         "groups": sorted(group.slug for group in tx.groups.all() if group.slug in in_file),
         "kinds of vote": [profile.slug for profile in tx.community.profiles],
         "reminders": tx.community.prompts,
     }
+
+
+def _list_untouched_meetings(world: World) -> list[str]:
+    """When the coming meetings begin that nobody has planned, moved or cancelled by hand."""
+    rows = world.query(
+        "SELECT datetime(starts_at / 1000000, 'unixepoch') FROM meetings WHERE starts_at > ? AND NOT EXISTS ("
+        " SELECT 1 FROM events WHERE subject = 'meeting:' || meetings.id AND actor_id"
+        " AND (kind IN ('meeting-planned', 'meeting-moved', 'meeting-dropped') OR kind LIKE 'session-%')"
+        ") ORDER BY 1",
+        world.microseconds,
+    )
+    return [at for (at,) in rows]
