@@ -37,6 +37,7 @@ _BY_ISSUE = {
     ),
     68: (
         "law 3: offered by a sentence, *",
+        "law 4: form cut: post-update",
         "law 4: form lost: vote",
         "law 4: form refused: *",
         "law 4: line refused: *",
