@@ -105,7 +105,8 @@ class Judge:
         address = message.address
         key = address.conversation.id if message.is_mail or not address.person else address.person.user
         person = next((person for person in self.crowd.people if key in (person.user, person.mail)), None)
-        return person, address.envelope.member_id or (self.world.find_member_id(person) if person else 0)
+        member_id = self.world.find_member_id(person) if person else self.world.find_holder(key)
+        return person, address.envelope.member_id or member_id
 
     def notice_new_file(self) -> bool:
         """Whether the community file was edited since the last call."""

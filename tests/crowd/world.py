@@ -268,10 +268,14 @@ class World(Office):
 
     def find_member_id(self, person: Person) -> int:
         """0 if Plenary does not know them."""
-        if person.platform == "mail":
-            rows = self.query("SELECT id FROM members WHERE mail = ?", person.mail)
-        else:
-            rows = self.query("SELECT member_id FROM identities WHERE external = ?", person.user)
+        if person.platform != "mail":
+            return self.find_holder(person.user)
+        rows = self.query("SELECT id FROM members WHERE mail = ?", person.mail)
+        return rows[0][0] if rows else 0
+
+    def find_holder(self, account: str) -> int:
+        """The member who has an account in a chat or on the web; 0 for nobody."""
+        rows = self.query("SELECT member_id FROM identities WHERE external = ?", account)
         return rows[0][0] if rows else 0
 
     def find_member(self, person: Person) -> Member | None:
