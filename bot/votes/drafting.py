@@ -129,9 +129,8 @@ def preview_draft(
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     buttons.append(ctx.button("Keep as a draft", "drafts"))
     buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
-    who = (
-        () if isinstance(opening, Button) else (opening or drafts.render_who_opens(ctx.tx, vote, ctx.speech),)
-    )
+    why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.speech)
+    who = () if isinstance(why_not, Button) else (why_not,)
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.speech, ctx.url)
     if not ctx.is_brief:

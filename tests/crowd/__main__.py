@@ -6,10 +6,10 @@ import argparse
 import gc
 import os
 import sys
-from collections import Counter
-from collections.abc import Collection, Sequence
-from concurrent.futures import ProcessPoolExecutor
+from collections.abc import Collection, Mapping, Sequence
+from concurrent.futures import Executor, ProcessPoolExecutor
 from datetime import timedelta
+from textwrap import indent
 
 from bot.prompts.kinds import KINDS
 from tests.crowd import known
@@ -19,28 +19,38 @@ from tests.crowd.story import shorten, tell
 from tests.rigs.office import REGISTRY
 
 
+def read_count(word: str) -> int:
+    if not word.isdecimal() or int(word) < 1:
+        raise argparse.ArgumentTypeError("it must be 1 or more")
+    return int(word)
+
+
 def read_options() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="python -m tests.crowd", description=__doc__)
+    parser = argparse.ArgumentParser(
+        prog="python -m tests.crowd",
+        description=__doc__,
+        formatter_class=argparse.ArgumentDefaultsHelpFormatter,
+    )
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
-    parser.add_argument("--runs", type=int, default=1)
-    parser.add_argument("--days", type=int, default=182, help="the length of a run")
+    parser.add_argument("--runs", type=read_count, default=1, help="how many seeds")
+    parser.add_argument("--days", type=read_count, default=182, help="the length of a run")
     parser.add_argument("--seconds", type=float, default=120, help="to shorten each story; 0 tells none")
-    parser.add_argument("--tell", default="", metavar="WORDS", help="tell these breaches, also if listed")
+    parser.add_argument("--tell", metavar="WORDS", help="tell the breaches with these words in their names")
     return parser.parse_args()
 
 
 def print_reach(what: str, reached: Collection[str], everything: Collection[str]) -> None:
     missed = sorted({*everything} - {*reached})
     count = len(everything) - len(missed)
-    print(f"\n{what}: {count} of {len(everything)} ({100 * count // len(everything)} %).")
+    print(f"\n{what}: {count} of {len(everything)} ({100 * count // (len(everything) or 1)} %).")
     print(f"Not reached: {', '.join(missed) or 'none'}")
 
 
-def print_listed(breaches: Collection[Breach]) -> None:
-    met = Counter(map(known.find_entry, breaches))
-    print("\nKnown breaches, with the number of different ones that were met:")
+def print_known(breaches: Collection[Breach]) -> None:
+    print("\nKnown breaches that were met:")
     for pattern, issue in known.KNOWN.items():
-        print(f"{met[pattern]:5}  issue {issue}, {pattern}")
+        if met := sorted(str(one) for one in breaches if known.find_entry(one) == pattern):
+            print(f"  issue {issue}: {met[0]}" + (f", and {len(met) - 1} like it" if met[1:] else ""))
 
 
 def find_earliest(lives: Sequence[Life]) -> dict[Breach, Life]:
@@ -52,43 +62,39 @@ def find_earliest(lives: Sequence[Life]) -> dict[Breach, Life]:
     return earliest
 
 
+def print_stories(pool: Executor, earliest: Mapping[Breach, Life], seconds: float) -> None:
+    """Names each breach at once, because shortening takes time."""
+    for breach, life in earliest.items():
+        print(f"\n{breach}, in {life.plan}\n{indent(breach.evidence, '  ! ')}", flush=True)
+    if seconds and earliest:
+        print(f"\nStories to shorten: {len(earliest)}. Each takes about {seconds:g} s at most.", flush=True)
+        for story in [pool.submit(shorten, life, breach, seconds) for breach, life in earliest.items()]:
+            print(f"\n{tell(story.result())}", flush=True)
+
+
 def main() -> int:
     options = read_options()
     gc.freeze()
     gc.set_threshold(50_000)
     plans = [Plan(options.seed + run, timedelta(days=options.days)) for run in range(options.runs)]
     lives = []
-    with ProcessPoolExecutor(min(len(plans), os.cpu_count() or 1)) as pool:
+    with ProcessPoolExecutor(os.cpu_count()) as pool:
         for life in pool.map(live, plans):
             lives.append(life)
-            new = sum(not known.find_entry(breach) for breach in life.breaches)
-            print(f"{life.plan}: {len(life.story)} acts, {new} new breaches", flush=True)
+            count = sum(not known.find_entry(breach) for breach in life.breaches)
+            print(f"{life.plan}: {len(life.story)} acts, new breaches: {count}", flush=True)
         earliest = find_earliest(lives)
-        wanted = [
-            one
-            for one in earliest
-            if options.tell in str(one) and (options.tell or not known.find_entry(one))
-        ]
-        for breach in sorted(wanted, key=str):
-            print(
-                f"\n{breach}, in {earliest[breach].plan}, move {breach.move}\n{breach.evidence}", flush=True
-            )
-        stories = [
-            pool.submit(shorten, earliest[one], one, options.seconds) for one in wanted if options.seconds
-        ]
-        for story in stories:
-            print(f"\n{tell(story.result())}", flush=True)
-    print_reach(
-        "Commands that succeeded", {name for life in lives for name in life.commands}, REGISTRY.commands
-    )
+        new = [one for one in earliest if not known.find_entry(one)]
+        wanted = [one for one in earliest if options.tell in str(one)] if options.tell else new
+        print_stories(pool, {one: earliest[one] for one in sorted(wanted, key=str)}, options.seconds)
+    print_reach("Commands done", {name for life in lives for name in life.commands}, REGISTRY.commands)
     print_reach("Kinds of messages", {kind for life in lives for kind in life.kinds}, KINDS)
-    print_reach(
-        "Routes",
-        {route for life in lives for route, is_met in life.routes.items() if is_met},
-        lives[0].routes,
-    )
-    print_listed(earliest)
-    return int(any(not known.find_entry(breach) for breach in earliest))
+    routes = [(route, is_met) for life in lives for route, is_met in life.routes.items()]
+    print_reach("Routes", {route for route, is_met in routes if is_met}, dict(routes))
+    print_known(earliest)
+    if options.tell and not wanted:
+        print(f"\nNo breach has “{options.tell}” in its name.")
+    return int(bool(new))
 
 
 if __name__ == "__main__":

@@ -24,6 +24,8 @@ class Breach:
     name: str
     evidence: str = field(compare=False)
     move: int = field(compare=False)
+    acts: int = field(compare=False)
+    """how many lines the story of its run had by then"""
 
     def __str__(self) -> str:
         return f"law {self.law}: {self.name}"
@@ -37,6 +39,7 @@ class Judge:
         self.world = crowd.world
         self.ledger = Ledger(crowd)
         self.move = 0
+        self.acts = 0
         self._breaches = breaches
         self._only = only
         self._is_thorough = False
@@ -44,7 +47,7 @@ class Judge:
         self._file = ""
 
     def report(self, law: int, name: str, evidence: str) -> None:
-        breach = Breach(law, name, evidence, self.move)
+        breach = Breach(law, name, evidence, self.move, self.acts)
         if breach not in self._breaches and self._only in (None, breach):
             self._breaches.append(breach)
 

@@ -81,10 +81,11 @@ def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
     for message in judge.sample(judge.list_editable()):
         card = witnesses.draw_again(judge.world, message)
         if card and (shown := read_view(message.card)) != read_view(card):
-            yield (
-                f"outdated: {witnesses.name_kind(judge.world, message)}",
-                f"{message.card.title}\n{_compare(shown, read_view(card))}",
-            )
+            person, _ = judge.find_reader(message)
+            sent = f"sent to {person.name if person else 'a channel'} on {message.at:%a %d %b %H:%M}"
+            legend = f"“{message.card.title}”, {sent}, shows (-) and would show now (+):"
+            kind = witnesses.name_kind(judge.world, message)
+            yield f"outdated: {kind}", f"{legend}\n{_compare(shown, read_view(card))}"
 
 
 @law(3, ON_ACT)

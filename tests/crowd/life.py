@@ -5,7 +5,7 @@ from __future__ import annotations
 import tempfile
 import traceback
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
@@ -90,7 +90,8 @@ def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None
             chat = DirectChat(world, browser)
         world.connect_chats(chat.messengers)
         run = _Run(Life(plan), Crowd(plan.seed, world, browser, chat), only)
-        founding.found(run.crowd, Dice(plan.seed, Move(0, world.now)), is_club=plan.is_club)
+        if not run.attempt(partial(founding.found, run.crowd, is_club=plan.is_club), Move(0, world.now)):
+            return run.life
         for move in _plan_moves(plan, world) if moves is None else moves:
             secrets.seed(f"{plan.seed} {move.number}")
             run.make(replace(move, commands=set()))
@@ -141,19 +142,27 @@ class _Run:
 
     def _tell(self, line: str) -> None:
         self.life.story.append((self._judge.move, f"{self.crowd.world.now:%a %d %b %H:%M}  {line}"))
+        self._judge.acts += 1
 
     def make(self, move: Move) -> None:
         world = self.crowd.world
         if move.at > world.now:
             self._wait_until(move.at)
-        self._judge.move = move.number
         self.life.moves.append(move)
+        self.attempt(self._choose, move)
+
+    def attempt(self, step: Callable[[Dice], None], move: Move) -> bool:
+        """Returns whether it came to its end without a crash."""
+        self._judge.move = move.number
         try:
             with suppress(NoChoice):
-                self._choose(Dice(self.life.plan.seed, move))
+                step(Dice(self.life.plan.seed, move))
         except Exception as error:  # noqa: BLE001 - it is a breach of the first law
             self._judge.report(1, f"crash: {type(error).__name__}", traceback.format_exc())
-        self._judge.check_move()
+            return False
+        finally:
+            self._judge.check_move()
+        return True
 
     def _wait_until(self, at: datetime) -> None:
         world = self.crowd.world

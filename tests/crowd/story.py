@@ -20,6 +20,7 @@ def shorten(life: Life, breach: Breach, seconds: float) -> Life:
         shortest = live(life.plan, life.moves, only=breach)
     for dropped in _list_cuts(shortest.moves):
         if time.monotonic() > deadline:
+            print(f"\nWith more --seconds the story of “{breach}” may get shorter.", flush=True)
             break
         kept = [move for move in shortest.moves if move.number not in dropped]
         if len(kept) < len(shortest.moves) and (trial := live(life.plan, kept, only=breach)).breaches:
@@ -39,9 +40,9 @@ def _list_cuts(moves: Sequence[Move]) -> Iterator[set[int]]:
 
 
 def tell(life: Life) -> str:
-    """The first breach of a run as a story. The first day is the same in every run, and is left out."""
+    """A run up to its first breach. The first day is left out, unless the breach was on it."""
     breach = life.breaches[0]
-    lines = [line for move, line in life.story if (move > 0 or breach.move == 0) and move <= breach.move]
+    lines = [line for move, line in life.story[: breach.acts] if move > 0 or breach.move == 0]
     return "\n".join(
         (f"{breach}, in {life.plan}", indent("\n".join(lines), "  "), indent(breach.evidence, "  ! "))
     )

@@ -40,10 +40,7 @@ def test_a_seed_replays_exactly_in_another_process(seed: int) -> None:
     assert other.stdout.strip() == ascii(live(Plan(seed, timedelta(days=8))).story)
 
 
-def test_a_crash_is_found_and_told_in_a_few_lines(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The mistake is in a command that the crowd comes to late, whichever that is."""
-    plan = Plan(2, timedelta(days=10))
-    *_, name = live(plan).commands
+def break_command(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     complete_reply = handling.complete_reply
 
     def fail(ctx: Context, reply: Reply) -> Reply:
@@ -53,6 +50,13 @@ def test_a_crash_is_found_and_told_in_a_few_lines(monkeypatch: pytest.MonkeyPatc
 
     monkeypatch.setattr(handling, "complete_reply", fail)
 
+
+def test_a_crash_is_found_and_told_in_a_few_lines(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The mistake is in a command that the crowd comes to late, whichever that is."""
+    plan = Plan(2, timedelta(days=10))
+    *_, name = live(plan).commands
+    break_command(name, monkeypatch)
+
     life = live(plan)
     (crash,) = (breach for breach in life.breaches if breach.law == 1)
     shortest = shorten(life, crash, seconds=600)
@@ -60,3 +64,9 @@ def test_a_crash_is_found_and_told_in_a_few_lines(monkeypatch: pytest.MonkeyPatc
     assert len(shortest.moves) <= 4 < len(life.moves)
     assert "→ refused: " in tell(shortest)
     assert "ZeroDivisionError" in tell(shortest)
+
+
+def test_a_crash_on_the_first_day_is_reported_with_its_cause(monkeypatch: pytest.MonkeyPatch) -> None:
+    break_command("join", monkeypatch)
+
+    assert "ZeroDivisionError" in known.describe_new(live(Plan(2)))
