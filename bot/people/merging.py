@@ -6,10 +6,9 @@ from collections.abc import Mapping
 from contextlib import suppress
 
 from bot.domain.keys import Key, join_key
-from bot.domain.people.delegations import organisation_unit, represent_self
-from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes, have_two_organisations
-from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.votes import LIVE_STATES, Vote
+from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes
+from bot.domain.refusal import Refusal
+from bot.facts.merging import find_merging_obstacle, find_personal_vote
 from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids, renew_requests, tell
 from bot.people.claims import end_waiting
@@ -18,42 +17,12 @@ from bot.people.enrolment import give_up_own
 from bot.people.prompts import CLAIM, SAME_PERSON
 from bot.ports import Transaction
 
-_EVERY = 1_000
-"""More votes than are ever open at the same time."""
-
-
-def _find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
-    """An open vote in which people vote for themselves and this member is on the roll."""
-    live = tx.votes.list_in_state(states=LIVE_STATES, limit=_EVERY)
-    units = {represent_self(member.id).unit}
-    if tx.community.is_of_people and member.organisation_id is not None:
-        units.add(organisation_unit(member.organisation_id))
-    return next((vote for vote in live if not units.isdisjoint(vote.rule.units)), None)
-
-
-def find_merging_obstacle(tx: Transaction, one: Member, other: Member) -> Refusal | None:
-    """Why two members cannot become one. Nobody may belong to two organisations, or vote twice."""
-    if have_two_organisations(one, other) and not tx.community.is_of_people:
-        return Refusal(
-            "{one} and {other} are confirmed for two organisations.",
-            one=one.name,
-            other=other.name,
-            remedy="If they are one person, say first which organisation they have left.",
-        )
-    if _find_personal_vote(tx, one) and (vote := _find_personal_vote(tx, other)):
-        return Refusal(
-            "Both can vote for themselves in vote {number}.",
-            number=vote.id,
-            remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
-        )
-    return None
-
 
 def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
     """Merges two members and returns the result. A place on a frozen roll is kept."""
     if obstacle := find_merging_obstacle(tx, gone, kept):
         raise obstacle
-    if _find_personal_vote(tx, gone):
+    if find_personal_vote(tx, gone):
         gone, kept = kept, gone
     claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
     for member in (gone, kept):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
@@ -113,7 +113,7 @@ def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: S
     """One message for several prompts. It asks nothing twice: a change or the later reminder asks it."""
     changes = dict.fromkeys(card for prompt, card in cards if KINDS[prompt.kind].comes_first)
     cards = sorted(cards, key=lambda pair: KINDS[pair[0].kind].comes_last)
-    asking = {_identify_question(prompt): card for prompt, card in cards if prompt.kind in ASKING}
+    asking = {identify_part(prompt): card for prompt, card in cards if prompt.kind in ASKING}
     questions = dict.fromkeys(_drop_repeated(asking.values(), changes))
     news = (card for prompt, card in cards if prompt.kind not in ASKING and card not in changes)
     notices = dict.fromkeys([*news, *_drop_repeated(answered, changes)])
@@ -128,8 +128,11 @@ def _drop_repeated(cards: Iterable[Card], shown: Iterable[Card]) -> Iterator[Car
             yield card
 
 
-def _identify_question(prompt: Prompt) -> tuple[str, int, str, datetime]:
-    reminder = ASKING[prompt.kind]
+def identify_part(prompt: Prompt) -> Hashable:
+    """Reminders that ask the same are one part of a message."""
+    reminder = ASKING.get(prompt.kind)
+    if reminder is None:
+        return prompt.key
     kind = reminder.repeats or reminder
     return kind.name, prompt.subject_id, prompt.unit, prompt.deadline
 
@@ -167,7 +170,7 @@ def list_open_questions(tx: Transaction, member: Member, speech: Speech, url: st
     )
     latest: dict[object, Prompt] = {}
     for prompt in asking:
-        same = _identify_question(prompt) if prompt.kind in ASKING else (prompt.kind, prompt.subject_id)
+        same = identify_part(prompt) if prompt.kind in ASKING else (prompt.kind, prompt.subject_id)
         latest.setdefault(same, prompt)
     cards = (render_part(partial(render_prompt, tx, p, member, speech, url), None) for p in latest.values())
     return [card for card in cards if card and card.buttons]

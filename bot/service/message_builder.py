@@ -126,9 +126,9 @@ class MessageBuilder:
         if address.connection != connection and address.connection in self.connections:
             # They have written from another account since the prompt became due.
             return PreparedMessage(writes=(*writes, _reroute(sent, address.connection), _give_back(sent)))
-        if tried is None and (rest := sent[reminder_cards.MOST_PARTS :]):
-            asking = asking[: reminder_cards.MOST_PARTS]
-            sent = sent[: reminder_cards.MOST_PARTS]
+        if tried is None and (rest := _list_overflow(sent)):
+            asking = [(delivery, card) for delivery, card in asking if delivery not in rest]
+            sent = [delivery for delivery, _ in asking]
             writes = (*writes, _give_back(rest))
         speech = self.speeches(member.language).fit(tx.community)
         cards = [(delivery.prompt, card) for delivery, card in asking]
@@ -267,6 +267,13 @@ def find_urgency(prompt: Prompt) -> int:
         return 1
     hours = min(max(int(prompt.deadline.timestamp() // 3600), 2), LATEST_HOUR)
     return hours if prompt.kind in kinds.URGENT else LATEST_HOUR + hours
+
+
+def _list_overflow(message: Sequence[Delivery]) -> list[Delivery]:
+    """What does not fit into one message."""
+    parts = list(dict.fromkeys(kinds.identify_part(delivery.prompt) for delivery in message))
+    fitting = parts[: reminder_cards.MOST_PARTS]
+    return [delivery for delivery in message if kinds.identify_part(delivery.prompt) not in fitting]
 
 
 def _find_reader(tx: Transaction, prompt: Prompt) -> Member | None:

@@ -105,6 +105,20 @@ def _card(tx: Transaction, prompt: Prompt) -> Card:
     return card
 
 
+def test_the_secretariat_reads_why_two_accounts_cannot_be_joined(listed: Office) -> None:
+    listed.writes("U1", name="Ana Reyes", mail=ANA)
+    listed.writes("U2", name="Ana on her phone", mail=ANA)
+    (second,) = called(listed, "Ana on her phone")
+    (prompt,) = _asked_whether_same(listed)
+    other = listed.do(lambda tx: tx.organisations.add("Other Aid", "ngo", votes=True))
+
+    listed.do(lambda tx: tx.people.set(second.id, organisation_id=other.id))
+
+    card = listed.do(lambda tx: _card(tx, prompt))
+    assert "confirmed for two organisations" in str(card)
+    assert not card.buttons
+
+
 def test_a_list_loaded_after_somebody_wrote_finds_them(office: Office) -> None:
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
     office.writes("U1", name="Ana Reyes", mail=ANA)

@@ -116,6 +116,16 @@ def test_one_person_of_another_workspace_is_confirmed_without_their_colleagues(c
     assert list_woodworkers(club) == ["Olga"]
 
 
+def test_a_member_who_asks_to_join_is_not_refused(club: Club) -> None:
+    """The button is offered until Slack has said that they are no guest."""
+    club.member("Ana")
+
+    answer = club.asks("Ana", *split_command("organisation"))
+
+    assert answer.view.title.startswith("You are a member already")
+    assert not answer.refused
+
+
 def test_a_member_confirms_nobody(club: Club) -> None:
     join(club, "Ana")
     write_as_guest(club, "organisation")

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bot.domain.people.people import Platform
 from bot.facts.votes import read_vote
+from bot.ports import Transaction
+from bot.prompts.cards.reminders import MOST_PARTS
 from bot.votes.cards.channel_message import render_announcement
+from bot.votes.prompts import VOTE
 from tests.prompts.prompted import Prompted
 from tests.rigs.office import WORDS
 from tests.rigs.recorder import Sent
@@ -43,6 +48,22 @@ def test_the_notice_of_an_extension_stops_asking(extended: Prompted, name: str, 
     extended.does(name, line)
 
     assert "Yes" not in list_labels(extended, "ana")
+
+
+def test_two_reminders_of_one_vote_are_one_part_of_a_full_message(with_ana: Prompted) -> None:
+    numbers = range(1, MOST_PARTS + 1)
+    for number in numbers:
+        with_ana.opens(f"Buy {number} tents?")
+    with_ana.later(days=1)
+
+    def plan(tx: Transaction) -> None:
+        for at, number in enumerate((*numbers, 1)):
+            first, *_ = tx.deliveries.list_about(VOTE.names, number)
+            tx.deliveries.plan([replace(first.prompt, key=f"again:{at}", kind=VOTE.name, due_at=tx.now)])
+
+    with_ana.do(plan)
+
+    assert len(with_ana.later(minutes=5)) == 1
 
 
 def test_a_consensus_call_stops_asking_for_objections(with_ana: Prompted) -> None:

@@ -113,13 +113,10 @@ def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) 
     """What the reader can do. If that is nothing, a button explains why."""
     if has_vote:
         return build_ballot_buttons(vote, visit.speech).buttons
-    if (
-        vote.rule.kind is Kind.CONSENSUS
-        and visit.member
-        and facts.find_represented_unit(tx, vote, visit.member)
-    ):
-        return consensus.build_call_buttons(vote, facts.find_call(tx, vote), visit.speech).buttons
-    return (visit.speech.button("Why?", "why", str(vote.id)),)
+    why = (visit.speech.button("Why?", "why", str(vote.id)),)
+    if vote.rule.kind is Kind.CONSENSUS and visit.member:
+        return consensus.build_own_buttons(tx, vote, visit.member, visit.speech) or why
+    return why
 
 
 def format_turnout(turnout: Turnout, visit: Visit) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.facts.merging import find_merging_obstacle
 from bot.facts.organisations import has_organisations, list_mandates_held
 from bot.facts.people import describe_member, find_account_owner, name_own_organisation
 from bot.phrases import Speech
@@ -16,6 +17,8 @@ from bot.views import Actions, Card, Fields, Strong, Style, Text
 def render_pair(
     tx: Transaction, first: Member, other: Member, speech: Speech
 ) -> tuple[Text | Fields | Actions, ...]:
+    if obstacle := find_merging_obstacle(tx, first, other):
+        return (*compare_entries(tx, first, other, speech), speech.explain(obstacle))
     args = f"#{first.id}", "as", f"#{other.id}", "yes"
     button = speech.button("Same person", "same", *args, style=Style.PRIMARY)
     return (*compare_entries(tx, first, other, speech), Actions((button,)))

@@ -12,13 +12,14 @@ from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.mail import check_address
-from bot.domain.people.people import Member, check_name
+from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.zones import read_zone
+from bot.facts.merging import find_merging_obstacle
 from bot.people.cards import corrections as cards
 from bot.people.code_mails import move_mail
-from bot.people.merging import find_merging_obstacle, join_members
+from bot.people.merging import join_members
 from bot.requests import Reply
 from bot.views import Strong
 
@@ -61,7 +62,7 @@ def correct_entry(ctx: Context) -> Reply:
     is_moved = "mail" in changes and move_mail(ctx.tx, person)
     for other in ctx.tx.people.find_by_address(person.mail) if "mail" in changes else ():
         if other.id != person.id:  # neither of them would get a link to sign in
-            return _show_pair(ctx, person, other)
+            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, person, other, ctx.speech))
     return ctx.done(
         "The register",
         cards.render_entry(ctx.tx, person, ctx.speech),
@@ -69,13 +70,6 @@ def correct_entry(ctx: Context) -> Reply:
         if is_moved
         else None,
     )
-
-
-def _show_pair(ctx: Context, person: Member, other: Member) -> Reply:
-    if obstacle := find_merging_obstacle(ctx.tx, person, other):
-        entries = cards.compare_entries(ctx.tx, person, other, ctx.speech)
-        return ctx.done("Is this one person?", *entries, ctx.speech.explain(obstacle))
-    return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, person, other, ctx.speech))
 
 
 def _check_fields(given: Mapping[str, str]) -> dict[str, str]:

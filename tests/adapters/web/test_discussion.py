@@ -51,12 +51,26 @@ def test_a_ranking_may_say_why_in_its_form(site: Website) -> None:
     assert "Reason: It is near" in ana.get(path).text
 
 
-def test_a_consensus_call_has_comments_and_no_field_for_a_reason(site: Website) -> None:
-    lead = site.member("Aïssa Moussa")
+def _open_call(lead: Browser) -> str:
     lead.says("language en")
     draft = lead.says("motion training “Share the list?” as consensus-call").text.partition("Draft ")[2]
     number = draft.split()[0].strip(",:.")
     assert "is open" in lead.press(lead.get(f"/drafts/{number}"), "Open the vote").text
+    return number
+
+
+def test_only_the_objector_is_offered_to_withdraw_an_objection(site: Website) -> None:
+    lead, ana = site.member("Aïssa Moussa"), site.member("Ana Reyes")
+    number = _open_call(lead)
+
+    ana.press(ana.says(f"object {number} It is too early."), "Object")
+
+    assert "Withdraw objection" in ana.get(f"/votes/{number}").text
+    assert "Withdraw objection" not in lead.get(f"/votes/{number}").text
+
+
+def test_a_consensus_call_has_comments_and_no_field_for_a_reason(site: Website) -> None:
+    number = _open_call(site.member("Aïssa Moussa"))
 
     page = site.member("Ana Reyes").get(f"/votes/{number}")
 

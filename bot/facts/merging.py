@@ -1,0 +1,39 @@
+"""Whether two members can become one."""
+
+from __future__ import annotations
+
+from bot.domain.people.delegations import organisation_unit, represent_self
+from bot.domain.people.people import Member, have_two_organisations
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.votes import LIVE_STATES, Vote
+from bot.ports import Transaction
+
+_EVERY = 1_000
+"""More votes than are ever open at the same time."""
+
+
+def find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
+    """An open vote in which people vote for themselves and this member is on the roll."""
+    live = tx.votes.list_in_state(states=LIVE_STATES, limit=_EVERY)
+    units = {represent_self(member.id).unit}
+    if tx.community.is_of_people and member.organisation_id is not None:
+        units.add(organisation_unit(member.organisation_id))
+    return next((vote for vote in live if not units.isdisjoint(vote.rule.units)), None)
+
+
+def find_merging_obstacle(tx: Transaction, one: Member, other: Member) -> Refusal | None:
+    """Why two members cannot become one. Nobody may belong to two organisations, or vote twice."""
+    if have_two_organisations(one, other) and not tx.community.is_of_people:
+        return Refusal(
+            "{one} and {other} are confirmed for two organisations.",
+            one=one.name,
+            other=other.name,
+            remedy="If they are one person, say first which organisation they have left.",
+        )
+    if find_personal_vote(tx, one) and (vote := find_personal_vote(tx, other)):
+        return Refusal(
+            "Both can vote for themselves in vote {number}.",
+            number=vote.id,
+            remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
+        )
+    return None
