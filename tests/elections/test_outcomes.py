@@ -21,6 +21,8 @@ from tests.elections.electing import HARBOUR, Harbour, read_edits, send_editable
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def harbour(tmp_path: Path) -> Iterator[Harbour]:

@@ -23,7 +23,7 @@ from tests.rigs.reading import lines, reads
 from tests.rigs.recorder import Recorder
 from tests.rigs.timely import Timely
 
-pytestmark = pytest.mark.usefixtures("training")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("training")]
 
 LINK = "https://meet.test/j/1"
 PLAN = f"call training 2026-09-17 15:00 every two weeks {LINK} Review"

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.domain.expecting import expect
 from bot.facts.agenda import list_agenda_items
 from bot.ports import Transaction
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import list_commands
+
+pytestmark = pytest.mark.slow
 
 
 def list_labels(held: HeldMeeting, name: str) -> list[str]:

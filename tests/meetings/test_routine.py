@@ -24,6 +24,8 @@ from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import deliver
 
+pytestmark = pytest.mark.slow
+
 
 def switch(held: HeldMeeting, answer: str) -> None:
     source = re.sub(r"runs_itself: \w+", f"runs_itself: {answer}", community.find("logistics")[0])
