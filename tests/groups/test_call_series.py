@@ -132,7 +132,6 @@ def test_one_press_answers_the_question_about_a_rhythm(
     assert list_times(timely)[:24] == times
 
 
-@pytest.mark.slow
 def test_a_sentence_proposes_a_series(timely: Timely) -> None:
     line = f"set up a call every other thursday 2pm {LINK}"
     proposal = timely.asks("ana", *split_command(line), is_addressed=False)
@@ -294,7 +293,6 @@ def test_a_single_call_begins_to_repeat(timely: Timely) -> None:
     assert len(hear(timely)) == 1
 
 
-@pytest.mark.slow
 def test_the_lead_of_a_weekly_call_is_asked_for_news_at_most_once_a_month(timely: Timely) -> None:
     plan(timely, "call training 2026-09-17 15:00 weekly")
     asked = []
