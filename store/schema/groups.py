@@ -281,6 +281,15 @@ call_presences = table(
 )
 """Who was in a call. Merged members can have two rows."""
 
+muted_calls = table(
+    "muted_calls",
+    number(),
+    Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    Index(None, "group_id", "member_id"),
+)
+"""Who wants no reminders of a group's calls. Merged members can have two rows."""
+
 standing_steps = table(
     "standing_steps",
     number(),

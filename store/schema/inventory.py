@@ -90,6 +90,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "call_series": Holding(Kept.WORK, words="topic link", codes="rhythm zone"),
     "call_absences": _erased_with_member(Kept.ABSENCES),
     "call_presences": Holding(Kept.WORK),
+    "muted_calls": _erased_with_member(Kept.PEOPLE),
     # meetings
     "meetings": Holding(words="title link place chair", codes="key zone"),
     "meeting_changes": Holding(words="heard"),
