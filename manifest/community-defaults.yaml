@@ -76,15 +76,18 @@ prompts:
     about: vote
     at: [opening, half-way]
     before: [24h, 3h]
+    stops_after: 3                    # the request and two reminders
   news-due:
     about: any-news
     before: [8 weeks]
   update-due:
     about: update
     before: [6 weeks, 2 weeks, 1 week, 2 days]
+    stops_after: 2
   registration-due:
     about: registration
     before: [10 weeks, 4 weeks, 1 week, 2 days]
+    stops_after: 2
   missing-before:
     about: missing
     before: [2 weeks, 2 days]
@@ -97,12 +100,15 @@ prompts:
   review-due:
     about: review-due
     before: [8 weeks, 6 weeks, 4 weeks, 2 weeks]
+    stops_after: 2
   mandate-expiring:
     about: mandate-expiring
     before: [26 weeks, 12 weeks, 6 weeks, 2 weeks, 2 days]
+    stops_after: 2
   role-vacant:
     about: role-vacant
     before: [8 weeks, 2 weeks]
+    stops_after: 2
   briefing:
     about: briefing
     at: [opening]

@@ -62,6 +62,12 @@ class Memberships(Subject):
         ended = select(memberships).where(memberships.c.group_id == group_id, memberships.c.until >= since)
         return self._list(_read_membership, ended.order_by(memberships.c.until, memberships.c.id))
 
+    def find_last_change(self, group_id: int, roles: Collection[Role]) -> datetime | None:
+        """When somebody last took or left one of these roles."""
+        last = select(func.max(func.coalesce(memberships.c.until, memberships.c.since)))
+        held = last.where(memberships.c.group_id == group_id, memberships.c.role.in_(sorted(roles)))
+        return self._sql.execute(held).scalar()
+
     def of_member(self, member_id: int) -> Sequence[Membership]:
         """A member's memberships in force now, oldest first."""
         return [_read_membership(row) for row in self._sql.rows(_groups_of, member_id=member_id)]

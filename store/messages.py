@@ -76,11 +76,15 @@ class Messages(Subject):
         """
         about = {"subject": subject_id, "deadline": deadline, **({"since": since} if since else {})}
         query = _sent_for_any_date if since else _sent_deliveries
-        sent = [row for kind in kinds for row in self._sql.rows(query, kind=kind, **about)]
-        asked: dict[int, list[datetime]] = {}
-        for row in sorted(sent, key=lambda row: row.sent_at):
-            asked.setdefault(row.sent_to, []).append(row.sent_at)
-        return asked
+        return _group_by_reader([row for kind in kinds for row in self._sql.rows(query, kind=kind, **about)])
+
+    def find_times_since(
+        self, kinds: Collection[str], subject_id: int, since: datetime
+    ) -> Mapping[int, Sequence[datetime]]:
+        """The same for all deadlines of a subject, from an instant on."""
+        about = {"subject": subject_id, "since": since}
+        sent = [row for kind in kinds for row in self._sql.rows(_sent_since, kind=kind, **about)]
+        return _group_by_reader(sent)
 
     def list_sent_to(
         self, member_id: int, limit: int, kinds: Collection[str] = ()
@@ -147,6 +151,13 @@ def _group_by_message(rows: Sequence[Any]) -> Sequence[Message]:
     return messages
 
 
+def _group_by_reader(rows: Sequence[Any]) -> Mapping[int, Sequence[datetime]]:
+    times: dict[int, list[datetime]] = {}
+    for row in sorted(rows, key=lambda row: row.sent_at):
+        times.setdefault(row.sent_to, []).append(row.sent_at)
+    return times
+
+
 def _select_sent(*which: ColumnElement[bool]) -> Select[Any]:
     return select(deliveries.c.sent_to, deliveries.c.sent_at).where(
         deliveries.c.kind == bindparam("kind"),
@@ -158,6 +169,10 @@ def _select_sent(*which: ColumnElement[bool]) -> Select[Any]:
 
 def _sent_deliveries() -> Select[Any]:
     return _select_sent(deliveries.c.deadline == bindparam("deadline"))
+
+
+def _sent_since() -> Select[Any]:
+    return _select_sent(deliveries.c.sent_at >= bindparam("since"))
 
 
 def _sent_for_any_date() -> Select[Any]:

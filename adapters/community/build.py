@@ -153,7 +153,9 @@ def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
     before = entry.before
     if entry.about == REPORT_DUE.name and all(time > LAST_NOTICE for time in before):
         before = (*before, LAST_NOTICE)  # also for files whose times once counted from the meeting
-    return PromptRule(slug, entry.about, before, whom, entry.at, entry.apart, entry.afterwards)
+    return PromptRule(
+        slug, entry.about, before, whom, entry.at, entry.apart, entry.afterwards, entry.stops_after
+    )
 
 
 def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:

@@ -176,6 +176,7 @@ class PromptShape(Entry):
     apart: Duration = timedelta(hours=24)
     whom: Annotated[str | None, _list_words(kind.whom for kind in REMINDERS.values())] = None
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
+    stops_after: int | None = Field(default=None, ge=1, le=99)
     sent: bool = True
 
     def list_faults(self) -> Iterator[Fault]:
@@ -197,6 +198,8 @@ class PromptShape(Entry):
             yield Fault(f"a {self.about} tells of no opening", "write `at: [half-way]`", ("at",))
         if self.then and whom != _LEADS:
             yield Fault(f"prompts about a {self.about} go to {whom} only", "remove it", ("then",))
+        if self.stops_after and kind.asks_nothing:
+            yield Fault(f"a {self.about} asks for no answer", "remove it", ("stops_after",))
 
     @property
     def afterwards(self) -> tuple[str, ...]:

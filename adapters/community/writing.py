@@ -190,6 +190,7 @@ def _write_prompt(prompt: PromptRule) -> dict[str, Any]:
         "apart": prompt.apart,
         "whom": prompt.whom,
         "then": prompt.then,
+        **({"stops_after": prompt.stops_after} if prompt.stops_after else {}),
     }
 
 

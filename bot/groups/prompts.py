@@ -56,7 +56,7 @@ REVIEWED_WITHIN = timedelta(weeks=8)
 def _ask_in_turn(
     tx: Transaction, deadline: Deadline, rule: PromptRule, history: History
 ) -> Iterator[Recipient]:
-    """Asks the leads first and, after two unanswered prompts, the next role in the rule that somebody has."""
+    """Asks the leads first. After two unanswered prompts, each occasion adds the next role that is held."""
     roles = (Role.LEAD.value, *rule.then)
     rungs = ((role, held) for role in roles if (held := _list_holders(tx, deadline.subject_id, role)))
     first, leads = next(rungs, (SECRETARY, []))
@@ -64,12 +64,14 @@ def _ask_in_turn(
         return
     yield from map(Recipient, leads)
     unanswered = max((history.get(member.id, ()) for member in leads), key=len)
-    for sent, (_, rung) in zip(unanswered[MOST_UNANSWERED - 1 :], rungs, strict=False):
-        was = max(
-            (occasion.at for occasion in list_occasions(rule, deadline) if occasion.at <= sent + CLOSE),
-            default=sent,
-        )
-        yield from (Recipient(member, since=was + timedelta(minutes=1)) for member in rung)
+    if len(unanswered) < MOST_UNANSWERED:
+        return
+    sent = unanswered[MOST_UNANSWERED - 1]
+    times = [occasion.at for occasion in list_occasions(rule, deadline)]
+    covered = max((at for at in times if at <= sent + CLOSE), default=sent)
+    turns = (covered, *(at for at in times if at > covered))
+    for turn, (_, rung) in zip(turns, rungs, strict=False):
+        yield from (Recipient(member, since=turn + timedelta(minutes=1)) for member in rung)
 
 
 def _list_holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
@@ -191,7 +193,7 @@ def _list_reviews(tx: Transaction) -> Iterator[Deadline]:
         mandate = in_force.get(group.id)
         if mandate and group.state is not GroupState.UNDER_REVIEW:
             due = find_review_date(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
-            yield Deadline(group.id, due, due + REVIEWED_WITHIN)
+            yield Deadline(group.id, due, due + REVIEWED_WITHIN, unchanged_since=due)
 
 
 def _list_renewals(tx: Transaction) -> Iterator[Deadline]:
@@ -238,7 +240,9 @@ def _list_vacancies(tx: Transaction) -> Iterator[Deadline]:
     lacking = [group for group in _list_active_groups(tx) if list_vacant_roles(tx, group)]
     if meeting := meeting_facts.find_coming_meeting(tx):
         deadline = meeting_facts.build_deadline(tx, meeting)
-        yield from (replace(deadline, subject_id=group.id) for group in lacking)
+        for group in lacking:
+            changed_at = tx.memberships.find_last_change(group.id, (Role.LEAD, Role.FOCAL_POINT))
+            yield replace(deadline, subject_id=group.id, unchanged_since=changed_at or BEGINNING_OF_TIME)
 
 
 ROLE_VACANT = Reminder(

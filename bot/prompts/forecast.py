@@ -63,11 +63,13 @@ def _forecast_case(tx: Transaction, case: Case, until: datetime, *, mails: bool)
         sent += [due.at for due in dues if tx.now < due.at <= until]
     for recipient, dues in schedule(unanswered):
         start = find_return(case.kind, recipient.member, tx.now) or tx.now
+        ignored = {*history.get(recipient.member.id, ())}
         for due in _list_left(start, case, dues, history, recipient):
             snoozed = None if due.occasion.is_opening else recipient.member.snoozed_until
             wanted = rules.find_wanted_time(snoozed, deadline.due_at, max(due.at, start))
             at = choose_send_time(wanted, deadline.at, recipient.member.zone, recipient.member.hours)
-            if at <= until:
+            if at <= until and rules.may_remind(rule, deadline, due, ignored - {at}):
+                ignored.add(at)
                 yield ForecastPrompt(
                     at, recipient.member, rule.slug, due.occasion.name, rule.about,
                     deadline.subject_id, deadline.at, recipient.unit,

@@ -9,6 +9,7 @@ from datetime import datetime
 from bot.domain.meetings.agenda import SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import NOTICE, Routine
+from bot.domain.prompts.prompts import Due
 from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
@@ -18,7 +19,7 @@ from bot.meetings.announcements import SESSION
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.kinds import REMINDERS
-from bot.prompts.planning import Case, find_history, list_cases
+from bot.prompts.planning import Case, find_history, list_cases, list_needed
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,13 +61,19 @@ def list_sendings(tx: Transaction, meeting: Meeting, *, mails: bool = True) -> l
 
 
 def _forecast(tx: Transaction, case: Case, *, mails: bool) -> Iterator[Sending]:
-    concerned = [*case.kind.readers(tx, case.deadline, case.rule, find_history(tx, case))]
+    history = find_history(tx, case)
+    concerned = [*case.kind.readers(tx, case.deadline, case.rule, history)]
+    ignored = {one.member.id: [*history.get(one.member.id, ())] for one in concerned}
+    dues = [Due(occasion, occasion.at, occasion == case.occasions[-1]) for occasion in case.occasions]
     channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.kind.channel_key else 0
-    for at in (occasion.at for occasion in case.occasions if occasion.at > tx.now):
-        due = (one for one in concerned if one.since <= at)
-        readers = list_reached(tx, case.kind, due, case.deadline.subject_id, at=at, mails=mails)
+    for due in (due for due in dues if due.at > tx.now):
+        asked = (one for one in concerned if one.since <= due.at)
+        needing = (one for one in asked if due in list_needed(case, dues, ignored[one.member.id]))
+        readers = list_reached(tx, case.kind, needing, case.deadline.subject_id, at=due.at, mails=mails)
+        for reader in readers:
+            ignored[reader].append(due.at)
         if readers or case.kind.asks_nothing:
-            yield Sending(case.kind.name, at, at, frozenset(readers), channels)
+            yield Sending(case.kind.name, due.at, due.at, frozenset(readers), channels)
 
 
 def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Forecast]:

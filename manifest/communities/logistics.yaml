@@ -584,16 +584,19 @@ prompts:
     about: vote                       # their alternates too
     at: [opening, half-way]
     before: [24h, 3h]
+    stops_after: 3                    # the request and two reminders
     apart: 24h                        # except for the last
     whom: voters
   update-due:                         # leads without a report; counted from `papers`
     about: update
     before: [6 weeks, 2 weeks, 1 week, 2 days]
+    stops_after: 2
     whom: leads
     then: [co-lead, focal-point, secretary]  # one more with each prompt after two unanswered ones
   registration-due:                   # everybody who has not answered; early, because of visas
     about: registration
     before: [10 weeks, 4 weeks, 1 week, 2 days]
+    stops_after: 2
     whom: everybody
   missing-before:                     # the secretary, if anything is missing
     about: missing
@@ -610,16 +613,19 @@ prompts:
   review-due:                         # within eight weeks of its day
     about: review-due
     before: [8 weeks, 6 weeks, 4 weeks, 2 weeks]
+    stops_after: 2
     whom: leads
     then: [co-lead, focal-point, secretary]
   mandate-expiring:
     about: mandate-expiring
     before: [26 weeks, 12 weeks, 6 weeks, 2 weeks, 2 days]
+    stops_after: 2
     whom: leads
     then: [co-lead, focal-point, secretary]
   role-vacant:                        # before each meeting
     about: role-vacant
     before: [8 weeks, 2 weeks]
+    stops_after: 2
     whom: secretary
 
 # What keeps an organisation on a group's roll: an update, a ballot in a vote of the group, or attending a meeting.

@@ -65,8 +65,8 @@ def test_a_report_counts_from_its_deadline_and_signing_up_from_the_meeting(led: 
 
     sent = led.until(begins)
 
-    assert count_days(sent, REPORT, begins - 14 * DAY) == [42, 14, 7, 2]
-    assert count_days(keep_sign_ups(sent), "", begins) == [70, 28, 7, 2]
+    assert count_days(sent, REPORT, begins - 14 * DAY) == [42, 14, 2]
+    assert count_days(keep_sign_ups(sent), "", begins) == [70, 28, 2]
 
 
 @pytest.mark.parametrize(("gap", "reports"), [(28, [27, 21, 16]), (14, [13, 7, 2]), (7, [6, 2])])

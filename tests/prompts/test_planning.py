@@ -320,7 +320,7 @@ def test_after_two_unanswered_prompts_others_are_asked_too_one_more_each_time(bo
     sent = [one for one in bot.until(begins) if "Training’s report" in one.text]
 
     days = {user: [(begins - one.at).days - 14 for one in sent if one.user == user] for user in ROLES}
-    assert days == {"lead": [42, 14, 7, 2], "co-lead": [7, 2], "focal-point": [2], "clerk": []}
+    assert days == {"lead": [42, 14, 2], "co-lead": [7, 2], "focal-point": [2], "clerk": []}
     assert "nobody has answered" in next(one.text for one in sent if one.user == "co-lead")
 
     bot.do(lambda tx: tx.timers.set("meeting:1:over", TimerKind.MEETING_OVER, 1, begins + DAY))

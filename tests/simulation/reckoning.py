@@ -186,10 +186,13 @@ class Reckoning:
             matter = _ask(reader, f"update {group}", date, date.count_back(2), befores, given)
             if mine:
                 first = asked[matter.thing, date.start, rungs[0][0].name].history
-                if len(first) <= mine:
+                if len(first) < 2:
                     continue
-                covered = (at for at in matter.moments if at <= first[mine] + 3 * DAY)
-                matter.since = max(covered, default=first[mine]) + MINUTE
+                covered = max((at for at in matter.moments if at <= first[1] + 3 * DAY), default=first[1])
+                turns = [covered, *(at for at in matter.moments if at > covered)]
+                if len(turns) < mine:
+                    continue
+                matter.since = turns[mine - 1] + MINUTE
             yield matter
 
     def _late_briefing(self, person: Person, date: Date) -> Iterator[Expected]:

@@ -182,6 +182,8 @@ class Reader:
             if place <= matter.done or _is_covered(matter, plan, place):
                 continue
             final = place == len(plan) - 1
+            if matter.sort is Sort.QUESTION and len(matter.history) >= 2 and not final:
+                continue
             due = max(at, matter.history[-1] + DAY) if matter.history and not final else at
             is_opening = matter.sort is Sort.BALLOT and place == 0
             sent = self._hold(due, matter, pauses=not is_opening)

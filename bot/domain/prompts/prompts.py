@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
@@ -60,6 +60,8 @@ class Deadline:
     """how long before the end the work is due, if late work is still accepted"""
     held_until: datetime = BEGINNING_OF_TIME
     """the reminders before this instant become one, which comes then"""
+    unchanged_since: datetime | None = None
+    """for work that can also be done later: when its subject last changed. `at` only sets the times"""
 
     @property
     def due_at(self) -> datetime:
@@ -160,6 +162,16 @@ def drop_covered(dues: Sequence[Due], sent: Sequence[datetime]) -> tuple[Due, ..
         if not sent or sent[-1] < due.at - margin:
             needed.append(due)
     return tuple(needed)
+
+
+def may_remind(rule: PromptRule, deadline: Deadline, due: Due, ignored: Collection[datetime]) -> bool:
+    """Whether a reminder still comes after the reader has ignored the messages that were sent at these times.
+
+    The last one before a real deadline always comes.
+    """
+    if rule.stops_after is None or (due.last and deadline.unchanged_since is None):
+        return True
+    return len(set(ignored)) < rule.stops_after
 
 
 @lru_cache(maxsize=10_000)
