@@ -134,6 +134,9 @@ prompts:
     about: call-over
     at: [opening]
     then: []
+  group-vote:
+    about: group-vote
+    at: [opening]
   weekly-news:
     about: news
     at: [opening]

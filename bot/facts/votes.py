@@ -45,6 +45,9 @@ from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED
 from bot.views import Person, Span, Strong
 
+GROUP_NOTICE = "group-vote"
+"""The kind of message that tells a group's members of a vote which they are not asked to cast."""
+
 
 def read_vote(tx: Transaction, vote_id: int) -> Vote:
     """The current state of a vote that is known to exist."""

@@ -28,12 +28,12 @@ from bot.ports import Transaction
 from bot.prompts import weekly_news
 from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
-from bot.votes import date_polls
+from bot.votes import date_polls, group_notices
 from bot.votes import prompts as votes
 
 _DECLARING_MODULES = (
     votes, groups, calls, unposted, chat_updates, meetings, briefing, announcements, elections, people,
-    weekly_news, replies, changes, calendar_invitations, date_polls, routine,
+    weekly_news, replies, changes, calendar_invitations, date_polls, routine, group_notices,
 )  # fmt: skip
 
 

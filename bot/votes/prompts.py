@@ -321,7 +321,7 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
     concerned = {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
         concerned |= people
-    readers |= concerned - {*tx.messages.list_readers(VOTE.names, vote.id)}
+    readers |= concerned - {*tx.messages.list_readers((*VOTE.names, facts.GROUP_NOTICE), vote.id)}
     return readers - {planned.prompt.member_id for planned in tx.deliveries.list_about(VOIDED.names, vote.id)}
 
 

@@ -359,6 +359,7 @@ CALL = {"kind": Kind.CONSENSUS}
 HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "vote": lambda w: (w.vote(VoteState.OPEN), f"o{w.home.id}"),
     "opening": lambda w: (w.vote(VoteState.OPEN), f"o{w.home.id}"),
+    "group-vote": lambda w: w.vote(VoteState.OPEN),
     "date-asked": lambda w: w.date_poll(),
     "date-found": lambda w: w.date_poll(),
     "forecast": lambda w: w.vote(VoteState.OPEN),

@@ -122,9 +122,10 @@ def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     if rule is None:
         return [reason]
     asks = ctx.speech.say("I remind those who still have something to do:")
+    fewer = (" ", *ctx.speech.say("If you do not answer, I leave some out.")) if rule.stops_after else ()
     return [
         reason,
-        ctx.speech.paragraph(*asks, " ", _name_times(rule, ctx.speech), ".", style=Style.MUTED),
+        ctx.speech.paragraph(*asks, " ", _name_times(rule, ctx.speech), ".", *fewer, style=Style.MUTED),
     ]
 
 

@@ -15,6 +15,7 @@ from bot.domain.prose import quote_plain
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import Week, collect_news
+from bot.facts.votes import GROUP_NOTICE
 from bot.groups.cards.update_lists import render_news_of
 from bot.meetings.cards.actions import name_action
 from bot.meetings.cards.rescheduling import describe_moved
@@ -72,9 +73,8 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, roo
     """What others have done in a group; None if nothing."""
     updates = [update for update in week.updates if update.member_id != reader.id]
     outputs = [output for output in week.outputs if output.latest.member_id != reader.id]
-    # Voters have seen their request turn into the result, and people with only mail have got it by mail.
-    is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()
-    closed = [vote for vote in week.closed if not is_mailed and not tx.voters.find_unit_of(vote, reader.id)]
+    is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()  # they get each result
+    closed = [vote for vote in week.closed if not is_mailed and not _has_result(tx, vote, reader)]
     if not (updates or outputs or closed):
         return None
     title = speech.words("{group} this week", group=week.group)
@@ -102,6 +102,13 @@ def _render_lines(
 def _describe_move(tx: Transaction, move: Move, speech: Speech) -> Spans:
     title = speech.title(read_meeting(tx, move.meeting_id))
     return describe_moved(title, move.was, move.becomes, speech).spans
+
+
+def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
+    """Whether the reader's request or notice has turned into the result."""
+    if tx.voters.find_unit_of(vote, reader.id):
+        return True
+    return bool(tx.messages.list_to([reader.id], [GROUP_NOTICE], vote.id))
 
 
 def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
