@@ -8,13 +8,13 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, bindparam, delete, select
+from sqlalchemy import ColumnElement, Select, bindparam, delete, exists, func, select
 
 from bot.domain.groups.call_series import Series
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.search import PieceKind
 from store.archive import Archive
-from store.schema.groups import call_absences, call_presences, call_series, calls
+from store.schema.groups import call_absences, call_presences, call_series, calls, muted_calls
 from store.statements.queries import among, read_row
 from store.statements.subject import Subject
 
@@ -76,6 +76,10 @@ class Calls(Subject):
         """The calls of a group that have taken place since an instant, the earliest first."""
         rows = self._sql.rows(_held, group=group_id, since=since, now=self._sql.now)
         return [read_row(Call, row) for row in rows]
+
+    def count_attended(self, group_id: int, since: datetime, until: datetime) -> int:
+        """How many calls of a group have ended in a period with somebody marked as there."""
+        return int(self._sql.rows(_attended, group=group_id, since=since, until=until)[0].calls)
 
     def list_recent(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
         """The calls of these groups that end after an instant, also cancelled ones."""
@@ -141,6 +145,19 @@ class Calls(Subject):
         own = select(call_absences).filter_by(member_id=member_id).where(call_absences.c.call_id.in_(starts))
         return {row.call_id for row in self._sql.execute(own) if starts[row.call_id] == row.starts_at}
 
+    def set_muted(self, group_id: int, member_id: int, *, is_muted: bool) -> None:
+        """Stores whether a member wants no reminders of a group's calls."""
+        self._sql.execute(delete(muted_calls).filter_by(group_id=group_id, member_id=member_id))
+        if is_muted:
+            self._sql.add(muted_calls, group_id=group_id, member_id=member_id)
+
+    def is_muted(self, group_id: int, member_id: int) -> bool:
+        return self._sql.row(_muting, group_id=group_id, member_id=member_id) is not None
+
+    def list_muting(self, group_id: int) -> set[int]:
+        """The members who want no reminders of a group's calls."""
+        return {*self._sql.execute(select(muted_calls.c.member_id).filter_by(group_id=group_id)).scalars()}
+
     def _store_in_archive(self, call: Call, topic: str) -> None:
         words = f"call {topic}"  # the archive keeps nothing without words
         Archive(self._sql).add_or_update(PieceKind.CALL, call.id, words, call.starts_at, call.group_id)
@@ -153,6 +170,19 @@ def _presence() -> Select[Any]:
     return select(call_presences.c.id).filter_by(
         call_id=bindparam("call_id"), member_id=bindparam("member_id")
     )
+
+
+def _muting() -> Select[Any]:
+    return select(muted_calls.c.id).filter_by(
+        group_id=bindparam("group_id"), member_id=bindparam("member_id")
+    )
+
+
+def _attended() -> Select[Any]:
+    ended = calls.c.ends_at > bindparam("since"), calls.c.ends_at <= bindparam("until")
+    has_people = exists().where(call_presences.c.call_id == calls.c.id)
+    count = select(func.count(calls.c.id).label("calls"))
+    return count.where(calls.c.group_id == bindparam("group"), *ended, _TAKES_PLACE, has_people)
 
 
 def _held() -> Select[Any]:

@@ -46,6 +46,8 @@ class Period:
     hours: str = ""
     first: Day | None = None
     last: Day | None = None
+    end: str = ""
+    """the words for the last day, if there is a first one"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +83,9 @@ class PeriodReader:
         first = last and (self._read_day(start) or self._read_day(f"{start} {end.split(maxsplit=1)[-1]}"))
         if first and last:
             last = self._count_from(first, last)
-            return Period(places, first=first, last=last) if first.day <= last.day else Period(places)
+            return (
+                Period(places, first=first, last=last, end=end) if first.day <= last.day else Period(places)
+            )
         day = self._read_day(text)
         return Period(places, last=day) if day else None
 

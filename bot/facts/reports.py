@@ -105,7 +105,7 @@ def collect_facts(tx: Transaction, group: Group, meeting: Meeting) -> GroupFacts
         decisions=[vote for vote in _list_decisions(tx, group, since) if vote.ended_at <= until],
         joined=len(present - before),
         taking_part=len(present),
-        calls=sum(call.ends_at <= until for call in tx.calls.list_held(group.id, since)),
+        calls=tx.calls.count_attended(group.id, since, until),
         late=_list_late(tx, group, until),
     )
 

@@ -4,13 +4,19 @@ from __future__ import annotations
 
 from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
 from bot.domain.keys import Key, join_key, split_key
-from bot.domain.people.people import Platform
-from bot.domain.prompts.daytime import is_decent
 from bot.facts.changes import CORRECTIONS, tell_change
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
 from bot.facts.prompts import renew_requests, replan_prompts, tell
-from bot.groups.calls import CALL, CALL_BEGINS, CALL_CHANGED, CALL_NEWS, SERIES_CHANGED
+from bot.groups.calls import (
+    CALL,
+    CALL_BEGINS,
+    CALL_CHANGED,
+    CALL_NEWS,
+    SERIES_CHANGED,
+    list_expected,
+    list_listening,
+)
 from bot.groups.cards.call_news import list_call_facts
 from bot.groups.cards.calls import build_start_key
 from bot.ports import Transaction
@@ -103,18 +109,9 @@ def advance_call(tx: Transaction, call: Call) -> None:
 def _announce_beginning(tx: Transaction, call: Call) -> None:
     key = build_start_key(call)
     show_in_channels(tx, key, call.group_id)
-    expected = list_member_ids(tx, call.group_id) - tx.calls.list_absent(call)
-    tx.read_people(expected)
-    readers = (member_id for member_id in expected if _listens_in_chat(tx, member_id))
+    listening = list_listening(tx, call, list_expected(tx, call))
+    readers = (one.id for one in listening if one.snoozed_until is None or one.snoozed_until <= tx.now)
     tell(tx, key, CALL_BEGINS, call.id, readers, deadline=call.starts_at)
-
-
-def _listens_in_chat(tx: Transaction, member_id: int) -> bool:
-    """Whether a member has a chat, is within their hours, and has not paused their reminders."""
-    member = tx.people.member(member_id)
-    is_paused = member.snoozed_until is not None and member.snoozed_until > tx.now
-    has_chat = any(account.key.platform is not Platform.WEB for account in tx.accounts.of_member(member_id))
-    return has_chat and not is_paused and is_decent(tx.now, member.zone, member.hours)
 
 
 def has_missed_start(tx: Transaction, key: str) -> bool:

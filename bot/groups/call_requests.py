@@ -8,29 +8,38 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.domain.groups.calls import Call, check_topic
+from bot.domain.groups.calls import UNPLANNED, Call, check_topic
 from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.votes import VoteState
 from bot.facts.changes import find_differences
+from bot.groups.call_series import top_up
 from bot.groups.call_times import prepare_inputs
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_news import describe_changes, list_call_facts
 from bot.groups.cards.call_series import describe_pattern
+from bot.groups.later_calls import list_later_calls, read_call, write_call
 from bot.requests import Reply
 from bot.views import Actions, Button, Form
+
+MOST_OFFERED = 60
+"""Calls that are not planned yet fill a form's list up to this length."""
 
 
 def describe_calls(ctx: Context, calls: Iterable[Call]) -> list[tuple[str, str]]:
     """Calls as the options of a form."""
     return [
-        (str(call.id), cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.speech)) for call in calls
+        (write_call(call), cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.speech)) for call in calls
     ]
 
 
 def list_changeable(ctx: Context) -> Sequence[Call]:
-    return ctx.tx.calls.list_coming([group.id for group in ctx.tx.groups.all() if ctx.may_run(group.id)])
+    """The calls that the reader may change, the earliest first."""
+    group_ids = [group.id for group in ctx.tx.groups.all() if ctx.may_run(group.id)]
+    planned = ctx.tx.calls.list_coming(group_ids)
+    later = list_later_calls(ctx.tx, group_ids)[: max(MOST_OFFERED - len(planned), 0)]
+    return sorted((*planned, *later), key=lambda call: call.starts_at)
 
 
 CALL = Param(
@@ -39,7 +48,8 @@ CALL = Param(
 
 
 def find_call(ctx: Context) -> Call:
-    call = ctx.tx.calls.get(ctx.number("call"))
+    """It may be a later call of a series, which has no number yet."""
+    call = read_call(ctx.tx, ctx.text("call"))
     if call is None:
         refusal = Refusal("I cannot find call {word}.", word=ctx.text("call")).offer("See calls", "calls")
         vote = ctx.tx.votes.get(ctx.number("call"))
@@ -60,6 +70,16 @@ def lock_coming_call(ctx: Context) -> Call:
     group_id = find_call(ctx).group_id
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group_id))
     ctx.tx.groups.lock(group_id)
+    return plan_coming_call(ctx)
+
+
+def plan_coming_call(ctx: Context) -> Call:
+    """The call with a number. If it has none, its series is planned up to it."""
+    call = find_coming_call(ctx)
+    if call.id != UNPLANNED:
+        return call
+    ctx.tx.groups.lock(call.group_id)
+    top_up(ctx.tx, call.series_id, until=call.starts_at)
     return find_coming_call(ctx)
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
-from itertools import chain, islice
+from itertools import chain, islice, takewhile
 
 from bot.domain.expecting import expect
-from bot.domain.groups.call_series import PLANNED_AHEAD, Series
+from bot.domain.groups.call_series import CHANGEABLE_AHEAD, PLANNED_AHEAD, Series
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES
 from bot.domain.instants import to_local
@@ -49,14 +49,15 @@ def begin_series(tx: Transaction, first: Call, rhythm: Rhythm) -> Call:
     return first
 
 
-def top_up(tx: Transaction, series_id: int | None) -> None:
-    """Plans the next calls of a series, unless it has been ended or its group is not active."""
+def top_up(tx: Transaction, series_id: int | None, until: datetime | None = None) -> None:
+    """Plans the next calls of a series, or all of them `until` an instant."""
     series = tx.calls.get_series(series_id)
-    if series is None or series.ended_at or tx.groups.get(series.group_id).state not in ACTIVE_STATES:
+    if series is None:
         return
     planned = {call.starts_at: call for call in tx.calls.list_coming([series.group_id])}
     missing = PLANNED_AHEAD - sum(call.series_id == series.id for call in planned.values())
-    starts = [*islice(_iterate_free_starts(tx, series, max(series.planned_until, tx.now)), max(missing, 0))]
+    unplanned = list_unplanned_starts(tx, series)
+    starts = [start for start in unplanned if start <= until] if until else unplanned[: max(missing, 0)]
     for start in starts:
         if start not in planned:
             record_call(tx, _add_call(tx, series, start), None)
@@ -65,6 +66,15 @@ def top_up(tx: Transaction, series_id: int | None) -> None:
     if starts:
         tx.calls.save_series(replace(series, planned_until=starts[-1]))
         show_in_channels(tx, Key.CALL.of(series.id), series.group_id)
+
+
+def list_unplanned_starts(tx: Transaction, series: Series) -> list[datetime]:
+    """Its times in the next year that have no call yet. None if it is ended or its group is not active."""
+    if series.ended_at or tx.groups.get(series.group_id).state not in ACTIVE_STATES:
+        return []
+    horizon = max(series.starts_at, tx.now) + CHANGEABLE_AHEAD
+    starts = _iterate_free_starts(tx, series, max(series.planned_until, tx.now))
+    return [*takewhile(lambda start: start <= horizon, starts)]
 
 
 def _add_call(tx: Transaction, series: Series, start: datetime) -> Call:

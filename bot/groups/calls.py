@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import timedelta
 
-from bot.domain.groups.calls import Call
+from bot.domain.groups.calls import ANNOUNCED, Call
 from bot.domain.people.people import Member
+from bot.domain.prompts.daytime import is_decent
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
-from bot.facts.audience import list_recipients
 from bot.facts.groups import list_lead_ids, list_member_ids
-from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
+from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
 from bot.groups.cards import call_news
 from bot.groups.cards import calls as cards
 from bot.phrases import Speech
@@ -34,10 +34,43 @@ def _list_coming(tx: Transaction) -> Iterator[Deadline]:
             yield Deadline(call.id, BEGINNING_OF_TIME, call.starts_at)
 
 
-def _list_reminded(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
-    if call := tx.calls.get(deadline.subject_id):
-        people = list_member_ids(tx, call.group_id) - tx.calls.list_absent(call)
-        yield from list_recipients(tx, people - _list_freshly_told(tx, call))
+def list_expected(tx: Transaction, call: Call) -> set[int]:
+    """The group's people who have not declined a call, and want to be reminded of it."""
+    people = list_member_ids(tx, call.group_id)
+    return people - tx.calls.list_absent(call) - tx.calls.list_muting(call.group_id)
+
+
+def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> list[Member]:
+    """Those of these members who have a chat, and are within their hours when a call begins."""
+    in_chat = tx.people.list_by_ids(tx.accounts.list_in_chat(member_ids))
+    return [member for member in in_chat if is_decent(call.starts_at - ANNOUNCED, member.zone, member.hours)]
+
+
+def _list_reminded(tx: Transaction, deadline: Deadline, _rule: object, sent: History) -> Iterator[Recipient]:
+    """A regular call has one reminder, and only for those who cannot get the message that it begins."""
+    call = tx.calls.get(deadline.subject_id)
+    if call is None:
+        return
+    people = list_expected(tx, call) - _list_freshly_told(tx, call)
+    people -= _list_invited_by_mail(tx, call, people)
+    series = tx.calls.get_series(call.series_id)
+    is_regular = series is not None and not series.has_moved(call)
+    if is_regular:
+        people -= {member.id for member in list_listening(tx, call, people)}
+        people -= sent.keys()
+    for member in tx.people.list_by_ids(people):
+        yield Recipient(member, despite_channel=not is_regular)
+
+
+def _list_invited_by_mail(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
+    """Those of these members who read mail, and have or will get the calendar invitation to a call."""
+    readers = tx.people.list_by_ids(member_ids.intersection(tx.mailboxes.list_readers()))
+    return {one.id for one in readers if one.wants_invitations is not False or _has_entry(tx, one, call)}
+
+
+def _has_entry(tx: Transaction, member: Member, call: Call) -> bool:
+    entries = tx.calendar_entries.list_current([call.uid], member.id)
+    return any(one.digest and (one.uid, one.starts_at) == (call.uid, call.starts_at) for one in entries)
 
 
 def _list_freshly_told(tx: Transaction, call: Call) -> set[int | None]:
@@ -153,7 +186,9 @@ CALL = Reminder(
     topic=_name_topic,
     deadlines=_list_coming,
     readers=_list_reminded,
+    optional=True,
     skips_absent=True,
+    channels=_list_group,
     whom="members",
     why=_explain,
     asks_nothing=True,

@@ -28,7 +28,6 @@ _BY_ISSUE = {
         "law 2: outdated: *",
         "law 7: *: old message *",
         "law 7: reply to a removed update: *",
-        "law 9: despite “fewer”: call",
     ),
     68: (
         "law 3: offered by a sentence, *",

@@ -13,11 +13,11 @@ from bot.domain.people.people import Platform
 from bot.groups.call_planning import has_missed_start
 from bot.groups.cards.calls import build_start_key
 from bot.groups.lifecycle import take_step
-from bot.requests import split_command
+from bot.requests import Reply, split_command
 from bot.service.live_cards import render_notice
-from bot.views import Card, Choice
+from bot.views import Button, Card, Choice
 from tests.groups.steps import open_form, receive, save_form
-from tests.rigs.office import WORDS, as_card, find_group, read_untouched
+from tests.rigs.office import WORDS, as_card, as_form, find_group, read_untouched
 from tests.rigs.outgoing import deliver
 from tests.rigs.reading import lines, reads
 from tests.rigs.recorder import Recorder
@@ -27,6 +27,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("training")]
 
 LINK = "https://meet.test/j/1"
 PLAN = f"call training 2026-09-17 15:00 every two weeks {LINK} Review"
+WEEKLY = f"call training every Thursday 15:00 {LINK}"
 NEWS = ("call-news", "call-changed", "series-changed")
 
 
@@ -283,6 +284,97 @@ def test_a_lead_changes_the_rhythm_and_cancels_the_rest_with_buttons(timely: Tim
     assert list_times(timely) == "09-24 15:00, 10-01 15:00, 10-08 15:00, 10-15 15:00"
 
 
+def list_days(timely: Timely, month: int) -> list[int]:
+    return [call.starts_at.day for call in list_coming(timely) if call.starts_at.month == month]
+
+
+def ask(timely: Timely, line: str) -> Reply:
+    return timely.asks("ana", *split_command(line), is_addressed=False)
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["cancel the call on 22 October", "annule l'appel du 22 octobre", "cancela la llamada del 22 de octubre"],
+)
+def test_a_sentence_cancels_a_call_that_is_not_planned_yet(timely: Timely, line: str) -> None:
+    plan(timely, WEEKLY)
+    question = ask(timely, line)
+    assert "2026-10-22 15:00" in lines(question.view)
+    assert not list_days(timely, 10)
+
+    timely.agrees("ana", question)
+
+    assert [text.splitlines()[0] for text in hear(timely)] == ["Cancelled: Training call"]
+    timely.later(days=28)
+    assert list_days(timely, 10) == [1, 8, 15, 29]
+
+
+@pytest.mark.parametrize(
+    "line", ["cancel the call on 23 October", "cancel the calls on 15 October and 22 October"]
+)
+def test_no_call_is_proposed_for_a_day_without_one_or_for_two_days(timely: Timely, line: str) -> None:
+    plan(timely, WEEKLY)
+
+    assert not ask(timely, line).is_question
+
+
+def choose_call(timely: Timely, command: str, label: str) -> Reply:
+    form = open_form(timely, "ana", command)
+    options = next(field.options for field in form.inputs if isinstance(field, Choice))
+    return save_form(timely, "ana", form, call=next(value for value, name in options if label in name))
+
+
+@pytest.mark.parametrize("label", ["Cancel the call", "Cancel the series"])
+def test_the_form_cancels_a_call_that_is_not_planned_yet(timely: Timely, label: str) -> None:
+    plan(timely, WEEKLY)
+
+    answer = timely.presses("ana", choose_call(timely, "cancel call", "22 Oct").view, label)
+    if label == "Cancel the series":
+        timely.presses("ana", answer, label)
+
+    timely.later(days=28)
+    assert list_days(timely, 10) == ([1, 8, 15] if label == "Cancel the series" else [1, 8, 15, 29])
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_a_call_that_is_not_planned_yet_moves_and_leaves_its_day_free(timely: Timely, is_typed: bool) -> None:
+    plan(timely, WEEKLY)
+    if is_typed:
+        offers = ask(timely, "move the call on 22 October to 21 October").view
+        question = save_form(timely, "ana", as_form(timely.presses("ana", offers, "Change the call")))
+    else:
+        form = as_form(choose_call(timely, "move call", "22 Oct").view)
+        question = save_form(timely, "ana", form, date="2026-10-21 15:00-16:00")
+
+    timely.agrees("ana", question)
+
+    timely.later(days=35)
+    assert list_days(timely, 10) == [8, 15, 21, 29]
+
+
+def test_a_member_declines_a_call_that_is_not_planned_yet(timely: Timely) -> None:
+    plan(timely, WEEKLY)
+    line = "I can't come to the call on 22 October"
+
+    timely.agrees("ben", timely.asks("ben", *split_command(line), is_addressed=False))
+
+    assert "2026-10-22 15:00" in lines(receive(timely, "call-missed")["ana"])
+
+
+@pytest.mark.parametrize("written", ["1/2026-10-23", "1/2030-10-24", "9/2026-10-22", "1/x", "/"])
+def test_a_day_without_a_call_is_refused(timely: Timely, written: str) -> None:
+    plan(timely, WEEKLY)
+
+    assert "I cannot find call" in lines(timely.chats("ana", Button("Cancel", "cancel call", (written,))))
+
+
+def test_a_series_that_is_planned_far_ahead_leaves_room_for_other_calls(timely: Timely) -> None:
+    plan(timely, WEEKLY)
+    timely.agrees("ana", ask(timely, "cancel the call on 25 March"))
+
+    assert "Planned" in timely.says("ana", "call training 2026-09-07 10:00")
+
+
 def test_a_single_call_begins_to_repeat(timely: Timely) -> None:
     plan(timely, f"call training 2026-09-17 15:00 {LINK}")
     assert "does not repeat" in timely.says("ana", "cancel calls 1")
@@ -311,11 +403,11 @@ def test_somebody_who_cannot_come_is_spared_the_messages_of_that_call_only(timel
     timely.presses("ben", show_in_channel(timely), "I can’t come")
     assert receive(timely, "call-missed").keys() == {"ana"}
 
-    for call, reminded in zip(list_coming(timely), ({"ana"}, {"ana", "ben"}), strict=False):
+    for call, reminded in zip(list_coming(timely), (set(), {"ben"}), strict=False):
         timely.now = call.starts_at - timedelta(days=1)
-        assert receive(timely, "call").keys() == reminded
+        assert receive(timely, "call").keys() == {"ana"}  # she has no chat
         timely.now = call.starts_at - timedelta(minutes=5)
-        assert receive(timely, "call-begins").keys() == reminded - {"ana"}  # she has no chat
+        assert receive(timely, "call-begins").keys() == reminded
 
 
 def test_a_message_comes_five_minutes_before_a_call_and_a_press_adds_a_line(timely: Timely) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 
 import pytest
@@ -117,6 +118,23 @@ def test_the_facts_are_added_and_stay_as_they_were_when_the_meeting_began(room: 
     assert "Published: The first 72 hours" in report
     assert "1 organisation joined, 2 in all" in report
     assert "Later" not in report
+
+
+@pytest.mark.parametrize(("attended", "figure"), [(0, []), (1, ["1 call"]), (2, ["2 calls"])])
+def test_a_report_counts_only_calls_at_which_somebody_was(
+    room: Room, attended: int, figure: list[str]
+) -> None:
+    room.office.does("lead", "call training 2026-09-03 15:00 weekly")
+    for number in range(1, attended + 1):
+        room.office.now = expect(room.office.do(lambda tx, n=number: tx.calls.get(n))).starts_at
+        for name in ("lead", "ana"):
+            room.says(name, f"in call {number}")
+    room.office.now = room.first.starts_at - 5 * DAY
+    send(room, state="stalled")
+
+    report = room.says("bob", "report training")
+
+    assert [*dict.fromkeys(re.findall(r"\d+ calls?", report))] == figure
 
 
 def test_a_kept_draft_is_no_report_and_the_co_lead_goes_on_with_it(room: Room) -> None:

@@ -162,6 +162,7 @@ def test_questions_that_do_not_fit_one_message_get_another_one(with_ana: Prompte
 
 
 def test_reminders_of_one_day_come_together_in_each_readers_zone(bot: Prompted) -> None:
+    bot.wants_fewer = False
     bot.person("ana", "A", "delegate", roles=("lead",))
     bot.person("kim", "B", "delegate", zone="Australia/Sydney")
     for hour in ("06:00", "08:30", "16:00", "23:00"):

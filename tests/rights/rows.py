@@ -165,6 +165,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "miss call": {"-": Row(("1",), CONFIRMED)},
         "rejoin call": {"-": Row(("1",), CONFIRMED)},
         "in call": {"-": Row(("1",), CONFIRMED)},
+        **{f"call-reminders-{word}": {"-": Row(("training",), CONFIRMED)} for word in ("on", "off")},
         "actions": {"-": Row((), SEEING)},
         "done": {"own": Row((str(world.action),), frozenset({"person", "secretary"}))},
         "outputs": {"-": Row((), SEEING), "of a group": Row(("training",), SEEING)},

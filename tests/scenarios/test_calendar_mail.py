@@ -56,6 +56,22 @@ def test_a_cancelled_call_is_taken_out_of_the_calendar(stage: Town, mailboxes: M
     assert planned.event.uid.value == cancelled.event.uid.value
 
 
+def test_a_button_in_a_mail_stops_the_reminders_and_a_page_brings_them_back(
+    stage: Town, reader: WebPerson, mailboxes: MailHost
+) -> None:
+    reader.says("calendar-mails off")
+    sure(reader, reader.says("call training 2027-01-08 11:00 https://meet.example.org/a weekly"))
+    stage.later(days=3, hours=4)
+    mail = read_text(await_mail(mailboxes, "Reminder: Training call"))
+    link = mail.partition("No reminders of these calls:")[2].split()[0]
+
+    assert "No reminders of these calls" in reader.opens(link.removeprefix(stage.server.url)).html
+    assert "You get no reminders" in reader.presses("No reminders of these calls")
+
+    reader.says("calls")
+    assert "You get reminders" in reader.presses("Turn reminders on")
+
+
 def test_the_question_after_a_call_does_not_ask_for_a_reply_that_is_lost(
     stage: Town, reader: WebPerson, mailboxes: MailHost
 ) -> None:

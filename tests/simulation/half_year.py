@@ -46,23 +46,47 @@ def test_every_prompt_of_the_half_year_comes_once_and_to_whom_it_ought(
     assert any(sent.repeat for _, sent in stage.messages())
 
 
+@pytest.fixture(scope="module")
+def ordinary(tmp_path_factory: pytest.TempPathFactory) -> Stage:
+    """An ordinary half-year of one group. `make simulate ARGS="-k member"` plays only this."""
+    folder = tmp_path_factory.mktemp("ordinary")
+    url = f"sqlite:///{folder / 'plenary.db'}"
+    script = inboxes.write_script()
+    stage = Stage(url, folder, inboxes.PEOPLE, script, random.Random(1), troubled=0, sends_everything=True)
+    asyncio.run(stage.play())
+    assert stage.refused == []
+    return stage
+
+
 @pytest.mark.timeout(1800)
 def test_a_member_gets_at_most_three_messages_a_week(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    ordinary: Stage, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    url = f"sqlite:///{tmp_path / 'plenary.db'}"
-    script = inboxes.write_script()
-    stage = Stage(url, tmp_path, inboxes.PEOPLE, script, random.Random(1), troubled=0, sends_everything=True)
-
-    asyncio.run(stage.play())
-
     with capsys.disabled():
         for person in (inboxes.LEAD, *inboxes.MEMBERS):
-            sys.stdout.write(inboxes.describe_inbox(person, inboxes.list_messages(stage, person)))
-    assert stage.refused == []
+            sys.stdout.write(inboxes.describe_inbox(person, inboxes.list_messages(ordinary, person)))
     for person in inboxes.MEMBERS:
-        messages = inboxes.list_messages(stage, person)
+        messages = inboxes.list_messages(ordinary, person)
         assert max(inboxes.count_by_week(inboxes.join_sessions(messages)).values()) <= 3, person.name
-        assert sum("Reminder: Training call" in sent.text for sent in messages) >= 12
         told = {*re.findall(r"Course (\d+) took place", repr([sent.card for sent in messages]))}
         assert len(told) == (0 if person.in_channel else inboxes.UPDATES)
+
+
+@pytest.mark.timeout(1800)
+def test_a_member_in_chat_gets_at_most_32_messages_in_a_half_year(ordinary: Stage) -> None:
+    """Outside the channel the week's news comes on top, once for each week with an update."""
+    inside = inboxes.list_messages(ordinary, inboxes.INSIDE)
+    outside = inboxes.list_messages(ordinary, inboxes.OUTSIDE)
+
+    assert inboxes.count_half_year(inside) <= 32
+    assert inboxes.count_half_year(inboxes.drop_weekly_news(outside)) <= 32
+
+
+@pytest.mark.timeout(1800)
+def test_a_member_is_reminded_the_day_before_only_of_the_moved_call(ordinary: Stage) -> None:
+    def count(words: str) -> list[int]:
+        mailboxes = (inboxes.list_messages(ordinary, person) for person in inboxes.MEMBERS)
+        return [sum(words in sent.text for sent in messages) for messages in mailboxes]
+
+    assert count("Reminder: Training call") == [1, 1, 0]
+    assert count("Training’s call begins") == [0, 14, 0]

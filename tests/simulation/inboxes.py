@@ -74,6 +74,16 @@ def join_sessions(messages: list[Sent]) -> list[Sent]:
     return [sent for sent in messages if not re.match(r"For your calendar: .*Session [23]", sent.text)]
 
 
+def count_half_year(messages: list[Sent]) -> int:
+    """The number of messages in the busiest 26 weeks. The script is longer, to include the minutes."""
+    return max(sum(first.at <= sent.at < first.at + 26 * WEEK for sent in messages) for first in messages)
+
+
+def drop_weekly_news(messages: list[Sent]) -> list[Sent]:
+    """Without the messages that only have the week's news, which follow the number of updates."""
+    return [sent for sent in messages if not sent.card.title.startswith("Training this week")]
+
+
 def _find_monday(at: datetime) -> date:
     day = at.astimezone(ROME).date()
     return day - day.weekday() * DAY
@@ -99,6 +109,8 @@ def describe_inbox(person: Person, messages: list[Sent]) -> str:
         )
         weeks.setdefault(_find_monday(sent.at), []).append(f"{sent.at.astimezone(ROME):%a %H:%M} {titles}")
     lines = (f"{monday} ({len(found)})  {' | '.join(found)}" for monday, found in weeks.items())
-    return "\n".join(
-        (f"\n{person.name}: {len(messages)} messages, {most} in the week of {worst}", *lines, "")
+    counts = (
+        f"{len(messages)} messages, {most} in the week of {worst}, {count_half_year(messages)} in 26 weeks, "
+        f"{count_half_year(drop_weekly_news(messages))} of them besides the week's news"
     )
+    return "\n".join((f"\n{person.name}: {counts}", *lines, ""))

@@ -6,12 +6,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from bot.domain.groups.calls import Call
+from bot.domain.groups.calls import UNPLANNED, Call
 from bot.domain.instants import from_local, to_local
 from bot.domain.rhythms import WEEKS, Rhythm, find_place, iterate_days
 
 PLANNED_AHEAD = 4
 """How many coming calls of a series exist as ordinary calls."""
+CHANGEABLE_AHEAD = timedelta(days=366)
+"""A lead can move or cancel the later calls of a series within this time."""
 _MONTH = timedelta(days=31)
 _EPOCH = date(2001, 1, 1)
 
@@ -73,6 +75,27 @@ class Series:
         days = iterate_days(self.rhythm, first.date())
         starts = (from_local(datetime.combine(day, first.time()), self.zone) for day in days)
         return (start for start in starts if start > after)
+
+    def foresee_call(self, start: datetime, now: datetime) -> Call:
+        """Its call at one of its times, before that is planned."""
+        return Call(
+            UNPLANNED,
+            self.group_id,
+            start,
+            start + self.length,
+            self.zone,
+            self.link,
+            self.topic,
+            self.member_id,
+            planned_at=now,
+            changed_at=now,
+            series_id=self.id,
+        )
+
+    def has_moved(self, call: Call) -> bool:
+        """Whether a lead has taken one of its calls out of the rhythm."""
+        usual = next(self.iterate_starts(call.starts_at - timedelta(seconds=1)))
+        return call.revision > 0 and call.starts_at != usual
 
     def list_followed_up(self, held: Iterable[Call]) -> Iterator[Call]:
         """The calls after which its leads are asked for news: the first, and then at most one a month."""

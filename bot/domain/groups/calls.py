@@ -16,7 +16,8 @@ ANNOUNCED = timedelta(minutes=5)
 """The message that a call begins comes this long before its start, and never longer than this after it."""
 REPEATED_AFTER = timedelta(weeks=4)
 MOST_AHEAD = 20
-"""Coming calls of one group."""
+"""Coming calls of one group. A series counts once."""
+UNPLANNED = 0
 LONGEST_TOPIC = 120
 """In code points."""
 
@@ -24,6 +25,7 @@ LONGEST_TOPIC = 120
 @dataclass(frozen=True, slots=True)
 class Call:
     id: int
+    """`UNPLANNED` for a later call of a series that is not stored yet"""
     group_id: int
     starts_at: datetime
     ends_at: datetime

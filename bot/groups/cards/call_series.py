@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from datetime import date, timedelta
+from datetime import date
 from itertools import dropwhile
 
 from bot.domain.groups.call_series import Pattern, Series
@@ -96,7 +96,7 @@ def _describe_exceptions(tx: Transaction, series: Series, speech: Speech) -> Ite
     later = [*dropwhile(lambda call: call.cancelled_at, tx.calls.list_rest(series.id))][1:]
     for call in later:
         if call.cancelled_at is None:
-            if next(series.iterate_starts(call.starts_at - timedelta(seconds=1))) != call.starts_at:
+            if series.has_moved(call):
                 yield speech.text("One call has another time: {at}", Style.MUTED, at=call.starts_at)
         elif call.cancelled_at != series.ended_at:
             yield speech.text("No call: {at}", Style.MUTED, at=call.starts_at)

@@ -122,6 +122,16 @@ def offer_excuse(call: Call, speech: Speech, *, is_absent: bool = False) -> Butt
     return speech.button("I can’t come", "miss call", str(call.id))
 
 
+def offer_reminders(tx: Transaction, group_id: int, reader: Member, speech: Speech) -> Button | None:
+    """The button that stops the reminders of a group's calls, or brings them back."""
+    if reader.wants_fewer or group_id not in tx.memberships.list_group_ids(reader.id):
+        return None
+    slug = tx.groups.get(group_id).slug
+    if tx.calls.is_muted(group_id, reader.id):
+        return speech.button("Turn reminders on", "call-reminders-on", slug)
+    return speech.button("No reminders of these calls", "call-reminders-off", slug)
+
+
 def put_in_place(button: Button) -> Button:
     """Lets the answer to a call's button replace its private message."""
     return replace(button, args=Args.from_names({"call": button.args[0], IN_PLACE: "yes"}).to_button())
@@ -170,9 +180,11 @@ def render_reminder(
     call = tx.calls.get(prompt.subject_id)
     if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
         return None
-    if member.id in tx.calls.list_absent(call):
+    if member.id in tx.calls.list_absent(call) or tx.calls.is_muted(call.group_id, member.id):
         return None
     card = render_call(tx, call, speech, reader=member)
+    if stop := offer_reminders(tx, call.group_id, member, speech):
+        card = replace(card, body=(*card.body, Actions((stop,))))
     title = speech.words("Reminder: {group} call", group=tx.groups.get(call.group_id))
     return card if call.is_live(tx.now) else replace(card, title=title)
 
@@ -186,7 +198,11 @@ def render_start(tx: Transaction, call: Call, reader: Member | None, speech: Spe
     """A call that begins or is under way, for one reader or for a channel."""
     is_there = reader is not None and tx.calls.is_present(call.id, reader.id)
     here = speech.button("I am here", "in call", str(call.id))
-    offered = (offer_joining(call, speech), None if is_there else put_in_place(here) if reader else here)
+    offered = [offer_joining(call, speech)]
+    if reader is None:
+        offered.append(here)
+    elif not is_there:
+        offered += [put_in_place(here), offer_reminders(tx, call.group_id, reader, speech)]
     buttons = tuple(button for button in offered if button)
     return speech.card(
         announce_start(tx, call, reader, speech),

@@ -1,4 +1,4 @@
-"""Commands to see the next calls, and to say that one is in a call or cannot come."""
+"""Commands to see the next calls, to say that one is in a call or cannot come, and to stop reminders."""
 
 from __future__ import annotations
 
@@ -23,6 +23,7 @@ from bot.groups.call_requests import (
     find_coming_call,
     list_changes,
     list_series_changes,
+    plan_coming_call,
 )
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_series import describe_pattern, offer_dates
@@ -64,7 +65,8 @@ def list_calls(ctx: Context) -> Reply:
     shown = listed[: MOST_LISTED if ctx.in_chat else None]
     more = ctx.speech.count_more(len(listed) - len(shown))
     title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.speech)
-    return ctx.show(title, *_describe_calls(ctx, shown, is_whole=group is not None), *more, plan)
+    reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech) if group else None
+    return ctx.show(title, *_describe_calls(ctx, shown, is_whole=group is not None), *more, plan, reminders)
 
 
 def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> Iterator[Element]:
@@ -82,6 +84,9 @@ def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> I
         has_hosts = call.group_id in own and apologies.list_hosts(ctx.tx, call, ctx.member.id)
         excuse = cards.offer_excuse(call, speech, is_absent=call.id in missed) if has_hosts else None
         yield Actions((*cards.list_buttons(call, ctx.now, speech, excuse), *list_changes(ctx, call)))
+        is_muted = not is_whole and ctx.tx.calls.is_muted(call.group_id, ctx.member.id)
+        if is_muted and (back := cards.offer_reminders(ctx.tx, call.group_id, ctx.member, speech)):
+            yield Actions((back,))
         if series := running.pop(call.series_id or 0, None):
             yield describe_pattern(series, ctx.member, speech)
             dates = () if is_whole else (offer_dates(ctx.tx, series, speech),)
@@ -140,9 +145,9 @@ def check_in(ctx: Context) -> Reply:
 )
 def excuse_from_call(ctx: Context) -> Reply:
     """Tells the leads and stops the reminders. If the call moves, the reader is expected again."""
-    call = find_coming_call(ctx)
-    group = ctx.tx.groups.get(call.group_id)
+    group = ctx.tx.groups.get(find_coming_call(ctx).group_id)
     _require_membership(ctx, group)
+    call = plan_coming_call(ctx)
     hosts = apologies.list_hosts(ctx.tx, call, ctx.member.id)
     if not hosts:
         refusal = Refusal(
@@ -175,9 +180,9 @@ def excuse_from_call(ctx: Context) -> Reply:
 )
 def take_back_excuse(ctx: Context) -> Reply:
     """Leads who have not yet got the first message get neither."""
-    call = find_coming_call(ctx)
-    group = ctx.tx.groups.get(call.group_id)
+    group = ctx.tx.groups.get(find_coming_call(ctx).group_id)
     _require_membership(ctx, group)
+    call = plan_coming_call(ctx)
     _store_answer(ctx, call, is_absent=False)
     excuse = cards.put_in_place(cards.offer_excuse(call, ctx.speech))
     return ctx.show(
@@ -185,6 +190,54 @@ def take_back_excuse(ctx: Context) -> Reply:
         cards.describe_call(call, ctx.speech),
         *cards.list_buttons(call, ctx.now, ctx.speech, excuse),
         *list_changes(ctx, call),
+    )
+
+
+@router.command(
+    "call-reminders-off",
+    Action.TAKE_PART,
+    summary="Stop the reminders of a group’s calls",
+    example="call-reminders-off {group}",
+    params=(GROUP,),
+    title="Reminders of calls",
+    submit="No reminders of these calls",
+    hidden=True,
+)
+def stop_reminders(ctx: Context) -> Reply:
+    group = ctx.group()
+    _require_membership(ctx, group)
+    ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=True)
+    return ctx.show(
+        ctx.speech.words("You get no reminders of {group}’s calls", group=group),
+        ctx.speech.text("You still hear when a call is planned, changed or cancelled."),
+        ctx.button("Undo", "call-reminders-on", group.slug),
+    )
+
+
+@router.command(
+    "call-reminders-on",
+    Action.TAKE_PART,
+    summary="Get the reminders of a group’s calls again",
+    example="call-reminders-on {group}",
+    params=(GROUP,),
+    title="Reminders of calls",
+    submit="Turn reminders on",
+    hidden=True,
+)
+def resume_reminders(ctx: Context) -> Reply:
+    group = ctx.group()
+    _require_membership(ctx, group)
+    ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=False)
+    replan_prompts(ctx.tx)
+    if ctx.member.wants_fewer:
+        return ctx.show(
+            ctx.speech.words("You get fewer messages"),
+            ctx.speech.text("Reminders of calls only come if you get all messages."),
+            ctx.button("Get all messages", "fewer", "back"),
+        )
+    return ctx.show(
+        ctx.speech.words("You get reminders of {group}’s calls again", group=group),
+        cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech),
     )
 
 

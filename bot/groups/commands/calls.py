@@ -11,6 +11,7 @@ from bot.commands.forms import open_form
 from bot.commands.periods import write_period
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
+from bot.domain.groups.call_series import keep_next_of_series
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.policy import Action, Target
@@ -109,7 +110,7 @@ def _plan(ctx: Context, group: Group, time: CallTime, link: str, topic: str) -> 
         ends_at = time.starts_at + (time.length or same.length)
         wanted = replace(same, ends_at=ends_at, link=link or same.link, topic=topic or same.topic)
         return show_planned(ctx, _complete_call(ctx, same, wanted))
-    if len(coming) >= MOST_AHEAD:
+    if len(keep_next_of_series(coming)) >= MOST_AHEAD:
         raise Refusal("A group can plan at most {count} calls ahead.", count=MOST_AHEAD)
     return show_planned(ctx, _add_call(ctx, group, time, link, topic))
 
@@ -237,7 +238,7 @@ def cancel_call(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.speech.words("Cancel the call?"),
         ctx.speech.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at),
-        ctx.button("Cancel the series", "cancel calls", str(call.id)) if call.series_id else None,
+        ctx.button("Cancel the series", "cancel calls", ctx.text("call")) if call.series_id else None,
         yes=ctx.speech.words("Cancel the call"),
     )
     return Reply(cards.render_call(ctx.tx, call, ctx.speech))

@@ -35,6 +35,7 @@ _SAME = {
     "since": ("date",),
     "until": ("date",),
     "call": ("group", "date", "repeat"),
+    "dated": ("group", "date", "repeat"),
 }
 """Placeholders that stand for one of these."""
 
@@ -56,6 +57,9 @@ def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> d
         )
         if param := next(fitting, None):
             found[kind] = param
+    call = next((param for param in command.params if param.name == "call"), None)
+    if call and command.stored and "dated" in values:  # the form of the call on the named day
+        found["dated"] = call
     return found
 
 

@@ -162,6 +162,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         *_also(Offer(marked("Change the series"), "move calls", "{series}"), _CALLS),
     ),
     "cancel call": (
+        Offer(marked("Cancel the call"), "cancel call", "{dated}", acts=True),
+        Offer(marked("Cancel the call"), "cancel call", "{dated}"),
         Offer(marked("Cancel the call"), "cancel call"),
         *_also(Offer(marked("Cancel the series"), "cancel calls", "{series}"), _CALLS),
     ),

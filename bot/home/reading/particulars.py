@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import timedelta
 
 from bot.commands.params import list_own_groups
@@ -16,6 +16,7 @@ from bot.domain.rhythm_grammar import find_rhythms
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.domain.titled_links import TITLED_LINK
 from bot.domain.typed_words import split_texts
+from bot.groups.later_calls import list_later_calls, write_call
 from bot.reading.line import LONGEST_READ, Line
 from bot.votes.reading.ballots import find_likely_vote
 
@@ -43,6 +44,8 @@ class Particulars:
         """the same in words for a button"""
         self.is_ambiguous = False
         """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
+        self._dating: Period | None = None
+        """the first dates that may say which call is meant: “on 15 May”, but not “to 15 May”"""
         at, news = line.split_text()
         self.opening = at
         """how many words come before a text for others"""
@@ -121,12 +124,23 @@ class Particulars:
         meeting = None if is_call else ctx.tx.meetings.next()
         if meeting:
             self.values["meeting"] = str(meeting.id)
-        call = self._find_call() if is_call or not is_meeting else None
+        if is_meeting and not is_call:
+            return
+        named = [group.id for group in ctx.tx.groups.all() if group.slug == self.values.get("group")]
+        group_ids = named or list_own_groups(ctx)
+        coming = ctx.tx.calls.list_coming(group_ids)
+        dated = self._list_calls_of_day(coming, group_ids)
+        call = next(iter(dated or coming), None)
         if call and (is_call or call.starts_at < ctx.now + _SOON):
-            self.values["call" if is_call else "soon"] = str(call.id)
+            self.values["call" if is_call else "soon"] = write_call(call)
             if call.series_id:
-                self.values["series"] = str(call.id)
+                self.values["series"] = write_call(call)
             self.labels.setdefault("group", ctx.tx.groups.get(call.group_id).name_in(ctx.language))
+        if self._dating and len(dated) == 1 and self._names_command("calls"):
+            self.values["dated"] = write_call(dated[0])
+            if self._dating.end:  # “move the call on 15 May to 16 May”, “no calls on 15 May and 22 May”
+                self.values["new date"] = self._dating.end
+                self.is_ambiguous = True
 
     def _names_command(self, plural: str) -> bool:
         """Whether the line has the word of a command that lists things, or its singular, in any language."""
@@ -137,16 +151,12 @@ class Particulars:
             for name in names
         )
 
-    def _find_call(self) -> Call | None:
-        """The call of the named day, or else the next one, in the named group or the reader's groups."""
+    def _list_calls_of_day(self, coming: Sequence[Call], group_ids: Collection[int]) -> list[Call]:
+        """The calls on the first day that the line names, also those that are not planned yet."""
         ctx = self._line.ctx
-        named = [group.id for group in ctx.tx.groups.all() if group.slug == self.values.get("group")]
-        calls = ctx.tx.calls.list_coming(named or list_own_groups(ctx))
-        day = self.values.get("date", "")[:10]
-        on_that_day = (
-            call for call in calls if day and write_moment(call.starts_at, ctx.member.zone).startswith(day)
-        )
-        return next(on_that_day, calls[0] if calls else None)
+        day = self.values.get("since", self.values.get("date", ""))[:10]
+        calls = (*coming, *list_later_calls(ctx.tx, group_ids)) if day else ()
+        return [call for call in calls if write_moment(call.starts_at, ctx.member.zone).startswith(day)]
 
     def _take_names(self) -> None:
         line, speech = self._line, self._line.ctx.speech
@@ -220,3 +230,5 @@ class Particulars:
                 self.values["deadline"] = last.typed
             # In words, because it may count from the date that it replaces.
             self.values["new date"] = line.between(places)
+            if period.first or known.words("ending").isdisjoint(around):
+                self._dating = self._dating or period

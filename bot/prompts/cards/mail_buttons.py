@@ -59,7 +59,10 @@ def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech
     )
     yield speech.card(
         speech.words("Would you like fewer mails?"),
-        speech.text("I then leave out the week’s news, results and minutes. You still get what needs you."),
+        speech.text(
+            "I then leave out the week’s news, results, minutes and reminders of calls. "
+            "You still get what needs you."
+        ),
         speech.button("Fewer mails", "fewer"),
     )
     for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
