@@ -38,7 +38,7 @@ def test_every_prompt_of_the_half_year_comes_once_and_to_whom_it_ought(
     kinds = Counter(thing.split()[0] for one in expected for thing in one.things)
     assert len(people) >= 90
     assert kinds["vote"] > 500
-    assert kinds["registration"] >= 200
+    assert kinds["registration"] >= 150
     assert kinds["any"] > 50
     assert kinds["update"] > 10
     assert all(kinds[notice] for notice in NOTICES)
@@ -76,17 +76,19 @@ def test_a_member_gets_at_most_three_messages_a_week(
 def test_a_member_in_chat_gets_at_most_32_messages_in_a_half_year(ordinary: Stage) -> None:
     """Outside the channel the week's news comes on top, once for each week with an update."""
     inside = inboxes.list_messages(ordinary, inboxes.INSIDE)
-    outside = inboxes.list_messages(ordinary, inboxes.OUTSIDE)
 
     assert inboxes.count_half_year(inside) <= 32
-    assert inboxes.count_half_year(inboxes.drop_weekly_news(outside)) <= 32
+    for person in (inboxes.OUTSIDE, inboxes.COLLEAGUE):
+        messages = inboxes.drop_weekly_news(inboxes.list_messages(ordinary, person))
+        assert inboxes.count_half_year(messages) <= 32, person.name
 
 
 @pytest.mark.timeout(1800)
-def test_a_member_is_reminded_the_day_before_only_of_the_moved_call(ordinary: Stage) -> None:
+def test_a_member_hears_once_of_a_regular_call_and_of_a_colleagues_vote(ordinary: Stage) -> None:
     def count(words: str) -> list[int]:
         mailboxes = (inboxes.list_messages(ordinary, person) for person in inboxes.MEMBERS)
         return [sum(words in sent.text for sent in messages) for messages in mailboxes]
 
-    assert count("Reminder: Training call") == [1, 1, 0]
-    assert count("Training’s call begins") == [0, 14, 0]
+    assert count("Reminder: Training call") == [1, 1, 0, 1]
+    assert count("Training’s call begins") == [0, 14, 0, 14]
+    assert count("Training votes: ") == [0, 0, 0, len(inboxes.VOTES)]

@@ -28,8 +28,14 @@ LEAD = replace(_add("lead"), group="training", role="lead", in_channel=True)
 INSIDE = replace(_add("member in the channel"), in_channel=True)
 OUTSIDE = _add("member outside the channel")
 BY_MAIL = replace(_add("member with only mail"), platform=PLATFORMS[2][0], tenant="web", mail="m@example.org")
-MEMBERS = (INSIDE, OUTSIDE, BY_MAIL)
-"""Each of them also votes for an organisation, and so gets more than their colleagues."""
+VOTERS = (INSIDE, OUTSIDE, BY_MAIL)
+COLLEAGUE = replace(
+    _add("member without a vote", ""),
+    organisation=OUTSIDE.organisation,
+    group="training",
+    role="representative",
+)
+MEMBERS = (*VOTERS, COLLEAGUE)
 WRITER = replace(_add("writer"), in_channel=True)
 PEOPLE = [replace(_add("clerk", ""), secretary=True), LEAD, *MEMBERS, WRITER]
 
@@ -61,7 +67,7 @@ def _hold_votes() -> Iterator[Act]:
     for number, opened in enumerate(map(utc, VOTES), 1):
         yield Act(opened, LEAD.name, f"motion training “Question {number}?” closes in 5d", "drafts")
         yield Act(opened + timedelta(minutes=1), LEAD.name, f"open {number}", "opens")
-        for person in (LEAD, *MEMBERS, WRITER):
+        for person in (LEAD, *VOTERS, WRITER):
             yield Act(opened + DAY, person.name, f"vote {number} yes", "votes")
 
 
