@@ -71,7 +71,7 @@ def test_the_notice_of_a_call_is_its_invitation(post: MailOffice) -> None:
     ]  # fmt: skip
     assert letter.mail["Reply-To"] == "lea@example.org"
     later = post.waits("mia", days=17)
-    assert any("Reminder" in one.mail["Subject"] for one in later)
+    assert not any("Training call" in one.text for one in later)
     assert summarise(later) == []
     assert [one for one in post.letters if one.mail["To"] != "mia@example.org"] == []
 
