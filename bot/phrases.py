@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from typing import Protocol
 
@@ -23,7 +23,7 @@ from bot.domain.prose import Lines, quote_plain, read_plain
 from bot.domain.refusal import Phrase, Refusal, ToType
 from bot.domain.spelling import replace_ids
 from bot.domain.vocabulary import NO_WORDS, Vocabulary
-from bot.domain.zones import ZonesOf
+from bot.domain.zones import ZonesOf, name_zone
 
 Value = views.Span | views.Spans | Phrase | ToType | Group | Meeting | int | datetime | date | timedelta
 """What can fill a placeholder. Groups and meetings are named in the reader's language. An instant becomes a
@@ -63,6 +63,8 @@ class Speech:
     weekday: Callable[[date], str] = date.isoformat
     """writes a near date with its day of the week: “Tue, 6 Oct”"""
     read_markdown: Callable[[str], Lines] = read_plain
+    place: Callable[[str], str] = name_zone
+    """names the place of an IANA zone: “Rome”"""
     for_people: Speech | None = None
     """the same language for a community of people, in which no sentence speaks of organisations"""
 
@@ -87,6 +89,21 @@ class Speech:
         message = marked("{meeting} {month} {year}")
         title = self.words(message, meeting=name, month=self.month(begins), year=begins.year)
         return title[:1].upper() + title[1:]
+
+    def hour(self, local: datetime | time, zone: str) -> str:
+        """An hour in a zone with its place, for titles and labels, which cannot hold a `Moment`.
+
+        Even one reader needs the place, because they may have travelled since we learnt their zone.
+        """
+        hour, place = f"{local:%H:%M}", self.place(zone)
+        if place.startswith("UTC"):
+            return f"{hour} {place}"
+        return self.words(marked("{hour} ({place} time)"), hour=hour, place=place)
+
+    def day_and_hour(self, at: datetime, zone: str) -> str:
+        """The same for an instant, with its day: “Tue, 6 Oct, 14:00 (Rome time)”."""
+        local = to_local(at, zone)
+        return f"{self.weekday(local.date())}, {self.hour(local, zone)}"
 
     def join_some(self, names: Sequence[str], of: int) -> str:
         """The first names of a longer list, and how many more there are."""

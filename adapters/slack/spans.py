@@ -20,6 +20,7 @@ from adapters.text.directions import isolate_names
 from adapters.text.prose import LONGEST_URL
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
+from bot.domain.zones import name_zone
 from bot.phrases import Speeches
 from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
@@ -58,12 +59,12 @@ class Place:
 
 
 def format_instant(at: datetime, zone: str) -> str:
-    """Formats a time in an IANA zone, or in UTC if the zone is unknown."""
+    """Formats a time with the place of an IANA zone, or in UTC if the zone is unknown."""
     try:
         local = at.astimezone(ZoneInfo(zone))
     except (KeyError, ValueError, OSError, OverflowError):
-        local = at.astimezone(UTC)
-    return f"{local:%Y-%m-%d %H:%M} {local.tzname()}"
+        local, zone = at.astimezone(UTC), "UTC"
+    return f"{local:%Y-%m-%d %H:%M} {name_zone(zone)}"
 
 
 def write_channel_link(team: str, channel: str) -> str:

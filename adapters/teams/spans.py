@@ -86,9 +86,7 @@ class SpanWriter:
                 return Run(span.text, bold=True)
             case Moment():
                 reader = self._reader
-                return Run(
-                    format_moment(span.at, reader.zone, language, own=not reader.calls, year=reader.year)
-                )
+                return Run(format_moment(span.at, reader.zone, language, year=reader.year))
             case Code():
                 return Monospace(span.text)
             case Typed():

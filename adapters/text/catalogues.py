@@ -52,6 +52,7 @@ def load_speeches() -> Speeches:
             partial(format_length, language=language),
             partial(times.format_near_day, language=language),
             read_markdown,
+            partial(times.name_place, language=language),
         )
         reworded = Texts(plural_rule, translations + _read_people_wording(language))
         for_people = replace(speech, catalogue=reworded)

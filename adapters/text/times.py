@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import date, datetime, timedelta, tzinfo
+from datetime import date, datetime, timedelta
 from functools import cache, lru_cache
 from math import inf
 from typing import Literal
@@ -14,6 +14,7 @@ from babel.core import get_global
 from babel.dates import format_date, format_interval, format_skeleton, format_timedelta
 
 from bot.domain.spelling import fold_text
+from bot.domain.zones import name_zone
 from bot.views import Language
 
 # For “en” alone, Babel writes dates as in the United States.
@@ -31,22 +32,22 @@ _ALMOST = 0.02
 
 
 @lru_cache(maxsize=2048)
-def format_moment(at: datetime, zone: str, language: Language, *, own: bool = False, year: int = 0) -> str:
-    """Formats an instant with its UTC offset: "Thu, 26 Nov 2026, 10:00 (UTC−05:00)".
-
-    A reader who is alone with it knows their `own` zone, and sees no offset unless it is UTC. The current
-    `year` is left out.
-    """
-    local = at.astimezone(_find_zone(zone))
+def format_moment(at: datetime, zone: str, language: Language, *, year: int = 0) -> str:
+    """Formats an instant with its place: "Thu, 26 Nov 2026, 10:00 (Panama)". `year` is left out."""
+    known = _find_zone(zone)
+    local = at.astimezone(known)
     moment = _format_local(local, language, has_year=local.year != year)
-    offset = f"{local:%z}"
-    if offset == "+0000":
-        return f"{moment} (UTC)"
-    return moment if own else f"{moment} (UTC{offset[0].replace('-', '−')}{offset[1:3]}:{offset[3:5]})"
+    return f"{moment} ({name_place(known.key, language)})"
+
+
+def name_place(zone: str, language: Language) -> str:
+    """The place of an IANA zone in a language: "Roma"."""
+    names = _find_locale(language).time_zones.get(zone, {})
+    return str(names.get("city") or name_zone(zone))
 
 
 def format_near(at: datetime, zone: str, language: Language, now: datetime | None = None) -> str:
-    """Formats an instant for one reader: "Thu, 26 Nov, 10:00". Adds the year if it is not `now`'s."""
+    """Formats an instant for a page, which names the zone: "Thu, 26 Nov, 10:00". Adds another year."""
     local = at.astimezone(_find_zone(zone))
     is_other_year = now is not None and now.astimezone(_find_zone(zone)).year != local.year
     return _format_local(local, language, has_year=is_other_year)
@@ -102,7 +103,7 @@ def format_length(time: timedelta, language: Language, *, directed: bool = False
 
 
 @lru_cache(maxsize=1024)
-def _find_zone(name: str) -> tzinfo:
+def _find_zone(name: str) -> ZoneInfo:
     try:
         return ZoneInfo(name)
     except (KeyError, ValueError, OSError):  # OSError: some names are folders of zones

@@ -86,7 +86,7 @@ class Visit:
     @property
     def clock(self) -> str:
         """The name of the reader's time zone, for example “Panama”."""
-        return self.zone.rpartition("/")[2].replace("_", " ")
+        return self.speech.place(self.zone)
 
     def describe_time_left(self, until: datetime, now: datetime) -> Spans:
         left = format_length(until - now, self.speech.language)

@@ -23,6 +23,7 @@ from bot.requests import Args
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
 _DAY = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")
+_ENDS_WITH_HOUR = re.compile(r"\d:\d\d$")
 
 
 def name_form(command: Command, speech: Speech) -> str:
@@ -46,11 +47,21 @@ def open_form(ctx: Context, values: Mapping[str, str]) -> Form:
     saved = read_saved(ctx)
     shown = {**saved.values, **values} if saved else values
     form = command.form(ctx, shown) if command.form else build_form(ctx, command, shown)
+    form = replace(form, inputs=tuple(_name_clock(ctx, field) for field in form.inputs))
     if saved is None:
         return form
     # A question in between must not hide what somebody else has saved since the form was first opened.
     seen = ctx.request.args.by_name.get(SEEN) or write_seen(saved.values)
     return replace(form, args=(*form.args, (SEEN, seen)))
+
+
+def _name_clock(ctx: Context, field: Input) -> Input:
+    """Adds the place to an input that shows an hour."""
+    param = next((param for param in ctx.command.params if param.name == field.name), None)
+    if param is None or not isinstance(field, Line) or not _is_own_hour(param, field.value):
+        return field
+    clock = ctx.speech.words("Your time: {zone}.", zone=ctx.speech.place(ctx.member.zone))
+    return replace(field, hint=f"{clock} {field.hint}".strip())
 
 
 def open_other_form(ctx: Context, name: str, values: Mapping[str, str]) -> Form:
@@ -121,8 +132,15 @@ def _name_value(ctx: Context, param: Param, value: Value) -> str:
         with suppress(ValueError):
             named = date.fromisoformat(day[1])
             write = ctx.speech.weekday if named.year == ctx.now.year else ctx.speech.day
-            return f"{write(named)}{day[2]}"
+            place = f" ({ctx.speech.place(ctx.member.zone)})" if _is_own_hour(param, day[2]) else ""
+            return f"{write(named)}{day[2]}{place}"
     return dict(param.options(ctx) if param.options else ()).get(value, stamps.drop_stamp(value))
+
+
+def _is_own_hour(param: Param, value: str) -> bool:
+    """Whether a value has an hour in the member's zone. Meetings and actions have their own zones."""
+    is_time = param.takes in (Takes.MOMENT, Takes.PERIOD, Takes.HOURS) and not param.day
+    return is_time and _ENDS_WITH_HOUR.search(value) is not None
 
 
 def _build_input(ctx: Context, param: Param, value: str) -> Input:

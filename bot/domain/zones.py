@@ -169,3 +169,11 @@ def _list_zones() -> tuple[dict[str, str], dict[str, str]]:
     zones = {zone.casefold(): zone for zone in sorted(available_timezones())}
     places = {name.rpartition("/")[2]: zone for name, zone in reversed(zones.items()) if "/" in name}
     return zones, {place: zone for place, zone in places.items() if read_offset(place) is None}
+
+
+def name_zone(zone: str) -> str:
+    """The place after which an IANA zone is named, such as “Addis Ababa”; otherwise its hours from UTC."""
+    place = zone.rpartition("/")[2].replace("_", " ")
+    if zone.startswith(("Etc/GMT+", "Etc/GMT-")):
+        return place.replace("GMT+", "UTC−").replace("GMT-", "UTC+")
+    return place

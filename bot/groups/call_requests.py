@@ -117,7 +117,7 @@ def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_cha
         *describe_changes(outdated, call, ctx.speech),
         None if call.link else ctx.muted("It has no link yet."),
         Actions(buttons),
-        describe_pattern(series, ctx.member, ctx.speech) if series else None,
+        describe_pattern(series, ctx.speech) if series else None,
         *(list_series_changes(ctx, call) if series else ()),
     )
 

@@ -172,7 +172,9 @@ def test_a_series_has_one_message_that_shows_the_next_call_also_after_an_outage(
     timely.chats("ana", "follow training in en", "C1")
     timely.says("ana", PLAN)
     (news,) = hear(timely)
-    assert news.startswith("Training calls every other Thursday, 15:00\nNext: 2026-09-17 15:00 UTC · Review")
+    assert news.startswith(
+        "Training calls every other Thursday, 15:00 UTC\nNext: 2026-09-17 15:00 UTC · Review"
+    )
 
     timely.later(days=100)
 
@@ -220,7 +222,7 @@ def test_a_lead_changes_one_call_and_then_the_rest_with_one_message(timely: Time
     assert [(call.id, call.link) for call in list_coming(timely)[:2]] == [(1, LINK), (2, f"{LINK}2")]
     (change,) = hear(timely)
     assert change.startswith("Changed: Training calls every other Friday, 10:00")
-    assert "Before: every other Thursday, 15:00\nThe link to join is new." in change
+    assert "Before: every other Thursday, 15:00 UTC\nThe link to join is new." in change
 
 
 def test_a_call_keeps_its_own_link_when_its_series_moves(timely: Timely) -> None:
@@ -244,7 +246,7 @@ def test_the_message_about_a_changed_series_drops_times_that_no_longer_hold(time
 
     _, earlier, latest = (platform.edited.get(one.mark, one) for one in platform.sent if one.user == "ben")
     assert "16:00" not in earlier.text
-    assert latest.card.title == "Changed: Training calls every other Thursday, 17:00"
+    assert latest.card.title == "Changed: Training calls every other Thursday, 17:00 UTC"
 
 
 @pytest.mark.parametrize("command", ["move call", "move calls"])
@@ -277,7 +279,7 @@ def test_a_lead_changes_the_rhythm_and_cancels_the_rest_with_buttons(timely: Tim
     timely.presses("ana", question, "Cancel the series")
 
     (news,) = hear(timely)
-    assert news.startswith("Cancelled: Training’s regular calls\nEvery Thursday, 15:00\nThe last one is")
+    assert news.startswith("Cancelled: Training’s regular calls\nEvery Thursday, 15:00 UTC\nThe last one is")
     timely.later(days=17)
     assert list_times(timely) == "09-24 15:00"
     timely.confirms("ana", "call training 24 Sept 15:00 weekly")
@@ -420,7 +422,7 @@ def test_a_message_comes_five_minutes_before_a_call_and_a_press_adds_a_line(time
     card = receive(timely, "call-begins")["ben"]
     pressed = timely.presses("ben", card, "I am here")
 
-    assert card.title == pressed.title == "Training’s call begins at 15:00"
+    assert card.title == pressed.title == "Training’s call begins at 15:00 UTC"
     assert [button.url for button in pressed.buttons] == [LINK]
     assert "You are marked as there." in lines(pressed)
 

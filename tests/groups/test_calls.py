@@ -357,7 +357,7 @@ def test_a_sentence_proposes_a_call_of_the_leads_group_with_all_its_values(timel
 def test_somebody_who_cannot_come_tells_the_lead_once(timely: Timely) -> None:
     timely.says("ana", PLAN)
     listed = timely.chats("ben", "calls")
-    assert listed.title == "Training’s next call is on Thu, 17 Sept, 15:00"
+    assert listed.title == "Training’s next call is on Thu, 17 Sept, 15:00 UTC"
     assert "I can’t come" not in lines(timely.chats("ana", "calls"))
     assert "not in Training" in timely.says("eva", "miss call 1")
     assert "Nobody else leads" in timely.says("ana", "miss call 1")
@@ -419,5 +419,5 @@ def test_checking_in_keeps_the_button_to_join(timely: Timely) -> None:
 
     card = timely.chats("ben", "in call 1")
 
-    assert card.title == "Training’s call begins at 15:00"
+    assert card.title == "Training’s call begins at 15:00 UTC"
     assert [(button.label, button.url) for button in card.buttons] == [("Join the call", LINK)]

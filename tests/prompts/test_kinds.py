@@ -52,6 +52,7 @@ from store.schema.groups import updates
 from store.schema.outgoing import deliveries
 from store.schema.record import epochs
 from tests.rigs.communities import described
+from tests.rigs.hours import list_bare_hours
 from tests.rigs.office import WORDS, Office, add_person, find_group
 from tests.rigs.outgoing import deliver
 from tests.rigs.page_links import URL, list_faults
@@ -511,6 +512,7 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         card = expect(render_prompt(tx, prompt, reader, WORDS("en"), URL))
         mailed = adapt_for_mail(tx, prompt, reader, card, WORDS("en"), URL)
         assert name in AFTER_THREADS or not ASKS_FOR_TYPING.search(repr((mailed.title, mailed.body)))
+        assert list_bare_hours(card) == list_bare_hours(mailed) == []
         raise Shown([render_prompt(tx, prompt, reader, speech, "http://x.test") for speech in said])
 
     with pytest.raises(Shown) as shown:

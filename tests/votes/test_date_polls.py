@@ -109,7 +109,7 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
 
     assert "ana@example.org: Next call?" in post.sent()
     first, second, *others = list_labels(post.mailbox.taken[-1][1])
-    assert (first[0], first[-5:], second[0], second[-5:]) == ("A", "15:00", "B", "10:00")
+    assert (first[0], first[-9:], second[0], second[-9:]) == ("A", "15:00 UTC", "B", "10:00 UTC")
     assert others == ["Who answered", "Take back my answer"]
 
 

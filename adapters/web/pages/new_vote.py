@@ -181,9 +181,8 @@ def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
     def pick(field: Input) -> Input:
         if not isinstance(field, Line) or field.holds != "moment":
             return field
-        return replace(
-            field, value=_localise_time(field.value, now, visit.zone), hint=f"{clock} {field.hint}".strip()
-        )
+        hint = field.hint if clock in field.hint else f"{clock} {field.hint}".strip()
+        return replace(field, value=_localise_time(field.value, now, visit.zone), hint=hint)
 
     return replace(form, inputs=tuple(map(pick, form.inputs)))
 

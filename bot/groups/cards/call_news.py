@@ -71,8 +71,8 @@ def render_old_news(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
     if series is None:
         return calls.render_outcome(tx, prompt, member, speech, url)
     if series.ended_at:
-        return call_series.render_ended(tx, series, member, speech)
-    title = call_series.name_series(tx, series, member, speech)
+        return call_series.render_ended(tx, series, speech)
+    title = call_series.name_series(tx, series, speech)
     return speech.card(title, call_series.offer_dates(tx, series, speech))
 
 
@@ -97,11 +97,11 @@ def _find_replacement(tx: Transaction, cancelled: Call) -> Call | None:
     return next((call for call in announced if call.planned_at >= cancelled.cancelled_at), None)
 
 
-def _describe_replacement(tx: Transaction, call: Call | None, member: Member, speech: Speech) -> Text | None:
+def _describe_replacement(tx: Transaction, call: Call | None, speech: Speech) -> Text | None:
     if call is None:
         return None
     if series := tx.calls.get_series(call.series_id):
-        times = call_series.name_pattern(series.pattern, [member.zone], speech)
+        times = call_series.name_pattern(series.pattern, speech)
         return speech.text("New calls are planned: {times}", times=times)
     return speech.text("A new call is planned: {at}", at=call.starts_at)
 
@@ -124,9 +124,7 @@ def _render_changed(
     lines = [] if call.cancelled_at else describe_changes(outdated, call, speech)
     if was := outdated.get("start"):
         lines.insert(0, speech.text("Before, it was {was}.", Style.MUTED, was=datetime.fromisoformat(was)))
-    card = calls.render_call(
-        tx, call, speech, *lines, _describe_replacement(tx, new, member, speech), reader=member
-    )
+    card = calls.render_call(tx, call, speech, *lines, _describe_replacement(tx, new, speech), reader=member)
     title = speech.words("Changed: {group} call", group=tx.groups.get(call.group_id))
     return card if call.cancelled_at else replace(card, title=title)
 
@@ -139,21 +137,19 @@ def render_series_change(
     if series is None or not outdated or _is_overtaken(tx, prompt, member, series.id):
         return None
     if series.ended_at and ("ended" in outdated or not call_series.list_coming(tx, series)):
-        return _render_end(tx, series, outdated, member, speech)
+        return _render_end(tx, series, outdated, speech)
     is_retimed = "pattern" in outdated
     return speech.card(
-        speech.words("Changed: {name}", name=call_series.name_series(tx, series, member, speech)),
+        speech.words("Changed: {name}", name=call_series.name_series(tx, series, speech)),
         speech.text("The new times begin {at}.", at=series.starts_at) if is_retimed else None,
-        _describe_earlier_times(outdated.get("pattern", ""), series, member, speech),
+        _describe_earlier_times(outdated.get("pattern", ""), series, speech),
         *describe_changes(outdated, series, speech),
         call_series.offer_dates(tx, series, speech),
         link_button(speech.words("Link to join"), series.link) if series.link else None,
     )
 
 
-def _render_end(
-    tx: Transaction, series: Series, outdated: Facts, member: Member, speech: Speech
-) -> Card | None:
+def _render_end(tx: Transaction, series: Series, outdated: Facts, speech: Speech) -> Card | None:
     """None if it was planned again for the same times."""
     cancelled = [call for call in tx.calls.list_rest(series.id) if call.cancelled_at == series.ended_at]
     new = _find_replacement(tx, cancelled[0]) if cancelled else None
@@ -161,14 +157,14 @@ def _render_end(
     heard = outdated.get("pattern", series.pattern.write())
     if again and again.pattern.write() == heard and again.starts_at <= cancelled[0].starts_at:
         return None
-    earlier = _describe_earlier_times(heard, series, member, speech)
-    replacement = _describe_replacement(tx, new, member, speech)
-    return call_series.render_ended(tx, series, member, speech, earlier, replacement)
+    earlier = _describe_earlier_times(heard, series, speech)
+    replacement = _describe_replacement(tx, new, speech)
+    return call_series.render_ended(tx, series, speech, earlier, replacement)
 
 
-def _describe_earlier_times(written: str, series: Series, member: Member, speech: Speech) -> Text | None:
-    was = call_series.name_pattern(Pattern.read(written), [member.zone], speech) if written else ""
-    if was in ("", call_series.name_pattern(series.pattern, [member.zone], speech)):
+def _describe_earlier_times(written: str, series: Series, speech: Speech) -> Text | None:
+    was = call_series.name_pattern(Pattern.read(written), speech) if written else ""
+    if was in ("", call_series.name_pattern(series.pattern, speech)):
         return None
     return speech.text("Before: {times}", Style.MUTED, times=was)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from datetime import date
 from itertools import dropwhile
 
@@ -55,18 +55,18 @@ def label_rhythm(rhythm: Rhythm, first: date | None, speech: Speech) -> str:
     return speech.words(_WITHOUT_DAY[rhythm])
 
 
-def name_pattern(pattern: Pattern, zones: Collection[str], speech: Speech) -> str:
-    """“every other Thursday, 16:00”, for readers in these zones."""
+def name_pattern(pattern: Pattern, speech: Speech) -> str:
+    """“every other Thursday, 16:00 (Rome time)”."""
     days = _name_days(pattern.rhythm, pattern.example.date(), speech)
-    return f"{days}, {calls.name_hour(pattern.example, pattern.zone, zones, speech)}"
+    return f"{days}, {speech.hour(pattern.example, pattern.zone)}"
 
 
-def describe_pattern(series: Series, reader: Member, speech: Speech) -> Text:
-    return speech.paragraph(_capitalise(name_pattern(series.pattern, [reader.zone], speech)))
+def describe_pattern(series: Series, speech: Speech) -> Text:
+    return speech.paragraph(_capitalise(name_pattern(series.pattern, speech)))
 
 
-def name_series(tx: Transaction, series: Series, reader: Member | None, speech: Speech) -> str:
-    times = name_pattern(series.pattern, calls.list_zones(tx, series.group_id, reader), speech)
+def name_series(tx: Transaction, series: Series, speech: Speech) -> str:
+    times = name_pattern(series.pattern, speech)
     return speech.words("{group} calls {times}", group=tx.groups.get(series.group_id), times=times)
 
 
@@ -84,11 +84,9 @@ def describe_end(tx: Transaction, series: Series, speech: Speech) -> Text | None
     return speech.text("The last one is {at}.", at=coming[-1].starts_at) if coming else None
 
 
-def render_ended(tx: Transaction, series: Series, reader: Member, speech: Speech, *more: Text | None) -> Card:
+def render_ended(tx: Transaction, series: Series, speech: Speech, *more: Text | None) -> Card:
     title = speech.words("Cancelled: {group}’s regular calls", group=tx.groups.get(series.group_id))
-    return speech.card(
-        title, describe_pattern(series, reader, speech), describe_end(tx, series, speech), *more
-    )
+    return speech.card(title, describe_pattern(series, speech), describe_end(tx, series, speech), *more)
 
 
 def _describe_exceptions(tx: Transaction, series: Series, speech: Speech) -> Iterator[Text]:
@@ -113,7 +111,7 @@ def render_series(tx: Transaction, series: Series, reader: Member | None, speech
     )
     buttons = calls.list_buttons(call, tx.now, speech, calls.choose_excuse(tx, call, reader, speech))
     return speech.card(
-        name_series(tx, series, reader, speech),
+        name_series(tx, series, speech),
         speech.paragraph(*join_facts(when, (Strong(call.topic),) if call.topic else ())),
         *(_describe_exceptions(tx, series, speech) if reader else ()),
         describe_end(tx, series, speech),

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
 from urllib.parse import urlsplit
@@ -43,33 +42,22 @@ def name_call(tx: Transaction, call: Call, speech: Speech) -> str:
 
 
 def name_dated_call(tx: Transaction, call: Call, zone: str, speech: Speech) -> str:
-    start = to_local(call.starts_at, zone)
-    return f"{name_call(tx, call, speech)}, {speech.weekday(start.date())}, {start:%H:%M}"
+    return f"{name_call(tx, call, speech)}, {speech.day_and_hour(call.starts_at, zone)}"
 
 
-def list_zones(tx: Transaction, group_id: int, reader: Member | None) -> set[str]:
+def _list_zones(tx: Transaction, group_id: int, reader: Member | None) -> set[str]:
     """The zone of one reader, or those of a group's people for its channels."""
     readers = [reader] if reader else tx.people.list_by_ids(list_member_ids(tx, group_id))
     return {member.zone for member in readers}
 
 
-def name_hour(local: datetime, zone: str, zones: Collection[str], speech: Speech) -> str:
-    """An hour in `zone`. It names the place unless that is the only one of its readers' `zones`."""
-    hour = f"{local:%H:%M}"
-    if {*zones} <= {zone}:
-        return hour
-    if zone == "UTC":
-        return f"{hour} UTC"
-    return speech.words("{hour} ({place} time)", hour=hour, place=zone.rpartition("/")[2].replace("_", " "))
-
-
 def announce_start(tx: Transaction, call: Call, reader: Member | None, speech: Speech) -> str:
     """A title that says when the next call begins, for one reader or for a channel."""
     group = tx.groups.get(call.group_id)
-    zones = list_zones(tx, group.id, reader)
+    zones = _list_zones(tx, group.id, reader)
     zone = min(zones) if len(zones) == 1 else call.zone
     start = to_local(call.starts_at, zone)
-    hour = name_hour(start, zone, zones, speech)
+    hour = speech.hour(start, zone)
     if call.starts_at < tx.now:
         return speech.words("{group}’s call began at {hour}", group=group, hour=hour)
     if call.is_live(tx.now):

@@ -88,7 +88,7 @@ def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> I
         if is_muted and (back := cards.offer_reminders(ctx.tx, call.group_id, ctx.member, speech)):
             yield Actions((back,))
         if series := running.pop(call.series_id or 0, None):
-            yield describe_pattern(series, ctx.member, speech)
+            yield describe_pattern(series, speech)
             dates = () if is_whole else (offer_dates(ctx.tx, series, speech),)
             if buttons := (*dates, *list_series_changes(ctx, call)):
                 yield Actions(buttons)

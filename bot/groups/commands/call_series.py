@@ -90,7 +90,7 @@ def change_series(ctx: Context, first: Call, time: CallTime, *, restarts: bool =
     ctx.confirm(
         ctx.speech.words("Change this call and all later ones?"),
         describe_with_link(call, ctx.speech),
-        cards.describe_pattern(wanted, ctx.member, ctx.speech),
+        cards.describe_pattern(wanted, ctx.speech),
         yes=ctx.speech.words("Change the series"),
     )
     return show_planned(ctx, call, first, is_changed=True)
@@ -123,9 +123,9 @@ def cancel_calls(ctx: Context) -> Reply:
     cancel_rest(ctx.tx, series, first.starts_at, ctx.member.id)
     ctx.confirm(
         ctx.speech.words("Cancel this call and all later ones?"),
-        ctx.speech.paragraph(cards.name_series(ctx.tx, series, ctx.member, ctx.speech)),
+        ctx.speech.paragraph(cards.name_series(ctx.tx, series, ctx.speech)),
         ctx.speech.text("The first cancelled call would be {at}.", at=first.starts_at),
         yes=ctx.speech.words("Cancel the series"),
     )
     ended = expect(ctx.tx.calls.get_series(series.id))
-    return Reply(cards.render_ended(ctx.tx, ended, ctx.member, ctx.speech))
+    return Reply(cards.render_ended(ctx.tx, ended, ctx.speech))

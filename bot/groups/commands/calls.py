@@ -135,7 +135,7 @@ def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str)
     ask(
         ctx.speech.words("Plan a call of {group}?", group=group),
         cards.describe_with_link(call, ctx.speech),
-        describe_pattern(series, ctx.member, ctx.speech) if series else None,
+        describe_pattern(series, ctx.speech) if series else None,
         cards.render_channels(ctx.tx, call, ctx.speech),
         yes=ctx.speech.words("Plan the call"),
     )

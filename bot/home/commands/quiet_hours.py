@@ -78,7 +78,7 @@ def set_quiet_hours(ctx: Context) -> Reply:
         ctx.speech.text(
             "I would send reminders between {start} and {end}.",
             start=f"{wanted.start:%H:%M}",
-            end=f"{wanted.end:%H:%M}",
+            end=ctx.speech.hour(wanted.end, ctx.member.zone),
         ),
         days,
         yes=ctx.speech.words("Save quiet hours"),

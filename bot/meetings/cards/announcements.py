@@ -7,11 +7,12 @@ from datetime import date, datetime
 
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.meetings.sessions import Session
+from bot.domain.meetings.sessions import Session, Site, is_named_in
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote
+from bot.domain.zones import name_zone
 from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.calendar_buttons import offer_calendar
@@ -38,12 +39,12 @@ _BEGINS = {
 _BEGINS_LATER = marked("{meeting} begins on {day} at {hour}")
 
 
-def _count_days(tx: Transaction, at: datetime, member: Member) -> int:
-    return (_find_day(at, member) - _find_day(tx.now, member)).days
+def _count_days(tx: Transaction, at: datetime, zone: str) -> int:
+    return (_find_day(at, zone) - _find_day(tx.now, zone)).days
 
 
-def _find_day(at: datetime, member: Member) -> date:
-    return to_local(at, member.zone).date()
+def _find_day(at: datetime, zone: str) -> date:
+    return to_local(at, zone).date()
 
 
 def render_last_call(
@@ -58,7 +59,7 @@ def render_last_call(
     own = tx.organisations.get(member.organisation_id)
     if not must_sign_up(tx, meeting, own):
         title = ask_whether_coming(tx, speech)
-    elif _count_days(tx, meeting.starts_at, member) == 1:
+    elif _count_days(tx, meeting.starts_at, member.zone) == 1:
         title = speech.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
     else:
         title = speech.words("{organisation} cannot vote unless it signs up", organisation=own.name)
@@ -80,12 +81,18 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
     how = find_own_answer(tx, meeting, member)
     if how is None or how is Attendance.NO:
         return None
-    days = _count_days(tx, meeting.starts_at, member)
+    if how is Attendance.ONLINE:
+        zone = member.zone
+        hour = speech.hour(to_local(meeting.starts_at, zone), zone)
+    else:
+        room = _find_room(tx, meeting, member)
+        zone = room.zone if room else meeting.zone
+        hour = _name_hour_of_room(meeting, room, zone, speech)
     title = speech.words(
-        _BEGINS.get(days, _BEGINS_LATER),
+        _BEGINS.get(_count_days(tx, meeting.starts_at, zone), _BEGINS_LATER),
         meeting=tx.groups.plenary.title_in(speech.language),
-        day=speech.day(_find_day(meeting.starts_at, member)),
-        hour=f"{to_local(meeting.starts_at, member.zone):%H:%M}",
+        day=speech.day(_find_day(meeting.starts_at, zone)),
+        hour=hour,
     )
     return speech.card(
         title,
@@ -93,6 +100,22 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
         build_briefing_button(meeting, speech),
         offer_calendar(meeting, tx.now, speech),
     )
+
+
+def _name_hour_of_room(meeting: Meeting, room: Site | None, zone: str, speech: Speech) -> str:
+    """“14:00 in Rome”. A room in Geneva is not said to be in Zurich, after which its zone is named."""
+    start = to_local(meeting.starts_at, zone)
+    is_elsewhere = bool(meeting.place) and not is_named_in(name_zone(zone), meeting.place)
+    if room is None and (is_elsewhere or name_zone(zone).startswith("UTC")):
+        return speech.hour(start, zone)
+    place = room.name if room else speech.place(zone)
+    return speech.words("{hour} in {place}", hour=f"{start:%H:%M}", place=place)
+
+
+def _find_room(tx: Transaction, meeting: Meeting, member: Member) -> Site | None:
+    """The site in the reader's zone, otherwise the one in the meeting's, otherwise the first."""
+    sites = tx.sites.of_meeting(meeting.id)
+    return min(sites, key=lambda site: (site.zone != member.zone, site.zone != meeting.zone), default=None)
 
 
 def render_eve_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
@@ -114,8 +137,7 @@ def render_session(tx: Transaction, session: Session, reader: Member | None, spe
     if session.ends_at <= tx.now:
         return speech.card(speech.words("{session} is over", session=name), see_agenda)
     zone = reader.zone if reader else session.sitting.zone
-    place = "" if reader else f" ({zone.rpartition('/')[2].replace('_', ' ')})"
-    hour = f"{to_local(session.starts_at, zone):%H:%M}{place}"
+    hour = speech.hour(to_local(session.starts_at, zone), zone)
     coming = [item for item in list_agenda_items(tx, meeting) if item.begun_at is None][:2]
     is_known = number == 1 or any(item.begun_at for item in list_agenda_items(tx, meeting))
     titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming) if is_known else ""
@@ -164,7 +186,7 @@ def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Text:
 def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
     for action in tx.actions.of_meeting(meeting.id):
         if action.member_id == member.id and action.done_at is None:
-            day = _find_day(action.due_at, member)
+            day = _find_day(action.due_at, member.zone)
             yield speech.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
 
 

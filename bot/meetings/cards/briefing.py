@@ -27,6 +27,7 @@ from bot.facts.reports import collect_facts, list_attached, list_groups_without_
 from bot.facts.routine import will_plenary_take
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards import agenda
+from bot.meetings.cards.sessions import say_clock
 from bot.meetings.cards.whereabouts import name_place
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -253,6 +254,7 @@ def render_document(
     for at, lines in briefing.list_days(zone):
         day = speech.day(to_local(at, zone).date())
         body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
+        body.append(speech.paragraph(*say_clock(zone, speech), style=Style.MUTED))
         body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
     body += _render_updates(tx, briefing.reports, speech, url, is_file=is_file)
     return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)

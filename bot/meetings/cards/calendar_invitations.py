@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from bot.domain.calendar_events import MAILED_AS_FILE, CalendarEntry, Event, Invitation
 from bot.domain.groups.calls import Call
-from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
@@ -54,8 +53,7 @@ def _name_removed(tx: Transaction, entry: CalendarEntry, member: Member, speech:
 def render_invitation(
     tx: Transaction, difference: Difference, event: Event, zone: str, speech: Speech
 ) -> Card:
-    start = to_local(event.starts_at, zone)
-    name = f"{event.title}, {speech.weekday(start.date())}, {start:%H:%M}"
+    name = f"{event.title}, {speech.day_and_hour(event.starts_at, zone)}"
     is_link = event.place.startswith(("https://", "http://"))
     return speech.card(
         _write_title(tx, difference, name, speech),

@@ -14,7 +14,7 @@ from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import ACTIVE_STATES
-from bot.domain.instants import read_instant, to_local
+from bot.domain.instants import read_instant
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
@@ -87,8 +87,7 @@ def adapt_for_mail(
         at = poll.instants.get(int(button.args[1])) if button.command == "answer" else None
         if at is None:
             return button
-        local = to_local(at, member.zone)
-        return replace(button, label=f"{button.label} · {speech.weekday(local.date())}, {local:%H:%M}")
+        return replace(button, label=f"{button.label} · {speech.day_and_hour(at, member.zone)}")
 
     body = (
         replace(part, buttons=tuple(map(name_date, part.buttons)))

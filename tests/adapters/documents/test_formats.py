@@ -205,7 +205,7 @@ def test_markdown_says_what_the_card_says_and_no_text_is_markup() -> None:
     assert text.startswith("# A title\n\n- **Hash**: `abab")
     assert "\n\n## Attendance\n\n| Organisation | How |\n| --- | --- |\n| Organisation 0 | online |\n" in text
     assert "See [vote 12](<https://x.test/votes/12>), says Ana" in text
-    assert "- **At**: Tue, 20 Apr 2027, 14:00 (UTC+02:00)" in text
+    assert "- **At**: Tue, 20 Apr 2027, 14:00 (Rome)" in text
     assert text.endswith("\n\n---\n\n*NFR 2027/1*\n")
     assert "Pressed" not in text
     hostile = markdown.write(document(said(HOSTILE[2]), said(HOSTILE[3]))).decode()

@@ -113,7 +113,7 @@ def test_a_card_arrives_as_text_and_html_with_the_heads_of_an_automatic_message(
         "State: open",
         "A · B\n1 · 2",
         "Voted: 3",
-        "04:00 (UTC−05:00)",
+        "04:00 (Panama)",
         "page <https://x.test/p>",
     ):
         assert words in said

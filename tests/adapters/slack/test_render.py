@@ -236,7 +236,7 @@ def test_an_instant_is_shown_in_each_readers_zone_with_the_conversations_as_a_fa
             "type": "date",
             "timestamp": 1810306800,
             "format": "{date_short_pretty}, {time}",
-            "fallback": "2027-05-14 17:00 CEST",
+            "fallback": "2027-05-14 17:00 Rome",
         }
     ]
 
@@ -347,7 +347,7 @@ def test_the_text_beside_the_blocks_says_the_same_for_screen_readers() -> None:
     )
     assert render_message(Card("Vote 12", body, "en"), HERE)["text"].splitlines() == [
         "Vote 12",
-        "Closes 2027-05-14 17:00 CEST &lt;!channel&gt;",
+        "Closes 2027-05-14 17:00 Rome &lt;!channel&gt;",
         "Group: Water",
         "Votes so far",
         "in: 3",

@@ -337,28 +337,25 @@ def test_a_ballot_is_shown_with_every_option_or_not_at_all(count: int, no_opinio
     assert {block["type"] for name, block in shown.items() if "#" in name} == {kind}
 
 
-@pytest.mark.parametrize(
-    ("reader", "offset"), [(NAIROBI, ""), (replace(NAIROBI, calls="Plenary"), " (UTC+03:00)")]
-)
-def test_an_instant_is_shown_in_the_readers_zone_and_language_and_for_several_with_its_offset(
-    reader: Reader, offset: str
-) -> None:
+@pytest.mark.parametrize("reader", [NAIROBI, replace(NAIROBI, calls="Plenary")])
+def test_an_instant_is_shown_in_the_readers_zone_and_language_with_its_place(reader: Reader) -> None:
     instants = (Text(("Closes ", Moment(CLOSES), "."), "en"), Text((Moment(CLOSES), "."), "fr"))
     card = render_view(Card("Vote", instants, "en"), reader, speeches)
 
-    assert f"Closes Fri, 14 May 2027, 18:00{offset}." in text_of(card)
-    assert f"ven. 14 mai 2027, 18:00{offset}." in text_of(card)
+    assert "Closes Fri, 14 May 2027, 18:00 (Nairobi)." in text_of(card)
+    assert "ven. 14 mai 2027, 18:00 (Nairobi)." in text_of(card)
     assert "{{" not in orjson.dumps(card).decode()
     this_year = render_view(Card("Vote", instants, "en"), replace(reader, year=2027), speeches)
-    assert f"Closes Fri, 14 May, 18:00{offset}." in text_of(this_year)
+    assert "Closes Fri, 14 May, 18:00 (Nairobi)." in text_of(this_year)
 
 
 @pytest.mark.parametrize(
     ("zone", "shown"),
     [
-        ("Asia/Kathmandu", "20:45 (UTC+05:45)"),
-        ("America/St_Johns", "12:30 (UTC−02:30)"),
-        ("Europe/London", "16:00 (UTC+01:00)"),
+        ("Asia/Kathmandu", "20:45 (Kathmandu)"),
+        ("Africa/Addis_Ababa", "18:00 (Addis Ababa)"),
+        ("Etc/GMT+12", "03:00 (UTC−12)"),
+        ("Europe/London", "16:00 (London)"),
         ("UTC", "15:00 (UTC)"),
         ("", "15:00 (UTC)"),
         ("Europe", "15:00 (UTC)"),
@@ -366,7 +363,7 @@ def test_an_instant_is_shown_in_the_readers_zone_and_language_and_for_several_wi
         ("No/Such\0Zone", "15:00 (UTC)"),
     ],
 )
-def test_offsets_are_written_as_they_are_and_unknown_zones_as_utc(zone: str, shown: str) -> None:
+def test_a_zone_is_named_by_its_place_and_unknown_zones_as_utc(zone: str, shown: str) -> None:
     assert format_moment(CLOSES, zone, "en").endswith(shown)
 
 
@@ -377,9 +374,9 @@ def test_an_instant_names_its_year_if_the_next_one_has_begun_in_the_readers_zone
     assert "2026" not in format_moment(at, "Europe/Rome", "en", year=2026)
 
 
-def test_an_instant_across_summer_time_changes_its_offset() -> None:
-    assert "(UTC+01:00)" in format_moment(CLOSES - timedelta(days=180), "Europe/Paris", "fr")
-    assert "(UTC+02:00)" in format_moment(CLOSES, "Europe/Paris", "fr")
+def test_an_instant_across_summer_time_changes_its_hour() -> None:
+    assert "16:00 (Roma)" in format_moment(CLOSES - timedelta(days=180), "Europe/Rome", "es")
+    assert "17:00 (Roma)" in format_moment(CLOSES, "Europe/Rome", "es")
 
 
 def test_a_table_has_a_cell_for_each_and_a_chart_its_numbers() -> None:

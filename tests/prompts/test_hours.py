@@ -1,0 +1,91 @@
+"""Every hour is converted by the reader's program, or names its place."""
+
+from __future__ import annotations
+
+import re
+from datetime import time
+
+import pytest
+
+from bot.domain.people.people import Member
+from bot.facts.meetings import read_meeting
+from bot.meetings.cards.announcements import render_eve
+from bot.ports import Transaction
+from tests.prompts.prompted import BEGINS, DAY, Coming, Prompted
+from tests.rigs.hours import list_bare_hours
+from tests.rigs.office import WORDS
+from tests.rigs.server import ROOT
+
+WRITES_HOURS = {
+    "bot/phrases.py": "`Speech.hour` adds the place",
+    "bot/commands/periods.py": "the value of an input",
+    "bot/domain/date_grammar.py": "what people have typed",
+    "bot/domain/instants.py": "the value of an input",
+    "bot/home/commands/quiet_hours.py": "a member's daily hours, followed by their zone",
+    "bot/home/commands/settings.py": "the same, below their zone",
+    "bot/prompts/cards/reminders.py": "the same, among their settings",
+    "bot/meetings/cards/announcements.py": "“14:00 in Rome”",
+    "bot/meetings/cards/briefing.py": "an agenda, below its place",
+    "bot/meetings/cards/sessions.py": "a table with a place in each row",
+    "bot/meetings/commands/actions.py": "an hour that is left out",
+}
+_HOUR = re.compile(r"(?<![T%])%(H:%M|R)(?!.*UTC)|strftime")
+
+
+def test_only_known_files_write_an_hour_themselves() -> None:
+    """Put an instant into a sentence as it is. For a title or label, use `Speech.hour`."""
+    files = (file for file in (ROOT / "bot").rglob("*.py") if _HOUR.search(file.read_text("utf-8")))
+
+    assert {file.relative_to(ROOT).as_posix() for file in files} == WRITES_HOURS.keys()
+
+
+@pytest.mark.parametrize(
+    ("language", "zone", "shown"),
+    [
+        ("en", "Africa/Addis_Ababa", "14:00 (Addis Ababa time)"),
+        ("en", "UTC", "14:00 UTC"),
+        ("en", "Etc/GMT-3", "14:00 UTC+3"),
+        ("es", "Europe/Rome", "14:00 (hora de Roma)"),
+    ],
+)
+def test_an_hour_names_its_place(language: str, zone: str, shown: str) -> None:
+    assert WORDS(language).hour(time(14), zone) == shown
+
+
+def test_an_hour_without_a_place_is_found() -> None:
+    speech = WORDS("en")
+
+    assert list_bare_hours(speech.card("It begins at 14:00", speech.text("{at}", at=BEGINS))) != []
+    assert list_bare_hours(speech.card("It begins at 14:00 in Rome", speech.text("{at}", at=BEGINS))) == []
+
+
+def read_eve(office: Coming, how: str) -> str:
+    """The title that somebody from Amman reads on the day before the meeting in Rome."""
+    number = office.person("omar", "A", zone="Asia/Amman")
+    office.says("omar", f"attend 1 {how}")
+    office.now = BEGINS - DAY
+
+    def render(tx: Transaction) -> str:
+        reader: Member = tx.people.member(number)
+        card = render_eve(tx, read_meeting(tx, 1), reader, WORDS("en"))
+        return card.title if card else ""
+
+    return office.do(render)
+
+
+@pytest.mark.parametrize(("how", "hour"), [("in", "14:00 in Rome"), ("online", "16:00 (Amman time)")])
+def test_people_in_the_room_read_its_hour_and_others_their_own(coming: Coming, how: str, hour: str) -> None:
+    assert read_eve(coming, how).endswith(f"begins tomorrow at {hour}")
+
+
+def test_somebody_near_a_second_site_reads_the_hour_there(coming: Coming) -> None:
+    coming.do(lambda tx: tx.sites.set(1, "Rome", "Europe/Rome"))
+    coming.do(lambda tx: tx.sites.set(1, "Aqaba", "Asia/Amman"))
+
+    assert read_eve(coming, "in").endswith("at 16:00 in Aqaba")
+
+
+def test_an_input_that_shows_an_hour_names_its_place(bot: Prompted) -> None:
+    bot.person("omar", "A", "delegate", zone="Asia/Amman")
+
+    assert "Your time: Amman." in repr(bot.does("omar", "quiet"))
