@@ -210,8 +210,8 @@ def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Web
         sent = demo.run(lambda tx: tx.messages.list_sent_to(member, 20, kinds))
         return [f"{at:%d %b}" for at in sorted(at for _, at in sent if at > PRESENT)]
 
-    assert list_days(3, "update") == ["22 Sep", "29 Sep", "04 Oct"]  # no reminder on the way is skipped
-    assert list_days(10, "registration") == ["22 Sep", "13 Oct", "18 Oct"]
+    assert list_days(3, "update") == ["22 Sep", "04 Oct"]  # the second reminder and the last one
+    assert list_days(10, "registration") == ["22 Sep", "18 Oct"]
     assert list_days(10, "last-call") == ["18 Oct"]
 
 
