@@ -10,6 +10,7 @@ import html
 import json
 import re
 import unicodedata
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -128,10 +129,17 @@ class NameList:
     """The full names of many people. The names of `others` stay, also if they contain one of these."""
 
     def __init__(self, names: Iterable[str], others: Iterable[str]) -> None:
-        longest_first = sorted(filter(_is_full_name, names), key=lambda name: (-len(name), name))
-        words = {name: _list_words(_BRACKETS.sub("", name)) for name in longest_first}
-        self._clues = {name: max(own, key=len) for name, own in words.items() if own}
-        self._others = {name: _outline(name) for name in others}
+        self._words = {name: _list_words(_BRACKETS.sub("", name)) for name in filter(_is_full_name, names)}
+        frequency = Counter(word for words in self._words.values() for word in words)
+        self._finder = _WordFinder(frequency)
+        self._by_rarest_word: dict[str, list[str]] = defaultdict(list)
+        for name, words in self._words.items():
+            if words:
+                self._by_rarest_word[min(words, key=frequency.__getitem__)].append(name)
+        self._others_by_word: dict[str, list[str]] = defaultdict(list)
+        for other in others:
+            for word in self._finder.find(_outline(other)):
+                self._others_by_word[word].append(other)
         self._spellings: dict[str, Spellings] = {}
 
     def find(self, text: str) -> list[str]:
@@ -143,14 +151,35 @@ class NameList:
         return text
 
     def _list_likely(self, text: str) -> list[str]:
-        letters = _outline(text).replace("*", "").replace(SEAM, "")
-        return [name for name, clue in self._clues.items() if clue in letters] if letters else []
+        """The names whose words are all in the text, the longest first."""
+        found = self._finder.find(_outline(text).replace("*", "").replace(SEAM, ""))
+        names = (name for word in found for name in self._by_rarest_word.get(word, ()))
+        likely = (name for name in names if found.issuperset(self._words[name]))
+        return sorted(likely, key=lambda name: (-len(name), name))
 
     def _spell(self, name: str) -> Spellings:
         if name not in self._spellings:
-            others = [other for other, outline in self._others.items() if self._clues[name] in outline]
+            others = self._others_by_word.get(max(self._words[name], key=len), ())
             self._spellings[name] = Spellings((name,), (), others)
         return self._spellings[name]
+
+
+class _WordFinder:
+    """Finds known words in an outline, also inside longer words. More known words do not slow it down."""
+
+    def __init__(self, words: Iterable[str]) -> None:
+        self._words = frozenset(words)
+        self._lengths = {len(word) for word in self._words}
+        self._found: dict[str, frozenset[str]] = {}
+
+    def find(self, outline: str) -> set[str]:
+        return {word for piece in set(outline.split()) for word in self._find_in_piece(piece)}
+
+    def _find_in_piece(self, piece: str) -> frozenset[str]:
+        if piece not in self._found:
+            parts = (piece[at : at + size] for size in self._lengths for at in range(len(piece) - size + 1))
+            self._found[piece] = self._words.intersection(parts)
+        return self._found[piece]
 
 
 @dataclass(frozen=True, slots=True)

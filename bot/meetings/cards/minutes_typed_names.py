@@ -6,7 +6,8 @@ A version stores which names it contains, so that published minutes read the sam
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import assert_never
 
@@ -56,10 +57,21 @@ def hide_typed_names(
 def list_possible_names(tx: Transaction, meeting_id: int, elements: Iterable[Element]) -> list[str]:
     """The words that are part of somebody's name, as “May” is. Only a reader can tell what they mean."""
     text = "\n".join(_list_texts(elements)).replace(SEAM, "")
-    for name in _list_other_names(tx):
-        text = text.replace(name, " ")
     parts = {word.casefold() for name in _list_people(tx, meeting_id) for word in _WORD.findall(name)}
-    return sorted({word for word in _WORD.findall(text) if not word.islower() and word.casefold() in parts})
+    words = (word for word in _WORD.finditer(text) if not word[0].islower() and word[0].casefold() in parts)
+    return sorted(set(_drop_words_of_names(text, words, set(_list_other_names(tx)))))
+
+
+def _drop_words_of_names(text: str, words: Iterable[re.Match[str]], names: set[str]) -> Iterator[str]:
+    """The words of a text that are not inside one of these names."""
+    surroundings: dict[str, set[tuple[int, int]]] = defaultdict(set)
+    for name in names:
+        for word in _WORD.finditer(name):
+            surroundings[word[0]].add((word.start(), len(name) - word.end()))
+    for word in words:
+        around = (text[word.start() - before : word.end() + after] for before, after in surroundings[word[0]])
+        if names.isdisjoint(around):
+            yield word[0]
 
 
 def _list_people(tx: Transaction, meeting_id: int) -> set[str]:

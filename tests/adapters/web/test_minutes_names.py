@@ -5,12 +5,15 @@ from __future__ import annotations
 import hashlib
 import io
 from datetime import timedelta
+from unittest import mock
 
 import docx
 import pytest
 
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.decisions import EntryKind
+from bot.domain.people import name_spellings
+from bot.domain.people.name_spellings import NameList
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.minutes_versions import draft_content
 from bot.meetings.minutes import draft_minutes, publish_minutes
@@ -96,6 +99,25 @@ def test_the_secretary_reads_the_public_edition_first_and_learns_what_may_be_a_n
     assert "[name] objected, write to [mail address]. Ana agreed." in page.text
     assert "These words in it may be names: Ana" in page.text
     assert "Haddad" not in page.html + ingrid.get(f"/notes/{meeting}/public.en.md").html
+
+
+def test_only_the_names_whose_words_are_all_in_a_text_are_looked_for() -> None:
+    names = NameList([f"Maria {number:04}x" for number in range(2500)], ["Maria 0007x Trust"])
+
+    with mock.patch.object(name_spellings, "Spellings", wraps=name_spellings.Spellings) as spell:
+        text = names.replace("Maria 0007x of the Maria 0007x Trust thanked Maria.", "[name]")
+
+    assert text == "[name] of the Maria 0007x Trust thanked Maria."
+    assert spell.call_count == 1
+
+
+def test_a_word_in_the_name_of_an_organisation_is_no_possible_name(site: Website) -> None:
+    site.run(lambda tx: tx.organisations.add("The Ana Trust", "ngo", votes=True))
+    meeting = draft(site, "The Ana Trust agreed, and so did Omar.")
+
+    page = site.member(SECRETARY).get(f"/notes/{meeting}/public")
+
+    assert "These words in it may be names: Omar" in page.text
 
 
 def test_a_guest_who_chairs_is_hidden_in_the_notes_too(site: Website) -> None:
