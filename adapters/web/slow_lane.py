@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Hashable
+from datetime import datetime
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from adapters.web.retrying import RetryingStore
@@ -14,6 +15,8 @@ T = TypeVar("T")
 
 LONGEST_WAIT = 45.0
 """Seconds that a step waits for its turn."""
+MOST_KEPT = 8
+"""Values that `recall` keeps."""
 
 
 class SlowLane:
@@ -23,6 +26,23 @@ class SlowLane:
         self._store = store
         self._turn = asyncio.Lock()
         self._waiting: dict[Hashable, asyncio.Task[Any]] = {}
+        self._version: Hashable = None
+        self._kept: dict[Hashable, Any] = {}
+
+    async def recall(self, now: datetime, build: Callable[..., T], *args: Hashable) -> T:
+        """Like `read`, but builds the value only once per version of the store and minute."""
+        version = (await self._store.store.read_version(), now.replace(second=0, microsecond=0))
+        if version != self._version:
+            self._version = version
+            self._kept = {}
+        kept = self._kept
+        key = (build, args)
+        if key not in kept:
+            kept[key] = await self.read(build, *args)
+        value: T = kept[key]
+        if len(kept) > MOST_KEPT:
+            del kept[next(iter(kept))]
+        return value
 
     async def read(
         self, build: Callable[Concatenate[Transaction, P], T], *args: P.args, **named: P.kwargs

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from bot.ports.messenger import (
@@ -60,6 +60,9 @@ class Store(Protocol):
 
     async def read(self, work: Callable[[Transaction], T]) -> T:
         """Runs `work` on a snapshot; writing in it is an error. Never waits for the writer."""
+
+    async def read_version(self) -> Hashable:
+        """A value that differs from all earlier ones once anybody has committed a change."""
 
     def listen(self, heard: Callable[[], None]) -> None:
         """Calls `heard` in the running event loop whenever another process has numbered events."""

@@ -6,7 +6,7 @@ It waits for no threads and never syncs the disk, so half a year passes in secon
 from __future__ import annotations
 
 import sqlite3
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from contextlib import ExitStack, closing
 from datetime import UTC, datetime
 from functools import partial
@@ -71,6 +71,11 @@ class InlineStore:
         with closing(sqlite3.connect(self._beginning)) as copy:
             copy.backup(cast("sqlite3.Connection", self._connection.connection.driver_connection))
         self._transactions = self._make_transactions()
+
+    async def read_version(self) -> Hashable:
+        """`rewind` counts no changes, but it replaces the caches."""
+        driver = cast("sqlite3.Connection", self._connection.connection.driver_connection)
+        return self._transactions, driver.total_changes
 
     def listen(self, heard: Callable[[], None]) -> None:
         """Does nothing, because no other process writes to this file."""

@@ -15,6 +15,7 @@ from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
 from adapters.web.site import NoSuchPage, Site, attach_file, say_missing_font
 from adapters.web.visits import Audience, Content
 from bot.domain.community import Logo, choose_name
+from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Part
 from bot.facts.minutes import read_minutes_state
 from bot.facts.people import name_in_document
@@ -36,8 +37,8 @@ def routes(site: Site) -> list[Route]:
         visit, path = await site.visit(request), request.path_params
         name = path.get("file", "")
 
-        content = await site.lane.read(
-            _read, path["meeting"], path.get("version"), name, site, visit.audience
+        content = await site.lane.recall(
+            expect(visit.now), _read, path["meeting"], path.get("version"), name, site, visit.audience
         )
         if content is None and visit.session is None:
             return site.ask_to_sign_in(request)

@@ -86,6 +86,7 @@ class Section:
 
 
 def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str) -> Content:
+    """The page is kept for later readers, so it does not hold the texts of the other versions."""
     speech = visit.speech
     minutes = wanted.minutes
     edition = wanted.editions[0]
@@ -104,7 +105,10 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
     return {
-        "minutes": wanted,
+        "meeting": wanted.meeting,
+        "address": wanted.address,
+        "version": wanted.version,
+        "is_published": bool(minutes.number),
         "title": card.title,
         "heading": cards.write_title(tx, minutes, speech, has_number=False),
         "number": cards.write_number(tx, minutes),

@@ -9,6 +9,7 @@ import sys
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -20,6 +21,7 @@ from adapters.web.slow_lane import SlowLane
 from adapters.web.templating import make_environment
 from bot.domain.expecting import expect
 from bot.domain.meetings.decisions import EntryKind
+from bot.meetings.cards import minutes_versions
 from bot.meetings.cards.briefing import Briefing
 from bot.meetings.minutes import draft_minutes
 from bot.ports import Transaction
@@ -98,6 +100,24 @@ def test_a_draft_is_written_again_only_after_a_change(site: Website, processes: 
 
     assert b"Quito" in secretary.get(address).body
     assert processes.started == 2
+
+
+def test_a_draft_is_built_once_for_all_who_read_it_until_something_changes(site: Website) -> None:
+    file, decision, author = add_draft(site)
+    address = file.rpartition("/")[0]
+    readers = [site.member(SECRETARY), site.member(SECRETARY)]
+    site.sends_what_is_due()
+    site.clock.step(site.clock.now().replace(second=0) + timedelta(minutes=1))
+
+    with mock.patch.object(minutes_versions, "draft_content", wraps=minutes_versions.draft_content) as build:
+        assert all("Lima" in reader.get(address).text for reader in readers)
+        assert build.call_count == 1
+        assert "Lima" not in site.visitor().get(address).text
+
+        site.run(lambda tx: tx.decisions.correct(decision, "We meet in Quito", author))
+
+        assert all("Quito" in reader.get(address).text for reader in readers)
+        assert build.call_count == 2
 
 
 def test_the_oldest_file_makes_room(
