@@ -3,58 +3,41 @@
 from __future__ import annotations
 
 import asyncio
-import json
+import logging
+import re
+import time
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Hashable, Iterator, Mapping
+from collections.abc import AsyncIterator, Hashable, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
-from adapters.web import session
-from adapters.web.pages.home import fingerprint_home
-from adapters.web.parts import chair_desk, hall
-from adapters.web.parts.vote_panel import format_turnout
+from adapters.web.live_pages import Drawing, choose_page
+from adapters.web.live_rounds import OpenPage, read_updates
 from adapters.web.site import Site
-from adapters.web.visits import Visit
-from bot.commands.access import find_actor
 from bot.domain.expecting import expect
-from bot.domain.policy import Action, is_allowed
-from bot.domain.profiles import Kind
-from bot.facts.votes import list_open_votes
-from bot.ports import Overloaded, Transaction
-from bot.prompts.arrivals import count_recent_sendings
-from bot.prompts.cards.desk import describe_progress
-from bot.views import plain
-from bot.votes.cards.votes import say_missing_votes
+from bot.sending import log_failure
+
+log = logging.getLogger("plenary.web")
 
 MOST = 500
 """Open pages per process. Further pages work, but get no updates."""
 MOST_EACH = 5
 """Open pages per person."""
 PAUSE = 1.0
-"""Shortest pause in seconds between two queries for the same page."""
+"""Shortest pause in seconds between two rounds."""
 HEARTBEAT = 15.0
-"""Seconds after which a page is updated in any case, because news from another replica can get lost."""
+"""Seconds after which every page is drawn again, because time passes and some changes have no event."""
+SENDING = 2.0
+"""Seconds between two rounds while messages are being sent, because their progress has no event."""
+_HEADERS = {"cache-control": "no-store", "x-accel-buffering": "no"}
+_SHOWN = re.compile(r"[\w-]*", re.ASCII)
 
-
-class Page:
-    """An open page that waits for news."""
-
-    def __init__(self, hub: Hub) -> None:
-        self._hub = hub
-        self.woken = asyncio.Event()
-
-    async def wait_for_news(self, within: float) -> bool:
-        """Waits until something may have changed. Returns False if the process is stopping."""
-        with suppress(TimeoutError):
-            await asyncio.wait_for(self.woken.wait(), within)
-            await asyncio.sleep(0 if self._hub.closed else PAUSE)
-        self.woken.clear()
-        return not self._hub.closed
+Outbox = asyncio.Queue[str | None]
+"""The events on their way to one page. None ends its stream."""
 
 
 class Hub:
@@ -62,18 +45,19 @@ class Hub:
 
     def __init__(self, most: int = MOST) -> None:
         self._most = most
-        self._pages: set[Page] = set()
+        self._pages: set[Outbox] = set()
         self._persons: Counter[Hashable] = Counter()
+        self.woken = asyncio.Event()
         self.closed = False
 
     def changed(self) -> None:
-        for page in self._pages:
-            page.woken.set()
+        self.woken.set()
 
     def close(self) -> None:
         """Ends the updates of all pages, so that the server can stop."""
         self.closed = True
-        self.changed()
+        for outbox in self._pages:
+            outbox.put_nowait(None)
 
     def admit(self, person: Hashable) -> None:
         """Refuses another page if too many are open."""
@@ -81,110 +65,88 @@ class Hub:
             raise Refused(503, "too many open pages", 60)
 
     @contextmanager
-    def register(self, person: Hashable) -> Iterator[Page]:
+    def register(self, person: Hashable) -> Iterator[Outbox]:
         """Registers a page of `person` while the block runs."""
-        page = Page(self)
-        self._pages.add(page)
+        outbox = Outbox()
+        self._pages.add(outbox)
         self._persons[person] += 1
         try:
-            yield page
+            yield outbox
         finally:
-            self._pages.discard(page)
+            self._pages.discard(outbox)
             self._persons -= Counter({person: 1})  # the subtraction also removes people without pages
 
 
-SENDING = 2.0
-"""Seconds between two queries while messages are being sent, because their progress wakes no pages."""
-_HEADERS = {"cache-control": "no-store", "x-accel-buffering": "no"}
+class Follower:
+    """Updates all open pages in rounds, with one read of the store for each. It rests while none is open."""
 
+    def __init__(self, site: Site, hub: Hub) -> None:
+        self._site = site
+        self._hub = hub
+        self._pages: dict[Outbox, OpenPage] = {}
+        self._seen = 0
+        self._rounds: asyncio.Task[None] | None = None
 
-@dataclass(frozen=True, slots=True)
-class Live:
-    """The state that an open page gets: counts by vote, and a fingerprint of the whole page."""
+    async def stream(self, page: OpenPage) -> AsyncIterator[str]:
+        with self._hub.register(expect(page.visit.session).identity) as outbox:
+            if not self._pages:
+                self._rounds = asyncio.create_task(self._repeat())
+            self._pages[outbox] = page
+            self._hub.changed()
+            try:
+                yield "retry: 5000\n\n"
+                while not self._hub.closed and (events := await outbox.get()):
+                    yield events
+            finally:
+                del self._pages[outbox]
+                if not self._pages:
+                    expect(self._rounds).cancel()
 
-    turnout: Mapping[str, Mapping[str, int | str]]
-    fingerprint: str
-    sending: bool = False
-    """whether the counts change on their own"""
+    async def _repeat(self) -> None:
+        heartbeat_at = time.monotonic()
+        while True:
+            self._hub.woken.clear()
+            began = time.monotonic()
+            is_heartbeat = began >= heartbeat_at
+            if is_heartbeat:
+                heartbeat_at = began + HEARTBEAT
+            try:
+                await self._update_pages(is_heartbeat=is_heartbeat)
+            except Exception as error:  # noqa: BLE001 - pages say that they are cut off, until a round succeeds
+                log_failure(log, "open pages were not updated", error)
+            await asyncio.sleep(max(PAUSE, time.monotonic() - began))  # ballots get at least half of the time
+            is_sending = any(page.drawing.is_sending for page in self._pages.values())
+            with suppress(TimeoutError):
+                async with asyncio.timeout(SENDING if is_sending else heartbeat_at - time.monotonic()):
+                    await self._hub.woken.wait()
 
-
-ReadLive = Callable[[Transaction, Visit, str], Live | None]
-"""Reads the state for one kind of page, from the fingerprint of what it shows; None if the reader may not."""
+    async def _update_pages(self, *, is_heartbeat: bool) -> None:
+        """A page that has not taken its last events is left out. A heartbeat brings it up to date."""
+        ready = {outbox: page for outbox, page in self._pages.items() if outbox.empty()}
+        self._seen, updates = await self._site.store.read(
+            lambda tx: read_updates(tx, self._site, [*ready.values()], self._seen, is_heartbeat=is_heartbeat)
+        )
+        for outbox, update in zip(ready, updates, strict=True):
+            if update is None:
+                outbox.put_nowait(None)
+            elif outbox in self._pages:
+                self._pages[outbox], events = update
+                if events:
+                    outbox.put_nowait(events)
 
 
 def routes(site: Site, hub: Hub) -> list[Route]:
+    follower = Follower(site, hub)
+
     async def events(request: HttpRequest) -> Response:
         visit = await site.visit(request)
         if visit.session is None or not visit.sees:
             raise Refused(403, "no events without a sign-in")
+        shown = request.headers.get("last-event-id") or request.query_params.get("shown", "")
+        if not _SHOWN.fullmatch(shown):
+            raise Refused(400, "this page is too old; load it again")
         hub.admit(visit.session.identity)
-        read = _read_desk if visit.runs and "desk" in request.query_params else _read_votes
-        news = _stream(site, hub, visit, request.query_params.get("shown", ""), read)
-        return StreamingResponse(news, 200, _HEADERS, "text/event-stream")
+        page = OpenPage(request, visit, choose_page(site, visit), Drawing(shown))
+        return StreamingResponse(follower.stream(page), 200, _HEADERS, "text/event-stream")
 
     return [Route("/chat/events", events)]
-
-
-async def _stream(site: Site, hub: Hub, visit: Visit, known: str, read: ReadLive) -> AsyncIterator[str]:
-    sent: dict[str, Mapping[str, int | str]] = {}
-    with hub.register(expect(visit.session).identity) as page:
-        yield "retry: 5000\n\n"
-        while True:
-            try:
-                live = await site.store.read(lambda tx: read(tx, visit, known))  # noqa: B023 - read at once
-            except Overloaded:
-                return  # the browser connects again
-            if live is None:
-                return
-            fresh = {vote: counts for vote, counts in live.turnout.items() if sent.get(vote) != counts}
-            if fresh:
-                sent.update(fresh)
-                yield f"event: turnout\ndata: {json.dumps(fresh)}\n\n"
-            if live.fingerprint != known:
-                known = live.fingerprint
-                yield "event: news\ndata: {}\n\n"
-            yield "data:\n\n"  # shows the page that it is still connected
-            if not await page.wait_for_news(SENDING if live.sending else HEARTBEAT):
-                return
-
-
-def _is_still_allowed(tx: Transaction, visit: Visit, action: Action) -> bool:
-    """A stream can outlast its session and its reader's rights, so each round asks again."""
-    signed_in = session.find(tx, visit.token)
-    identity = tx.accounts.get(signed_in.identity) if signed_in else None
-    if identity is None:
-        return False
-    return is_allowed(find_actor(tx, identity.key, tx.people.member(identity.member_id)), action)
-
-
-def _read_desk(tx: Transaction, visit: Visit, known: str) -> Live | None:
-    """The progress of reminders and invitations."""
-    if not _is_still_allowed(tx, visit, Action.ADMINISTER):
-        return None
-    sendings = count_recent_sendings(tx)
-    counts = {key: {"said": words} for key, words in describe_progress(sendings, visit.speech)}
-    return Live(counts, known, any(sending.under_way for sending in sendings))
-
-
-def _read_votes(tx: Transaction, visit: Visit, known: str) -> Live | None:
-    """The current counts and the page's fingerprint."""
-    if visit.member is None or not _is_still_allowed(tx, visit, Action.SEE):
-        return None
-    turnout: dict[str, dict[str, int | str]] = {}
-    open_now = list_open_votes(tx)
-    for vote in open_now:
-        if vote.rule.kind is Kind.CONSENSUS:
-            continue  # consensus calls have no ballots
-        counts = tx.ballots.turnout(vote.id)
-        turnout[str(vote.id)] = {
-            "cast": counts.cast,
-            "eligible": counts.eligible,
-            "said": format_turnout(counts, visit),
-            "missing": plain(say_missing_votes(vote, counts, visit.speech)),
-        }
-    meeting = hall.find_meeting_of(tx, known)
-    if meeting and known.endswith(chair_desk.MARK):
-        return Live(turnout, chair_desk.fingerprint_chair_desk(tx, meeting))
-    if meeting:
-        return Live(turnout, hall.fingerprint_hall(tx, meeting))
-    return Live(turnout, fingerprint_home(tx, visit.member, (vote.id for vote in open_now)))

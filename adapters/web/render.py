@@ -21,6 +21,7 @@ from adapters.text.directions import isolate_spans
 from adapters.text.prose import read_markdown
 from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_near
+from adapters.web.live_parts import name_parts
 from bot import views
 from bot.phrases import Speech
 from bot.votes.cards.ballot_forms import name_look
@@ -91,8 +92,19 @@ class Renderer:
         """the command and the fields of a form on this page that was refused"""
         self.people: tuple[tuple[str, str], ...] = ()
         """the people whom the forms of this page offer, as (value, label) pairs"""
+        self.parts: dict[str, str] = {}
+        """the live parts that are rendered so far, by id"""
         self._is_filled = False
         self._form_id = ""
+
+    def live(self, part_id: str, caller: Callable[[], str]) -> str:
+        """Notes the content of an element that follows changes: `{% call html.live("now") %}`."""
+        self.parts[part_id] = caller()
+        return self.parts[part_id]
+
+    @property
+    def shown(self) -> str:
+        return name_parts(self.parts)
 
     def attach_buttons(self, form_id: str) -> str:
         """Makes all later buttons send the form `form_id`, so that none of them loses what was typed in it.

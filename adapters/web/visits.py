@@ -54,7 +54,7 @@ class Visit:
     token: str
     path: str
     """the path of the page on our site"""
-    query: Mapping[str, str] = field(default_factory=dict)
+    query: Mapping[str, str] = field(default_factory=dict, hash=False)
     body: str = ""
     """the name of the group of all organisations"""
     session: Session | None = None
@@ -82,6 +82,12 @@ class Visit:
     @property
     def audience(self) -> Audience:
         return Audience(self.speech, self.languages, self.sees, self.runs, self.leads)
+
+    @property
+    def anonymous(self) -> Visit:
+        """Any reader with the same language and zone. What is built for them can be shared."""
+        common = (self.speech, self.zone, self.languages, self.community, self.operator, self.url)
+        return Visit(*common, token="", path="", sees=self.sees, now=self.now)
 
     @property
     def clock(self) -> str:

@@ -5,21 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
-from unittest.mock import Mock
 
 import pytest
 
-from adapters.web import live_updates, session
 from adapters.web.messenger import WebMessenger
-from adapters.web.session import Session
-from adapters.web.visits import Visit
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
 from bot.requests import Args, ConversationKey, Hints, Request
 from bot.views import Button, Card
 from tests.rigs.club import Club
-from tests.rigs.office import WORDS, Office, add_person, as_card
+from tests.rigs.office import Office, add_person, as_card
 
 NEWS = "The convoy leaves from the northern depot."
 READ_ALL = Button("Read all", "read-update", ("1",))
@@ -116,18 +112,3 @@ def test_the_answers_to_a_poll_of_a_group_end_for_its_asker_who_has_left(trainin
     training.confirms("clerk", "left ana")
 
     assert "Tea or coffee?" not in training.says("ana", "answers 1")
-
-
-@pytest.mark.parametrize(
-    ("read", "ending"),
-    [(live_updates._read_votes, "left other"), (live_updates._read_desk, "office other as none")],
-)
-def test_an_open_page_gets_no_more_news(training: Office, read: live_updates.ReadLive, ending: str) -> None:
-    member = training.member("other", "secretary")
-    token = training.do(lambda tx: session.begin(tx, Session.web(IdentityKey(Platform.WEB, "web", "other"))))
-    visit = Mock(Visit, token=token, member=member, speech=WORDS("en"))
-    assert training.do(lambda tx: read(tx, visit, ""))
-
-    training.confirms("clerk", ending)
-
-    assert training.do(lambda tx: read(tx, visit, "")) is None

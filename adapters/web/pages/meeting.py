@@ -14,9 +14,10 @@ from starlette.routing import Route
 from adapters.text.times import format_days, format_distance
 from adapters.web.parts.agenda_editor import Unsaved, build_editor
 from adapters.web.parts.chair_desk import build_chair_desk
-from adapters.web.parts.hall import MOST_VOTES, build_hall, fingerprint_hall, list_decided
+from adapters.web.parts.hall import MOST_VOTES, build_hall, list_decided
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.parts.vote_panel import build_panel
+from adapters.web.sharing import share
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
@@ -33,6 +34,7 @@ from bot.facts.meetings import (
     is_signed_up,
     list_unregistered,
     number_sessions,
+    read_meeting,
 )
 from bot.facts.minutes import find_meeting_at_hand
 from bot.facts.page_parts import render_part
@@ -46,8 +48,10 @@ from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
 from bot.meetings.cards.sign_ups import render_participation, render_registration
 from bot.meetings.cards.whereabouts import name_place
+from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Actions, Style
+from bot.requests import VALUES
+from bot.views import Actions, Element, Style
 
 DAY = timedelta(days=1)
 WIDE = 1000
@@ -87,22 +91,68 @@ def build_page(
     tx: Transaction, number: int, visit: Visit, *, mails: bool, unsaved: Unsaved | None = None
 ) -> Content | None:
     """The page of a meeting. Names, agenda and the link to take part are only for members."""
+    page = build_live_parts(tx, number, visit, mails=mails)
+    if page is None:
+        return None
+    meeting, speech, sees = read_meeting(tx, number), visit.speech, visit.sees
+    editor = (
+        render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if page["is_edited"] else None
+    )
+    is_held = meeting.dropped_at is None
+    return page | {
+        "is_whole": True,
+        "is_edited": editor is not None,
+        "editor": editor,
+        "online": meeting.link if sees else "",
+        "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
+        "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),
+        "signed_up": _count_signed_up(tx, meeting, visit),
+        "registered": render_part(lambda: render_registrations(tx, meeting, speech, names=sees), []),
+        "phases": (cards.render_deadlines(tx, meeting, speech),),
+    }
+
+
+def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool) -> Content | None:
+    """The content of the parts that follow the meeting while the page is open."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
-    is_coming = meeting.starts_at > tx.now and is_held
-    is_closed = tx.agenda.get_freeze(meeting.id) is not None
+    common = share(tx, _describe_meeting, meeting, visit.anonymous)
+    member, sees, is_held = visit.member, visit.sees, meeting.dropped_at is None
     may_edit = visit.leads and can_edit_agenda(tx, visit.find_asker(tx), meeting.id)
     is_edited = may_edit and can_be_edited(meeting, tx.now)
     hall = build_hall(tx, meeting, visit) if sees and not is_edited else None
     is_over = not meeting.is_ahead(tx.now)
     votes = _build_votes(tx, meeting, visit, hall) if hall or (sees and is_over) else None
     panels = votes["panels"] if votes else ()
-    taking_part = render_participation(tx, visit.member, meeting, speech) if hall and visit.member else []
+    taking_part = render_participation(tx, member, meeting, visit.speech) if hall and member else []
     buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
-    is_next = sees and is_next_meeting(tx, meeting.starts_at)
-    takes_part = visit.member is not None and visit.member.organisation_id is not None
+    takes_part = member is not None and member.organisation_id is not None
+    is_next = common["is_next"]
+    return common | {
+        "is_whole": False,
+        "is_edited": is_edited,
+        "by_name": VALUES,
+        "hall": hall,
+        "votes": votes,
+        "coming": tx.meetings.next() if is_over and not hall else None,
+        "own": None if hall else build_own_part(tx, meeting, visit),
+        "owed": find_open_duties(tx, member).updates if member and is_next and common["is_coming"] else (),
+        "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,
+        "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
+        "may_propose": is_next and is_held and (may_edit or (takes_part and not common["is_closed"])),
+        "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
+        "leads": visit.leads,
+        "link": meeting.link if hall else "",
+        "taking_part": taking_part,
+        "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
+    }
+
+
+def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
+    """The part that is the same for all readers."""
+    speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
+    is_coming = meeting.starts_at > tx.now and is_held
     papers_at = find_phases(tx, meeting)[Phase.PAPERS]
     days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, speech.language, has_year=True)
     return {
@@ -113,36 +163,20 @@ def build_page(
         "away": format_distance(meeting.starts_at, tx.now, speech.language) if is_coming else "",
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": is_coming,
+        "is_next": sees and is_next_meeting(tx, meeting.starts_at),
         "is_cancelled": not is_held,
-        "is_closed": is_closed,
-        "hall": hall,
-        "votes": votes,
-        "coming": tx.meetings.next() if is_over and not hall else None,
-        "own": build_own_part(tx, meeting, visit),
-        "owed": find_open_duties(tx, visit.member).updates if visit.member and is_next and is_coming else (),
-        "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,
-        "summary": render_part(lambda: list(summarise(tx, meeting, speech)), []) if sees and is_held else (),
-        "editor": render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if is_edited else None,
-        "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
+        "is_closed": tx.agenda.get_freeze(meeting.id) is not None,
         "is_under_way": is_under_way(meeting, tx.now),
-        "may_propose": is_next and is_held and (may_edit or (takes_part and not is_closed)),
+        "summary": share(tx, _summarise, meeting, speech) if sees and is_held else (),
         "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),
-        "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
-        "leads": visit.leads,
-        "fingerprint": fingerprint_hall(tx, meeting) if sees else "",
-        "link": meeting.link if hall else "",
-        "online": meeting.link if sees else "",
         "facts": cards.render_times(meeting, speech)[-1:],
-        "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
-        "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),
-        "signed_up": _count_signed_up(tx, meeting, visit),
-        "registered": render_part(lambda: render_registrations(tx, meeting, speech, names=sees), []),
-        "phases": (cards.render_deadlines(tx, meeting, speech),),
-        "taking_part": taking_part,
-        "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
     }
+
+
+def _summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    return render_part(lambda: list(summarise(tx, meeting, speech)), [])
 
 
 def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content | None) -> Content:
@@ -194,12 +228,22 @@ def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content
 
 def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
     """The items, each with buttons for what the reader can change."""
-    items, speech = list_agenda_items(tx, meeting), visit.speech
+    lines = share(tx, _describe_items, meeting, visit.speech)
+    if not meeting.is_ahead(tx.now) or len(lines) > MOST_CHANGEABLE:
+        return lines
+    build_buttons = partial(agenda.build_item_buttons, tx, visit.find_asker(tx), speech=visit.speech)
+    return [
+        line | {"buttons": build_buttons(line["item"], (place, len(lines)))}
+        for place, line in enumerate(lines, 1)
+    ]
+
+
+def _describe_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Content]:
+    items = share(tx, list_agenda_items, meeting)
     progress = find_progress(items) if is_under_way(meeting, tx.now) else Progress(None, None, frozenset())
     states = dict.fromkeys(progress.done, speech.words("finished"))
     states |= {progress.next.id: speech.words("next")} if progress.next else {}
     states |= {progress.now.id: speech.words("now")} if progress.now else {}
-    reader, can_change = visit.find_asker(tx), meeting.is_ahead(tx.now) and len(items) <= MOST_CHANGEABLE
     return [
         {
             "item": item,
@@ -208,11 +252,9 @@ def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Conten
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,
             "is_proposed": item.is_waiting and meeting.is_ahead(tx.now),
-            "buttons": agenda.build_item_buttons(tx, reader, item, (place, len(items)), speech)
-            if can_change
-            else (),
+            "buttons": (),
         }
-        for place, item in enumerate(items, 1)
+        for item in items
     ]
 
 

@@ -8,13 +8,7 @@ from functools import lru_cache
 from starlette.routing import Route
 
 from adapters.text.times import format_distance
-from adapters.web.parts.hall import (
-    build_hall,
-    build_topic,
-    describe_time_left,
-    fingerprint_hall,
-    list_fresh_results,
-)
+from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, list_fresh_results
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -38,10 +32,10 @@ _KINDS = {"no": "against", "abstain": "none"}
 
 
 def routes(site: Site) -> list[Route]:
-    return [site.route("/meetings/{number:int}/screen", "screen.html", _build_page, confirmed=True)]
+    return [site.route("/meetings/{number:int}/screen", "screen.html", build_page, confirmed=True)]
 
 
-def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
+def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """Times are in the meeting's own zone."""
     meeting = tx.meetings.get(number)
     if meeting is None:
@@ -59,7 +53,6 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "title": visit.speech.title(meeting),
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
         "hall": hall,
-        "fingerprint": fingerprint_hall(tx, meeting),
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,

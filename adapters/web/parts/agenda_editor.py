@@ -25,7 +25,6 @@ from bot.groups.cards.reports import name_state
 from bot.meetings.agenda_edits import NEW_MINUTES, list_new_rows, read_edits, write_rows, write_title
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.requests import VALUES
 from bot.views import Spans, join_sentences
 
 EMPTY_ROWS = 24
@@ -101,7 +100,6 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
         "unsaved": unsaved,
         "focus": "" if unsaved else focus,
         "new_minutes": NEW_MINUTES,
-        "by_name": VALUES,
         "plenary": tx.groups.plenary.slug,
     }
 

@@ -5,13 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from adapters.web.parts.hall import (
-    build_hall,
-    build_topic,
-    describe_time_left,
-    fingerprint_hall,
-    list_fresh_results,
-)
+from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, list_fresh_results
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.commands.access import has_right
@@ -38,8 +32,6 @@ from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import say_outcome
 from bot.votes.opening import find_opening_obstacle
 
-MARK = ".desk"
-"""Ends the fingerprint of a desk."""
 MOST_OTHER_VOTES = 3
 """Open votes of other items that the desk shows."""
 
@@ -69,7 +61,6 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "title": visit.speech.title(meeting),
         "link": meeting.link,
         "hall": hall,
-        "fingerprint": fingerprint_chair_desk(tx, meeting),
         "item": item,
         "heading": f"{place + 1}. {hall['now']}" if item else "",
         "left": describe_time_left(tx, item, visit) if item else "",
@@ -210,15 +201,3 @@ def _list_today(
         if is_today(at) or is_today(item.begun_at) or item in (progress.now, progress.next)
         or (at is None and item.id not in progress.done)
     ]  # fmt: skip
-
-
-def fingerprint_chair_desk(tx: Transaction, meeting: Meeting) -> str:
-    """Changes when the desk would show something new. Other readers need not follow every saved note."""
-    parts = (
-        fingerprint_hall(tx, meeting),
-        tx.decisions.of_meeting(meeting.id),
-        tx.actions.of_meeting(meeting.id),
-        [_count_awaited(tx, vote) for vote in tx.votes.of_meeting(meeting.id)],
-        f"{tx.now:%H:%M}",
-    )
-    return f"{meeting.id}.{hash_text(repr(parts))[:12]}{MARK}"

@@ -7,14 +7,13 @@ from dataclasses import replace
 from datetime import timedelta
 from math import ceil
 
-from adapters.text.times import format_length
 from adapters.web.parts.vote_panel import build_panel
+from adapters.web.sharing import share
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.time_spent import measure_time_spent
-from bot.domain.spelling import hash_text, read_number
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
@@ -22,9 +21,9 @@ from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
-from bot.facts.shows_of_hands import is_answered
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards.briefing import Topic, build_report
+from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Spans
 from bot.votes.cards.questions import say_question
@@ -32,6 +31,8 @@ from bot.votes.cards.results import name_badge
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
+FEW = 12
+"""The page shows the names of so many organisations at once. A longer list is folded."""
 MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
 FRESH = timedelta(minutes=5)
@@ -63,7 +64,16 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     """Describes a running meeting; None if it is not running."""
     if not is_under_way(meeting, tx.now):
         return None
-    speech, progress = visit.speech, find_progress(list_agenda_items(tx, meeting))
+    hall = share(tx, _describe_hall, meeting, visit.anonymous)
+    return hall | {
+        "vote": build_panel(tx, hall["vote"], visit) if hall["vote"] else None,
+        "votes": [build_panel(tx, vote, visit) for vote in hall["votes"]],
+    }
+
+
+def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
+    """The part that is the same for all readers. It has votes in place of their panels."""
+    speech, progress = visit.speech, find_progress(share(tx, list_agenda_items, meeting))
     running = [
         (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
     ]
@@ -82,7 +92,6 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
     ):
         current = None  # a vote that is open for days does not hide the result of a show of hands
     others = [vote for vote in votes if vote != current]
-    gathering = _count_present(tx, meeting)
     return {
         "session": " · ".join(sessions.name_session(session, number, speech) for number, session in running),
         "now": agenda.name_item(tx, progress.now, speech) if progress.now else "",
@@ -90,14 +99,13 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
         if progress.now and progress.now.begun_at
         else "",
         "next": agenda.name_item(tx, progress.next, speech) if progress.next else "",
-        "vote": build_panel(tx, current, visit) if current else None,
-        "votes": [build_panel(tx, vote, visit) for vote in others[: MOST_VOTES - 1]],
+        "vote": current,
+        "votes": others[: MOST_VOTES - 1],
         "has_more": len(others) >= MOST_VOTES,
         "item": progress.now,
         "counted": counted,
-        "there": gathering,
-        "here": _describe_presence(gathering, visit),
-        "enough": _describe_quorum(gathering, visit),
+        "is_small": share(tx, count_present, meeting).here <= FEW,
+        **describe_gathering(tx, meeting, speech),
     }
 
 
@@ -151,7 +159,7 @@ def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
     return Topic("", "", background=read_background(tx, item))
 
 
-def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
+def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """Counts who is at the current session; during a break, who was at any session."""
     running = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
     marks = list_marks_with_voters(tx, meeting)
@@ -169,10 +177,15 @@ def _count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     )
 
 
-def _describe_presence(gathering: Gathering, visit: Visit) -> str:
+def describe_gathering(tx: Transaction, meeting: Meeting, speech: Speech) -> Content:
+    gathering = share(tx, count_present, meeting)
+    return {"here": _describe_presence(gathering, speech), "enough": _describe_quorum(gathering, speech)}
+
+
+def _describe_presence(gathering: Gathering, speech: Speech) -> str:
     if not gathering.here:
-        return visit.speech.words("Nobody has checked in yet")
-    return visit.speech.count_words(
+        return speech.words("Nobody has checked in yet")
+    return speech.count_words(
         "{count} of {all} voting organisations is here",
         "{count} of {all} voting organisations are here",
         gathering.here,
@@ -180,33 +193,11 @@ def _describe_presence(gathering: Gathering, visit: Visit) -> str:
     )
 
 
-def _describe_quorum(gathering: Gathering, visit: Visit) -> str:
+def _describe_quorum(gathering: Gathering, speech: Speech) -> str:
     if not gathering.needed:
         return ""
     if not gathering.missing:
-        return visit.speech.words("Enough to decide.")
-    return visit.speech.count_words(
+        return speech.words("Enough to decide.")
+    return speech.count_words(
         "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
     )
-
-
-def fingerprint_hall(tx: Transaction, meeting: Meeting) -> str:
-    """Changes when the meeting's page would show something new. Open pages compare it."""
-    votes = tx.votes.of_meeting(meeting.id)
-    closes = (vote.closes_at - tx.now for vote in votes if facts.is_open(tx, vote))
-    parts = (
-        is_under_way(meeting, tx.now),
-        [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)],
-        [(item.id, item.state, item.begun_at, item.minutes) for item in tx.agenda.of_meeting(meeting.id)],
-        [(vote.id, vote.state, is_answered(tx, vote)) for vote in votes],
-        [format_length(left, "en") for left in closes if left < HOUR],
-        [(entry.id, entry.version) for entry in tx.decisions.of_meeting(meeting.id)],
-        _count_present(tx, meeting) if is_under_way(meeting, tx.now) else None,
-    )
-    return f"{meeting.id}.{hash_text(repr(parts))[:12]}"
-
-
-def find_meeting_of(tx: Transaction, fingerprint: str) -> Meeting | None:
-    """The meeting to whose page a fingerprint belongs; None for other pages."""
-    number, dot, _ = fingerprint.partition(".")
-    return tx.meetings.get(read_number(number)) if dot else None

@@ -8,6 +8,7 @@ from datetime import timedelta
 from functools import partial
 from itertools import accumulate
 
+from adapters.web.sharing import share
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind
@@ -57,16 +58,32 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     more; `fill` is the label of a link to that form. `unit` is the organisation for which they vote, and
     `stand` its ballot so far.
     """
-    speech, ends = visit.speech, facts.find_call(tx, vote).ends_at
-    group = tx.groups.get(vote.group_id)
     is_consensus = vote.rule.kind is Kind.CONSENSUS
     acting = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
-    turnout = tx.ballots.turnout(vote.id)
     has_cast = acting is not None and facts.find_own_ballot(tx, vote, *acting) is not None
     buttons = _list_buttons(tx, vote, visit, has_vote=acting is not None)
     fill = next((button.label for button in buttons if button.command == "fill"), "")
     status = _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, acting, visit)
     lines = [part.spans for part in status if isinstance(part, Text)] or [()]
+    return share(tx, _describe_vote, vote, visit.anonymous) | {
+        "stands": status,
+        "unit": lines[0],
+        "stand": lines[:2][-1],
+        "buttons": tuple(button for button in buttons if button.command != "fill"),
+        "fill": fill,
+        "form": _build_form(tx, vote, acting, visit) if acting and fill else None,
+        "reason": build_reason_field(visit.speech) if acting and takes_reasons(vote.rule) else None,
+        "waiting": acting is not None and not has_cast,
+        "cast": has_cast,
+    }
+
+
+def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    """The part of a panel that is the same for all readers."""
+    speech, ends = visit.speech, facts.find_call(tx, vote).ends_at
+    group = tx.groups.get(vote.group_id)
+    turnout = tx.ballots.turnout(vote.id)
+    counts = describe_turnout(tx, vote, speech)
     return {
         "number": vote.id,
         "name": name_vote(vote, speech),
@@ -80,24 +97,15 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         ),
         "options": render_options(mark_withdrawn(tx, vote, speech), speech),
         "means": say_effect(vote.rule, group, speech),
-        "stands": status,
-        "unit": lines[0],
-        "stand": lines[:2][-1],
-        "buttons": tuple(button for button in buttons if button.command != "fill"),
-        "fill": fill,
-        "form": _build_form(tx, vote, acting, visit) if acting and fill else None,
-        "reason": build_reason_field(speech) if acting and takes_reasons(vote.rule) else None,
-        "turnout": None if is_consensus else turnout,
-        "said": format_turnout(turnout, visit),
+        "turnout": None if vote.rule.kind is Kind.CONSENSUS else turnout,
+        "said": counts["said"],
         "tally": render_running_tally(tx, vote, speech),
-        "missing": plain(say_missing_votes(vote, turnout, speech)),
+        "missing": counts["missing"],
         "until": visit.describe_time_left(ends, tx.now),
         "soon": ends - tx.now < SOON,
         "secrecy": say_secrecy(vote.rule, speech),
         "rules": _render_rules(vote, turnout, visit),
         "typed": write_example_ballot(vote, speech),
-        "waiting": acting is not None and not has_cast,
-        "cast": has_cast,
     }
 
 
@@ -122,10 +130,15 @@ def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) 
     return why
 
 
-def format_turnout(turnout: Turnout, visit: Visit) -> str:
-    if not turnout.cast:
-        return visit.speech.words("Nobody has voted yet")
-    return visit.speech.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
+def describe_turnout(tx: Transaction, vote: Vote, speech: Speech) -> Content:
+    turnout = tx.ballots.turnout(vote.id)
+    said = speech.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
+    return {
+        "cast": turnout.cast,
+        "eligible": turnout.eligible,
+        "said": said if turnout.cast else speech.words("Nobody has voted yet"),
+        "missing": plain(say_missing_votes(vote, turnout, speech)),
+    }
 
 
 def _render_status(

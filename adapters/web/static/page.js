@@ -97,36 +97,51 @@ for (const ranking of all(".ranking")) {
 
 // Parts marked "live" are kept fresh; a page that is cut off says so and tries again.
 const { events } = document.body.dataset;
+const address = new URL(events ?? "", location);
 const live = all(".live");
 const show = (id, on) => all(id).forEach((part) => (part.hidden = !on));
 const late = () => Date.now() - heard > 25000;
-let source, heard = Date.now();
+const counts = {};
+const waiting = {};
+const painted = new WeakMap();
+let source, shown, heard = Date.now();
 
-const renew = async () => {
-  const page = new DOMParser().parseFromString(await (await fetch(location)).text(), "text/html");
-  show("#news", false);
+// A part waits while its reader is busy in it. `shown` names the parts that the page would have now.
+const renewParts = () => {
   for (const part of live) {
-    const now = page.getElementById(part.id);
-    if (!now || part.contains(document.activeElement) || listUnsent(part).length) show("#news", true);
-    else if (now.textContent !== part.textContent) part.replaceChildren(...now.childNodes);
+    if (!(part.id in waiting) || part.contains(document.activeElement) || listUnsent(part).length) continue;
+    part.innerHTML = waiting[part.id];
+    delete waiting[part.id];
+  }
+  show("#news", !live[0] || live.some(({ id }) => id in waiting || !shown.includes(`${id}_`)));
+};
+
+const renewCounts = () => {
+  for (const place of all("[data-vote]")) {
+    const count = counts[place.dataset.vote];
+    if (!count || painted.get(place) === count) continue;
+    painted.set(place, count);
+    if (place.dataset.shows) place.textContent = count[place.dataset.shows];
+    else if ("html" in count) place.innerHTML = count.html;
+    else [...place.children].forEach((seat, at) => (seat.className = at < count.cast ? "" : "none"));
   }
 };
-const news = () => (live[0] ? renew().catch(() => (heard = 0)) : show("#news", true));
 
 const follow = () => {
   source?.close();
-  source = new EventSource(events);
-  source.onmessage = () => {
-    if (live[0] && late()) news();
-    heard = Date.now();
-  };
-  source.addEventListener("news", news);
-  source.addEventListener("turnout", ({ data }) => {
-    for (const [vote, counts] of Object.entries(JSON.parse(data)))
-      for (const place of all(`[data-vote="${vote}"]`))
-        if (place.dataset.shows) place.textContent = counts[place.dataset.shows];
-        else [...place.children].forEach((seat, at) => (seat.className = at < counts.cast ? "" : "none"));
+  source = new EventSource(address);
+  source.addEventListener("turnout", ({ data }) => Object.assign(counts, JSON.parse(data)));
+  source.addEventListener("news", ({ data, lastEventId }) => {
+    Object.assign(waiting, JSON.parse(data));
+    shown = lastEventId;
+    address.searchParams.set("shown", shown);
   });
+  // Each update ends with an empty message.
+  source.onmessage = () => {
+    heard = Date.now();
+    if (shown) renewParts();
+    renewCounts();
+  };
 };
 
 if (events) {
@@ -134,6 +149,5 @@ if (events) {
   setInterval(() => {
     show("#stale", late());
     if (late()) follow();
-    else if (all(".screen")[0]) news(); // its clock goes on
   }, 20000);
 }

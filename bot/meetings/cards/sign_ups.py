@@ -27,7 +27,7 @@ def render_participation(
     current = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
     if not current:
         return render_registration(tx, member, meeting, speech, is_subject=is_subject)
-    marks = tx.attendance.of_meeting(meeting.id)
+    marks = tx.attendance.of_organisation(meeting.id, member.organisation_id)
     elements: list[Element] = []
     for number, session in current:
         name = sessions.name_session(session, number, speech)

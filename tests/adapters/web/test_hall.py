@@ -124,6 +124,28 @@ def test_an_open_page_follows_the_room_by_itself(hall: Website, chromium: Browse
         assert_accessible(page)
 
 
+def test_a_page_and_the_screen_count_who_is_here_without_loading(hall: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as member:
+        page, screen = signed_in(hall, member, "Ana Reyes"), member.new_page()
+        page.goto(hall.url + PAGE)
+        screen.goto(f"{hall.url}{PAGE}/screen")
+        until(lambda: len(hall.app._hub._pages) == 2)
+        assert page.locator("summary:visible", has_text="By name").count() == 1  # who has signed up
+        loaded: list[str] = []
+        member.on("request", lambda request: loaded.append(request.url))
+
+        hall.member("Omar Haddad").says(f"attend {NUMBER} in")
+        hall.member("Helena Brandt").says("item 1 now")
+        hall.wait(hall.duties.tick())
+
+        for one in (page, screen):
+            one.get_by_text("1 of 6 voting organisations is here").wait_for()
+        page.get_by_text("1 person is here").wait_for()
+        assert loaded == []
+        page.get_by_role("button", name="I am in the room").click()
+        screen.get_by_text("2 of 6 voting organisations are here").wait_for()
+
+
 def test_a_page_that_is_cut_off_says_so_and_comes_back(hall: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
         page = signed_in(hall, member, "Ana Reyes")
