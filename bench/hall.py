@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from itertools import cycle
 from pathlib import Path
 
-from bench import load
+from bench import hall_pages, load
 from bench.ballots import TEAM, Press, SlackBallots
 from bench.bench import Bench, Figure, require, reserve_core
 from bench.browser import HEADERS
@@ -46,7 +46,9 @@ async def _measure_size(bench: Bench, times: int) -> list[Figure]:
     folder = bench.folder / str(times)
     size = Size(*(bench.scale(usual * times) for usual in (ORGANISATIONS, UPDATES, ITEMS)))
     bench.say(f"Hall of {size.organisations:,} organisations: seeding")
-    vote, readers = await prepare_meeting(folder, bench.voters, size)
+    vote, people = await prepare_meeting(folder, bench.voters, size)
+    readers = people.readers
+    community = f"{size.organisations:,} organisations, {size.updates:,} updates, {size.items} items"
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
             slack = SlackBallots(bench.voters, sink)
@@ -58,10 +60,9 @@ async def _measure_size(bench: Bench, times: int) -> list[Figure]:
                 memory = server.read_memory("VmHWM") + hall.child_memory
                 alone = [await hall.cost(path, readers[:1]) for path in (BRIEFING, MINUTES)]
                 together = [await hall.cost(path, readers) for path in (BRIEFING, MINUTES)]
-    heading = (
-        f"{len(readers)} people read and {bench.scale(DOWNLOADS)} download: "
-        f"{size.organisations:,} organisations, {size.updates:,} updates, {size.items} items"
-    )
+                preview = await hall.cost(f"{MINUTES}/public", readers[:1])
+                followed = await hall_pages.measure(bench, server, folder, community, people)
+    heading = f"{len(readers)} people read and {bench.scale(DOWNLOADS)} download: {community}"
     return [
         Figure(heading, "memory at the peak with child processes, MB", [memory], at_most=MEGABYTES[times]),
         Figure(heading, "of which the largest child process, MB", [hall.child_memory]),
@@ -73,6 +74,8 @@ async def _measure_size(bench: Bench, times: int) -> list[Figure]:
         Figure(heading, "processor time per briefing, in the hall, ms", [together[0]]),
         Figure(heading, "processor time per draft minutes, alone, ms", [alone[1]]),
         Figure(heading, "processor time per draft minutes, in the hall, ms", [together[1]]),
+        Figure(heading, "processor time per public preview, alone, ms", [preview]),
+        *followed,
     ]
 
 

@@ -14,7 +14,7 @@ from adapters.web import session
 from bench.ballots import TEAM, name_voter
 from bench.bulk import FIRST, grow
 from bench.product import find_database
-from bench.seeding import OpenVote, build_core, opened, say, seed_slack
+from bench.seeding import SECRETARY, OpenVote, build_core, opened, say, seed_slack
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import ItemKind
@@ -46,7 +46,14 @@ class Reader:
     language: str
 
 
-async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVote, Sequence[Reader]]:
+@dataclass(frozen=True, slots=True)
+class People:
+    readers: Sequence[Reader]
+    chair: str
+    """the token of somebody who leads the meeting"""
+
+
+async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVote, People]:
     """Returns a vote that is still open, and the `people` who can vote in it."""
     url, others = find_database(folder), max(size.organisations - people, 1)
     vote, counted = (await seed_slack(url, folder, people, 2)).votes
@@ -61,7 +68,9 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
             connection.execute(meetings.update().values(starts_at=await store.read(lambda tx: tx.now)))
         engine.dispose()
         await store.run(lambda tx: draft_minutes(tx, expect(tx.meetings.get(MEETING)), load_speeches(), None))
-        return vote, await store.run(lambda tx: [_sign_in(tx, number) for number in range(people)])
+        readers = await store.run(lambda tx: [_sign_in(tx, number) for number in range(people)])
+        chair = await store.run(lambda tx: session.begin(tx, session.Session.web(SECRETARY)))
+        return vote, People(readers, chair)
     finally:
         await store.close()
 
