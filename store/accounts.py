@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -184,7 +185,8 @@ class Accounts(Subject):
         return self._list(_read_account, query.limit(limit))
 
     def plan_check(self, identity_id: int, at: datetime) -> None:
-        self._sql.update(identities, identity_id, check_at=at)
+        with self._sql.unnoticed():
+            self._sql.update(identities, identity_id, check_at=at)
 
 
 def _has_key(key: IdentityKey) -> ColumnElement[bool]:
@@ -242,11 +244,13 @@ def _note_use(sql: Sql, row: Any, here: ConversationKey, hints: Hints) -> bool: 
         conversation = _add_conversation(sql, here, hints)
     elif place:
         sql.update(conversations, conversation, **place)
+    is_only_use = person.keys() == {"last_used_at"}
     if here.personal:
         person["conversation_id"] = conversation
     if person:
         stored = {name: getattr(row, column) for name, column in _OWN.items()}
-        sql.run(_update_identity, identity=row.identity, **stored | person)
+        with sql.unnoticed() if is_only_use else nullcontext():
+            sql.run(_update_identity, identity=row.identity, **stored | person)
     return True
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
@@ -24,11 +23,6 @@ class Ballots(Subject):
     def count_choices(self, vote_id: int) -> Mapping[str, int]:
         """How many units made each choice. An alternate's ballot counts only without the delegate's."""
         return dict(sorted(self._sql.rows(_choices, vote=vote_id)))
-
-    def list_changed(self, vote_id: int, since: datetime) -> Mapping[str, str]:
-        """The nonces of ballots cast since then, by unit. If there are two, the delegate's counts."""
-        cast = select(ballots).where(ballots.c.vote_id == vote_id, ballots.c.cast_at >= since)
-        return {row.unit: row.nonce or "" for row in self._sql.execute(cast.order_by(ballots.c.rank))}
 
     def of_unit(self, vote_id: int, unit: str) -> Sequence[Ballot]:
         """A unit's current ballots, the alternate's first."""

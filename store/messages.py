@@ -18,43 +18,14 @@ from store.schema.outgoing import SENT, deliveries
 from store.statements.queries import among
 from store.statements.subject import Subject
 
-_NUMBER: ColumnElement[int] = func.coalesce(deliveries.c.message, deliveries.c.id)
+NUMBER: ColumnElement[int] = func.coalesce(deliveries.c.message, deliveries.c.id)
 """The number of the message that contains a prompt."""
 
 
 class Messages(Subject):
-    def list_since(self, since: datetime, kinds: Collection[str] = ()) -> Sequence[Message]:
-        """The messages since an instant; with `kinds`, only their prompts of these kinds."""
-        of_kinds = (deliveries.c.kind.in_(kinds),) if kinds else ()
-        return self._list_messages(
-            deliveries.c.sent_at >= since, deliveries.c.sent_to.is_not(None), *of_kinds
-        )
-
-    def list_under_way(self) -> Sequence[Message]:
-        """The messages that a sender has claimed, and that may have arrived. They have no reference yet."""
-        row = deliveries.c
-        tried = row.state == "new", row.attempts > 0, row.member_id.is_not(None), row.platform.is_not(None)
-        query = select(deliveries, _NUMBER.label("number")).where(*tried).order_by(_NUMBER, row.id)
-        return _group_by_message(self._sql.execute(query).all())
-
-    def list_about(
-        self, kinds: Collection[str], subject_id: int, units: Collection[str] | None = None
-    ) -> Sequence[Message]:
-        """Private messages of these kinds about a subject; only for certain units, if given."""
-        about = deliveries.c.kind.in_(kinds), deliveries.c.subject_id == subject_id
-        of_units = () if units is None else (deliveries.c.unit.in_(units),)
-        return self._list_messages(*about, *of_units, deliveries.c.sent_to.is_not(None))
-
-    def list_to(self, readers: Collection[int], kinds: Collection[str], subject_id: int) -> Sequence[Message]:
-        """Private messages of these kinds about a subject to certain readers."""
-        rows = self._sql.rows(_messages_to, readers=tuple(readers), subject=subject_id)
-        return _group_by_message([row for row in rows if row.kind in kinds])
-
     def list_readers(self, kinds: Collection[str], subject_id: int) -> Sequence[int]:
         """The members who got a message of these kinds about a subject."""
-        row = deliveries.c
-        about = row.kind.in_(kinds), row.subject_id == subject_id, row.sent_to.is_not(None)
-        return self._sql.execute(select(row.sent_to).where(*about).distinct()).scalars().all()
+        return [row.sent_to for row in self._sql.rows(_readers, kinds=tuple(kinds), subject=subject_id)]
 
     def get(self, number: int, reader_id: int) -> Message | None:
         return next(
@@ -102,6 +73,12 @@ class Messages(Subject):
         return _group_by_message(self._sql.execute(_select_messages(*which)).all())
 
 
+def _readers() -> Select[Any]:
+    row = deliveries.c
+    about = among(row.kind, "kinds"), row.subject_id == bindparam("subject"), row.sent_to.is_not(None)
+    return select(row.sent_to).where(*about).distinct()
+
+
 def _sent_to() -> Select[Any]:
     """The latest prompts to a member, the newest first."""
     return (
@@ -117,26 +94,21 @@ def _sent_of_kinds() -> Select[Any]:
 
 
 def _select_messages(*which: ColumnElement[bool]) -> Select[Any]:
-    """Sent prompts with the number of their message."""
+    """Sent prompts with the number of their message, in the order in which it shows them."""
     sent = (
         SENT,
         deliveries.c.reference != "",
         deliveries.c.platform.is_not(None),
     )
-    number = _NUMBER.label("number")
-    return select(deliveries, number).where(*sent, *which).order_by(number, deliveries.c.id)
+    number = NUMBER.label("number")
+    return (
+        select(deliveries, number).where(*sent, *which).order_by(number, deliveries.c.due_at, deliveries.c.id)
+    )
 
 
 def _message_to() -> Select[Any]:
     return _select_messages(
-        bindparam("message_number") == _NUMBER, deliveries.c.sent_to == bindparam("reader")
-    )
-
-
-def _messages_to() -> Select[Any]:
-    """Without the kinds, for which SQLite would walk through the messages to everybody."""
-    return _select_messages(
-        among(deliveries.c.sent_to, "readers"), deliveries.c.subject_id == bindparam("subject")
+        bindparam("message_number") == NUMBER, deliveries.c.sent_to == bindparam("reader")
     )
 
 

@@ -13,7 +13,6 @@ from adapters.demo.stage import Stage
 from adapters.demo.story import PRESENT, Line
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
-from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Member
 from bot.facts.meetings import find_own_answer, read_meeting
 from bot.groups.cards.replies import REPLY
@@ -184,6 +183,3 @@ def _set_language(tx: Transaction, language: str) -> None:
             tx.people.set(member.id, language=language)
         if conversation := tx.conversations.get(channel.conversation):
             tx.conversations.follow(conversation.id, conversation.follows, (language,))
-    for key in tx.slots.list_keys():
-        if split_key(key)[0] in (Key.UPDATE, Key.CALL):
-            tx.slots.touch(key)

@@ -65,7 +65,7 @@ async def erase_again(store: Store, folder: Path) -> None:
     reached = await store.read(lambda tx: tx.epochs.read_progress())
     gone = list_forgotten(marks.known.values(), reached.birth)
     if await store.run(lambda tx: erasure.reschedule_erased(tx, gone)):
-        await erase_due_people(store, load_speeches(), "")
+        await erase_due_people(store, load_speeches())
 
 
 @asynccontextmanager

@@ -136,7 +136,7 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
             list_platforms_without_pages(settings, url),
         )  # fmt: skip
         store.listen(web.changed)
-        _repeat_background_work(scheduler, store, platforms, speeches, url)
+        _repeat_background_work(scheduler, store, platforms, speeches)
         if stage:
             await stack.enter_async_context(stage.perform(duties.tick))
 
@@ -173,9 +173,9 @@ async def _do_duties(duties: Duties) -> None:
 
 
 def _repeat_background_work(
-    scheduler: Scheduler, store: Store, platforms: Platforms, speeches: Speeches, url: str
+    scheduler: Scheduler, store: Store, platforms: Platforms, speeches: Speeches
 ) -> None:
-    scheduler.repeat(partial(erase_due_people, store, speeches, url), is_final=True)
+    scheduler.repeat(partial(erase_due_people, store, speeches), is_final=True)
     scheduler.repeat(platforms.refresh)
     scheduler.repeat(
         partial(client_secrets.check_logins, store, platforms.logins), client_secrets.CHECK_EVERY
@@ -202,7 +202,7 @@ async def tick(settings: Settings, clock: Clock) -> None:
             list_platforms_without_pages(settings, settings.url),
         )  # fmt: skip
         await duties.deliverer.begin()
-        await erase_due_people(store, speeches, settings.url)
+        await erase_due_people(store, speeches)
         await duties.tick()
         await duties.couriers.stop()
 

@@ -6,7 +6,6 @@ from bot.domain.policy import Action
 from bot.elections.cards import notices, seats
 from bot.facts.elections import find_voting_group
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import renew_requests
 from bot.ports import Transaction
 
 
@@ -41,10 +40,3 @@ ELECTION_CALLED = PromptKind(
     channels=_list_groups,
     skips_browser=True,
 )
-
-
-def renew_nominations(tx: Transaction, election_id: int) -> None:
-    """Edits the private messages that ask people to nominate or to stand, once nobody can."""
-    renew_requests(tx, ELECTION_CALLED, election_id)
-    for candidate in tx.elections.candidates(election_id):
-        renew_requests(tx, NOMINATED, candidate.id)

@@ -13,10 +13,9 @@ from bot.domain.votes.history import StepKind, awaits_lot, is_final
 from bot.domain.votes.votes import Disclosure, Vote
 from bot.facts import votes as facts
 from bot.facts.elections import find_cap, has_ranked, list_withdrawn
-from bot.facts.prompts import renew_outcome
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-from bot.votes.prompts import send_result, update_messages
+from bot.votes.prompts import send_result
 
 
 def strike_withdrawn(tx: Transaction, vote: Vote) -> bool:
@@ -49,7 +48,6 @@ def follow_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None
         if not is_final(vote):
             recount(tx, election, vote)
     elif strike_withdrawn(tx, vote):
-        show_change(tx, vote)
         figures = facts.calculate_figures(tx, vote)
         if isinstance(figures, Contest) and not figures.needs_lot:
             tx.timers.hasten(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
@@ -64,9 +62,7 @@ def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
     result = determine_result(vote.rule, facts.calculate_figures(tx, vote))
     tx.votes.set_state(vote.id, vote.state, result)
     tx.log.append("vote-recounted", Key.VOTE.of(vote.id), {"without": ",".join(keys), "result": result.value})
-    recounted = facts.read_vote(tx, vote.id)
-    show_change(tx, recounted)
-    send_result(tx, recounted)
+    send_result(tx, facts.read_vote(tx, vote.id))
     return True
 
 
@@ -81,12 +77,3 @@ def _affects_seat(tx: Transaction, election: Election, vote: Vote, keys: Sequenc
     left = len(list_unfilled_seats(election, candidates))
     filling = fill_seats(places, left, find_cap(tx, election, candidates))
     return not {*figures.count.winners, *filling.elected, *filling.tied}.isdisjoint(keys)
-
-
-def show_change(tx: Transaction, vote: Vote) -> None:
-    """Edits the messages about a vote after a withdrawal."""
-    tx.slots.touch(Key.VOTE.of(vote.id))
-    tx.slots.touch(Key.RESULT.of(vote.id))
-    update_messages(tx, vote.id, "withdrawn", *list_withdrawn(tx, vote))
-    if vote.result:
-        renew_outcome(tx, vote)

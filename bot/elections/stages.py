@@ -18,17 +18,10 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import LONGEST_OPTION
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
-from bot.domain.votes.votes import LIVE_STATES, UNOPENED_STATES, Vote, VoteState
+from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.elections.cards.seats import name_seats
-from bot.elections.prompts import (
-    ELECTION_DRAFTED,
-    NOMINATED,
-    NOMINEE_ANSWERED,
-    NOT_STANDING,
-    SEAT_OFFERED,
-    renew_nominations,
-)
-from bot.elections.recounts import follow_withdrawal, show_change
+from bot.elections.prompts import ELECTION_DRAFTED, NOMINEE_ANSWERED, NOT_STANDING
+from bot.elections.recounts import follow_withdrawal
 from bot.elections.results import seat_winners
 from bot.elections.seating import (
     check_terms,
@@ -39,7 +32,7 @@ from bot.elections.seating import (
 )
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
-from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -59,8 +52,6 @@ def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> 
     for candidate in tx.elections.candidates(election.id):
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
-    tx.slots.touch(key, urgency=0)
-    renew_nominations(tx, election.id)
 
 
 def continue_election(
@@ -196,24 +187,14 @@ def withdraw_candidate(tx: Transaction, election: Election, candidate: Candidate
     early = facts.may_still_change(tx, election)
     key = {"key": ""} if early else {}
     tx.elections.change(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key)
-    tx.slots.touch(Key.ELECTION.of(election.id))
     if election.state is ElectionState.VOTING:
         _redraft_without(tx, election, candidate, speeches)
         for vote in facts.list_current_votes(tx, election):
             follow_withdrawal(tx, election, vote.id)
     elif facts.awaits_terms(tx, election):
         check_terms(tx, election)
-    _update_votes(tx, election, candidate)
     report_answer(tx, election, candidate, Consent.WITHDRAWN)
     return early
-
-
-def _update_votes(tx: Transaction, election: Election, withdrawn: Candidate) -> None:
-    """Edits the messages about the open votes, and about each vote that the candidate has won."""
-    for vote in {*facts.list_current_votes(tx, election), *facts.list_counted_votes(tx, election)}:
-        has_won = any(winner.id == withdrawn.id for winner in facts.list_winners(tx, vote))
-        if has_won or vote.state in LIVE_STATES:
-            show_change(tx, vote)
 
 
 def report_answer(tx: Transaction, election: Election, candidate: Candidate, consent: Consent) -> None:
@@ -226,7 +207,6 @@ def report_answer(tx: Transaction, election: Election, candidate: Candidate, con
         readers |= set(list_secretary_ids(tx))
     key = join_key("answer", candidate.id, consent.value, tx.now)
     tell(tx, key, NOMINEE_ANSWERED, candidate.id, readers, candidate.seat)
-    renew_requests(tx, SEAT_OFFERED if candidate.seat else NOMINATED, candidate.id)
 
 
 def leave_elections(tx: Transaction, member_id: int, speeches: Speeches) -> None:

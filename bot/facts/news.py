@@ -16,7 +16,6 @@ from bot.domain.meetings.meetings import Move
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts.prompts import build_rewriting
 from bot.ports import Transaction
 
 WEEKLY = "news"
@@ -70,19 +69,6 @@ def _list_updates(tx: Transaction, group_ids: Collection[int], after: datetime) 
     """Newest first, without a member's “nothing to report”."""
     posted = reversed(tx.updates.since(after, group_ids))
     return [update for update in posted if update.text or update.is_report]
-
-
-def renew_weekly_news(tx: Transaction, update: Update) -> None:
-    """Edits the messages with the week of an update that has changed, however old they are."""
-    if update.posted_at >= find_week_start(tx, tx.now):
-        return
-    weeks = (
-        (message, *_find_week(tx, prompt.deadline))
-        for message in tx.messages.list_about((WEEKLY,), update.group_id)
-        for prompt in message.prompts
-    )
-    quoting = (message for message, since, until in weeks if since <= update.posted_at < until)
-    tx.deliveries.plan([build_rewriting(message, tx.now.isoformat(), tx.now) for message in quoting])
 
 
 FIRST_LOOK = timedelta(weeks=4)

@@ -39,6 +39,10 @@ class PromptKind:
     """builds it instead if there is no mail server"""
     afterwards: Render | None = None
     """builds the card that an old message shows once `card` has nothing left to say"""
+    is_moment: bool = False
+    """whether it reports a moment. It then keeps its words, and only its buttons follow the facts.
+
+    It must not quote a member's text, which can be hidden or withdrawn later."""
     topic: str | Callable[[Transaction, Prompt, Speech], str] = _ANY_TOPIC
     """the title of an old message that has no card any more"""
     right: Action = Action.SEE

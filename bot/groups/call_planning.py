@@ -7,9 +7,8 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.facts.changes import CORRECTIONS, tell_change
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
-from bot.facts.prompts import renew_requests, replan_prompts, tell
+from bot.facts.prompts import replan_prompts, tell
 from bot.groups.calls import (
-    CALL,
     CALL_BEGINS,
     CALL_CHANGED,
     CALL_NEWS,
@@ -53,7 +52,7 @@ def _release_cancellations(tx: Transaction, group_id: int) -> None:
 
 
 def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | None) -> Call:
-    """Changes a call and edits the messages about it. It sends no new one."""
+    """Changes a call without sending a message about it."""
     if wanted == before:
         return before
     call = tx.calls.change(wanted)
@@ -62,8 +61,7 @@ def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | No
     if not call.cancelled_at:
         show_in_channels(tx, Key.CALL.of(call.series_id or call.id), call.group_id)
     _set_timers(tx, call)
-    tx.slots.touch(build_start_key(before))
-    refresh_call(tx, call)
+    replan_prompts(tx)
     return call
 
 
@@ -80,15 +78,6 @@ def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
     return {one.prompt.member_id for one in news if one.fate is PromptState.NEW}
 
 
-def refresh_call(tx: Transaction, call: Call) -> None:
-    """Edits the messages that show a call."""
-    for number in {call.id, call.series_id or call.id}:
-        tx.slots.touch(Key.CALL.of(number))
-    for kind in (CALL_NEWS, CALL_CHANGED, CALL, CALL_BEGINS):
-        renew_requests(tx, kind, call.id)
-    replan_prompts(tx)
-
-
 def _set_timers(tx: Transaction, call: Call) -> None:
     for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
         tx.timers.set(Key.CALL.of(call.id, call.revision, step), TimerKind.CALL_STEP, call.id, at)
@@ -96,14 +85,12 @@ def _set_timers(tx: Transaction, call: Call) -> None:
 
 def advance_call(tx: Transaction, call: Call) -> None:
     """Does what is due when people can join a call, when it begins, and when it is over."""
-    refresh_call(tx, call)
+    replan_prompts(tx)
     if call.is_beginning(tx.now):
         _announce_beginning(tx, call)
     elif call.is_live(tx.now) and tx.now < call.starts_at:
         key = Key.CALL.of(call.id, call.revision, "begins")
         tx.timers.set(key, TimerKind.CALL_STEP, call.id, call.starts_at - ANNOUNCED)
-    else:
-        tx.slots.touch(build_start_key(call))
 
 
 def _announce_beginning(tx: Transaction, call: Call) -> None:

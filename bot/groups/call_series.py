@@ -17,9 +17,8 @@ from bot.domain.rhythms import Rhythm
 from bot.facts.changes import Facts, tell_change
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
-from bot.facts.prompts import renew_requests
 from bot.groups.call_planning import advance_call, list_unaware, record_call, store_change, tell_of_change
-from bot.groups.calls import CALL_NEWS, SERIES_CHANGED
+from bot.groups.calls import SERIES_CHANGED
 from bot.groups.cards.call_news import list_series_facts
 from bot.groups.cards.call_series import list_coming
 from bot.ports import Transaction
@@ -186,9 +185,6 @@ def cancel_rest(tx: Transaction, series: Series, since: datetime, actor_id: int 
 def _tell_of_series(
     tx: Transaction, heard: Facts, series: Series, starts_at: datetime, actor_id: int | None
 ) -> None:
-    tx.slots.touch(Key.CALL.of(series.id))
-    for kind in (CALL_NEWS, SERIES_CHANGED):
-        renew_requests(tx, kind, series.id)
     aware = list_member_ids(tx, series.group_id) - list_unaware(tx, series.id)
     readers = (member_id for member_id in aware if member_id != actor_id)
     tell_change(tx, SERIES_CHANGED, series.id, heard, list_series_facts(series), readers, starts_at)

@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import list_postable_groups
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import renew_requests, tell
+from bot.facts.prompts import tell
 from bot.groups.cards.updates import render_preview
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -25,10 +25,6 @@ def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, aske
     about = f"{asker.id} {group.id if group else ''}"
     key = join_key(SUGGESTED.name, draft.id)
     tell(tx, key, SUGGESTED, draft.id, [draft.member_id], about, tx.now + SUGGESTED_FOR)
-
-
-def end_suggestion(tx: Transaction, draft: UpdateDraft) -> None:
-    renew_requests(tx, SUGGESTED, draft.id, [draft.member_id])
 
 
 def _render_suggestion(

@@ -23,7 +23,6 @@ def join_group(
     tx.log.append("joined", Key.GROUP.of(group.id), details, by or member_id)
     activate_if_ready(tx, group)
     replan_prompts(tx)  # for the invitations to its calls
-    tx.slots.touch(Key.GROUP.of(group.id))
 
 
 def grant_wishes(tx: Transaction, member: Member) -> bool:
@@ -71,7 +70,6 @@ def settle_group(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     lapsed = start_unrepresented_terms(tx, group)
     plan_next_step(tx, tx.groups.get(group.id))
     replan_prompts(tx)  # for the invitations to its calls
-    tx.slots.touch(Key.GROUP.of(group.id))
     return lapsed
 
 

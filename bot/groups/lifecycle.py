@@ -35,7 +35,6 @@ def take_step(
     plan_next_step(tx, tx.groups.get(group_id))
     follow_group(tx, group_id)
     suggest_to_coming(tx)
-    tx.slots.touch(Key.GROUP.of(group_id))
 
 
 def tell_members(

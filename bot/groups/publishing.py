@@ -15,23 +15,14 @@ from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import hash_text
 from bot.facts.agenda import suggest_items
 from bot.facts.channels import show_in_channels
-from bot.facts.groups import (
-    find_lead,
-    list_focal_point_ids,
-    list_lead_ids,
-    list_member_ids,
-    list_representative_ids,
-    list_roles,
-)
+from bot.facts.groups import find_lead, list_focal_point_ids, list_lead_ids, list_roles
 from bot.facts.meetings import find_coming_meeting, is_asked_for
-from bot.facts.news import renew_weekly_news
-from bot.facts.prompts import list_secretary_ids, renew_requests, tell
-from bot.facts.reports import find_covering_report, find_reported_meeting, list_groups_without_report
+from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts
 from bot.groups.cards.reports import render_content, render_saved
 from bot.groups.chat_updates import DELETED
 from bot.groups.lifecycle import wake_group
-from bot.groups.replies import renew_notices
 from bot.groups.report_drafts import has_copying_draft, list_copied, list_copying_reports, list_saved
 from bot.ports import Transaction
 
@@ -49,77 +40,45 @@ def post_update(
             return latest
     update = add_update(ctx, group, text, objective, origin)
     _announce_update(ctx, update)
-    _renew_report(ctx.tx, update)
     return update
 
 
 def add_update(
     ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
 ) -> Update:
-    """Stores an update, and ends the requests for news that it answers."""
     tx = ctx.tx
     meeting = ctx.tx.meetings.next()
     home = ctx.own_organisation().id
     update = tx.updates.add(
         group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
     )
-    _note_posting(ctx, group, update)
-    return update
-
-
-def _note_posting(ctx: Context, group: Group, update: Update) -> None:
-    tx = ctx.tx
-    renew_requests(tx, prompts.NEWS_ASKED, group.id, [update.member_id])
-    if coming := find_coming_meeting(tx):
-        asked = list_representative_ids(tx, group.id, update.organisation_id)
-        renew_requests(tx, prompts.NEWS_DUE, coming.id, asked)
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
+    return update
 
 
 def edit_update(ctx: Context, update: Update, text: str, objective: int | None) -> Update:
     if (text, objective) == (update.markdown, update.objective):
         return update
     edited = ctx.tx.updates.edit(update.id, text, objective, ctx.member.id)
-    _show_change(ctx.tx, update)
     ctx.log("update-edited", Key.UPDATE.of(update.id), version=edited.version)
     return edited
 
 
 def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> None:
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
-    if meeting := find_reported_meeting(ctx.tx, update):
-        _renew_copy_messages(ctx.tx, ctx.tx.groups.get(update.group_id), meeting)
     ctx.tx.updates.withdraw(update.id, hidden, is_deleted=ctx.request.is_deleted)
-    _show_change(ctx.tx, update)
     noun = "report" if update.is_report else "update"
     ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
     if ctx.request.is_deleted:
-        renew_requests(ctx.tx, DELETED, update.id)
         tell(ctx.tx, join_key(DELETED.name, update.id, ctx.now), DELETED, update.id, [update.member_id])
-    if update.is_report:
-        renew_requests(ctx.tx, prompts.REPORT_DUE, update.group_id)
-        renew_requests(ctx.tx, prompts.REPORT_TROUBLE, update.id)
-    else:
+    if not update.is_report:
         _tell_of_copies(ctx.tx, expect(ctx.tx.updates.get(update.id)))
 
 
 def restore_update(ctx: Context, update: Update) -> None:
-    """Shows an update again in all its messages, after the deletion of its chat message was undone."""
+    """Shows an update again, after the deletion of its chat message was undone."""
     ctx.tx.updates.restore(update.id)
-    _show_change(ctx.tx, update)
-    _note_posting(ctx, ctx.tx.groups.get(update.group_id), update)
-    renew_requests(ctx.tx, DELETED, update.id)
-    renew_requests(ctx.tx, prompts.UPDATE_COPIED, update.id)
-
-
-def _renew_report(tx: Transaction, update: Update) -> None:
-    """Edits the messages that count an update among those of a report, or show it in place of one."""
-    if update.meeting_id:
-        tx.slots.touch(join_key("digest", update.meeting_id))
-    if not update.is_report and (report := find_covering_report(tx, update)):
-        tx.slots.touch(Key.UPDATE.of(report.id))
-        renew_requests(tx, prompts.REPORT_DUE, report.group_id)
-        renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
+    ctx.log("update-posted", Key.UPDATE.of(update.id), group=ctx.tx.groups.get(update.group_id).slug)
 
 
 def _tell_of_copies(tx: Transaction, gone: Update) -> None:
@@ -127,24 +86,6 @@ def _tell_of_copies(tx: Transaction, gone: Update) -> None:
     if has_copying_draft(tx, gone) or list_copying_reports(tx, gone):
         readers = list_lead_ids(tx, gone.group_id) or list_secretary_ids(tx)
         tell(tx, join_key("update-copied", gone.id), prompts.UPDATE_COPIED, gone.id, readers)
-
-
-def _renew_copy_messages(tx: Transaction, group: Group, meeting: Meeting) -> None:
-    """Call it before the stored texts change."""
-    copied = (
-        update for saved in list_saved(tx, group, meeting) for update in list_copied(tx, group.id, saved)
-    )
-    for number in {update.id for update in copied if update.withdrawn_at}:
-        renew_requests(tx, prompts.UPDATE_COPIED, number)
-
-
-def _show_change(tx: Transaction, update: Update) -> None:
-    """Edits the messages that show or quote an update."""
-    tx.slots.touch(Key.UPDATE.of(update.id))
-    renew_notices(tx, update.id)
-    renew_weekly_news(tx, update)
-    renew_requests(tx, prompts.JOINED, update.group_id)
-    _renew_report(tx, update)
 
 
 def keep_draft(
@@ -155,7 +96,6 @@ def keep_draft(
     if lost := [saved for saved in _list_lost(ctx, group, meeting, content, known) if saved.is_draft]:
         title = ctx.speech.words("Replace the draft of {group}’s report?", group=group)
         _confirm_loss(ctx, group, lost, content, title, ctx.speech.words("Replace the draft"))
-    _renew_copy_messages(ctx.tx, group, meeting)
     ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
 
 
@@ -222,7 +162,6 @@ def send_report(
         *render_content(content, ctx.speech),
         yes=ctx.speech.words("Send the report"),
     )
-    _renew_copy_messages(tx, group, meeting)
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
     if before and before.content == content:
@@ -234,13 +173,8 @@ def send_report(
         tx.updates.edit(update.id, content.text, update.objective, ctx.member.id)
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
-    _show_change(tx, report)
     _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
-    renew_requests(tx, prompts.REPORT_DUE, group.id)
-    if before is None:
-        renew_requests(tx, prompts.NEWS_DUE, meeting.id, list_member_ids(tx, group.id))
-    renew_requests(tx, prompts.REPORT_TROUBLE, report.id)
     if report.state in TROUBLED:
         focal = list_focal_point_ids(tx, group.id)
         key = join_key("report", report.id, report.state)

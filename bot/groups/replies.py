@@ -17,6 +17,7 @@ from bot.groups.cards import replies as cards
 from bot.phrases import marked
 from bot.ports import Transaction
 from bot.votes import remarks
+from bot.votes.cards.remarks import render_gone
 
 TOGETHER = timedelta(minutes=10)
 """How long the message about a reply waits for further ones."""
@@ -24,7 +25,7 @@ TOGETHER = timedelta(minutes=10)
 REPLIED = PromptKind(
     "replied",
     cards.render_replied,
-    afterwards=cards.render_gone,
+    afterwards=lambda _tx, _prompt, _member, speech, _url: render_gone(speech),
     why=marked("You wrote this update, or replied to it."),
 )
 REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden)
@@ -86,9 +87,3 @@ def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) ->
     in_threads = {reply.member_id for reply in replies if reply.place}
     members = map(tx.people.member, {*cards.list_author_ids(tx, update), *(repliers - in_threads)})
     return {member.id for member in members if member.is_in_community}
-
-
-def renew_notices(tx: Transaction, update_id: int) -> None:
-    """Edits the messages about the replies to an update, after it was changed, hidden or withdrawn."""
-    tx.slots.touch(Key.THREAD.of(update_id))
-    remarks.renew_quotes(tx, REPLIED.name, update_id, Key.UPDATE.of(update_id))

@@ -4,18 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from bot.domain.groups.groups import IN_CHARGE, JOINABLE, WITHOUT_VOTE, Group, Role
+from bot.domain.groups.groups import IN_CHARGE, JOINABLE, Group, Role
 from bot.domain.groups.memberships import Membership
 from bot.domain.groups.roles import BY_RANK, OUTSIDE, RoleChange, add_role, find_main_role
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member
 from bot.facts.groups import list_held_roles
-from bot.facts.prompts import renew_requests, tell
+from bot.facts.prompts import tell
 from bot.groups.joining import join_group, require_confirmed, settle_group
 from bot.groups.prompts import HANDOVER_GROUP, NOT_REPRESENTED, ROLE_CHANGED
 from bot.ports import Transaction
-from bot.votes.prompts import VOTE
 
 
 def plan_role(tx: Transaction, group: Group, person: Member, role: Role | None) -> RoleChange:
@@ -39,9 +38,6 @@ def change_roles(
             tell(
                 tx, join_key("role", group.id, role, tx.now), ROLE_CHANGED, group.id, [change.person.id], role
             )
-    if voters := [change.person.id for change in changes if change.changed & WITHOUT_VOTE]:
-        for vote in tx.votes.open_in(group.id):
-            renew_requests(tx, VOTE, vote.id, voters)
     if all(change.only_joins for change in changes):  # many join at once, and settling reads the whole group
         return ()
     lapsed = settle_group(tx, group)

@@ -24,7 +24,7 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.prompt_kinds import History, Recipient, Reminder
-from bot.facts.prompts import NEWS_FOR, OUTCOME_NAME, renew_requests, replan_prompts
+from bot.facts.prompts import NEWS_FOR, replan_prompts
 from bot.meetings.audience import (
     explain_coming,
     explain_delegate,
@@ -43,8 +43,6 @@ from bot.views import Card
 
 def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
     """Sends the briefing to somebody who signs up late, and plans what else they get from now on."""
-    colleagues = list_delegates(tx, member.organisation_id or 0, *Rank)
-    renew_requests(tx, LAST_CALL, meeting.id, {member.id, *colleagues})
     replan_prompts(tx)
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
@@ -143,16 +141,6 @@ def is_too_late(tx: Transaction, key: str) -> bool:
     return key not in (_build_session_key(tx, start) for start in _list_sessions(tx))
 
 
-def end_sessions(tx: Transaction, meeting_id: int) -> None:
-    """Takes the buttons off the messages that called to a meeting, and plans its outcome."""
-    replan_prompts(tx)
-    renew_requests(tx, LAST_CALL, meeting_id)
-    for session in tx.sessions.of_meeting(meeting_id):
-        renew_requests(tx, SESSION, session.id)
-        start = Deadline(session.id, BEGINNING_OF_TIME, session.starts_at)
-        tx.slots.touch(_build_session_key(tx, start), urgency=2)
-
-
 def _is_session_of(tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
     return any(session.id == deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
 
@@ -209,7 +197,7 @@ def _is_outcome_of(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bo
 
 
 OUTCOME = Reminder(
-    OUTCOME_NAME,
+    "outcome",
     _render_due_outcome,
     afterwards=_render_outcome,
     topic=marked("What was decided"),

@@ -22,9 +22,8 @@ from bot.facts.changes import (
 from bot.facts.meeting_changes import Fact, affects_travel, collect_facts
 from bot.facts.meetings import list_unopened_votes, read_meeting
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import renew_requests, replan_prompts
-from bot.groups.prompts import REPORT_DUE
-from bot.meetings.announcements import EVE, LAST_CALL, SESSION
+from bot.facts.prompts import replan_prompts
+from bot.meetings.announcements import EVE, LAST_CALL
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW
 from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_events, list_session_events
 from bot.meetings.cards.changes import render_change, render_current, render_invited_change
@@ -145,19 +144,11 @@ def _find_first_affected(tx: Transaction, meeting: Meeting, changed: Facts, afte
 
 
 def show_meeting_change(tx: Transaction, meeting_id: int) -> None:
-    """Edits the earlier messages about a meeting. Its channels also get a new one, as edits are silent."""
+    """Posts a change in the channels that show something about the meeting, because edits are silent."""
     change = tx.meeting_changes.take_collected(meeting_id)
     sessions = [session.id for session in tx.sessions.of_meeting(meeting_id, dropped=True)]
-    for kind in _ABOUT_MEETING:
-        renew_requests(tx, kind, meeting_id)
-    for session_id in sessions:
-        renew_requests(tx, SESSION, session_id)
-    if change and Fact.START in change.heard:
-        for group in tx.groups.all():
-            renew_requests(tx, REPORT_DUE, group.id)
     channels: set[int] = set()
     for key in _list_shown_keys(tx, meeting_id, sessions):
-        tx.slots.touch(key)
         channels.update(tx.slots.conversations_showing(key))
     if change and find_outdated(change.heard, collect_facts(tx, read_meeting(tx, meeting_id))):
         for channel in tx.conversations.followers(tx.groups.plenary.id):

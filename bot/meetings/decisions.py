@@ -5,8 +5,6 @@ from __future__ import annotations
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry, EntryKind
-from bot.facts.prompts import renew_requests
-from bot.meetings.announcements import OUTCOME
 from bot.meetings.audience import show_to_community
 from bot.meetings.minutes import follow_changed_entry
 from bot.ports import Transaction
@@ -27,14 +25,11 @@ def add_discussion(tx: Transaction, item: Item, text: str, by: int) -> Entry:
 
 def correct_entry(tx: Transaction, before: Entry, text: str, by: int) -> Entry:
     entry = tx.decisions.correct(before.id, text, by)
-    tx.slots.touch(Key.DECISION.of(entry.id))
     _follow_entry(tx, entry, f"{entry.kind}-corrected", Key.DECISION.of(entry.id), by)
     return entry
 
 
 def _follow_entry(tx: Transaction, entry: Entry, event: str, subject: str, by: int) -> None:
     follow_changed_entry(tx, entry.meeting_id)
-    if entry.is_decision:
-        renew_requests(tx, OUTCOME, entry.meeting_id)
     facts = {"number": entry.reference, "text": tx.log.quote(entry.text, by)}
     tx.log.append(event, subject, facts, by)

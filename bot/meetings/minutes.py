@@ -54,7 +54,6 @@ def keep_version(tx: Transaction, meeting_id: int, content: Content, by: int | N
         {"version": minutes.latest.number, "hash": minutes.latest.hash},
         by,
     )
-    tx.slots.touch(Key.MINUTES.of(meeting_id))
     for vote in list_minutes_calls(tx, minutes)[-1:]:
         if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
             _circulate_again(tx, minutes, vote)
@@ -116,7 +115,6 @@ def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches:
 def ask_next_step(tx: Transaction, vote: Vote) -> None:
     """Asks the secretariat for the next step after a vote that the minutes have waited for."""
     if minutes := find_minutes_of(tx, vote):
-        tx.slots.touch(Key.MINUTES.of(minutes.meeting_id))
         ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
     elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)):
         if can_publish(tx, minutes):

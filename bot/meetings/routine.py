@@ -12,7 +12,7 @@ from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, Routi
 from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import renew_requests, tell
+from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, list_routine_steps, wake_routine
 from bot.facts.votes import lock_vote
 from bot.meetings.cards import routine as cards
@@ -74,7 +74,6 @@ def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
         if (notice.routine, notice.subject_id) in coming:
             continue
         tx.routine.drop_notice(notice)
-        renew_requests(tx, _KINDS[notice.routine], notice.message_id)
         if notice.routine is Routine.FINAL:
             remind_to_certify(tx, notice.subject_id)
         else:

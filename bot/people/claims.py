@@ -5,9 +5,7 @@ from __future__ import annotations
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.facts.people import find_claim
-from bot.facts.prompts import renew_requests
 from bot.groups.joining import grant_wishes
-from bot.people.prompts import CLAIM
 from bot.ports import Transaction
 
 
@@ -21,7 +19,6 @@ def end_waiting(tx: Transaction, member_id: int) -> Member:
 
 
 def end_claim(tx: Transaction, claim: Claim) -> None:
-    """Deletes a claim, and takes the buttons off the messages that ask about it."""
+    """Deletes a claim, and an organisation that only this claim has named."""
     tx.claims.delete(claim.id)
     tx.organisations.delete_unclaimed()
-    renew_requests(tx, CLAIM, claim.id)

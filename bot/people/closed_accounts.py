@@ -6,7 +6,7 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import SESSION
 from bot.domain.people.people import Closure, IdentityKey, Platform
 from bot.facts.closed_accounts import has_way_in, is_in_question
-from bot.facts.prompts import list_secretary_ids, renew_requests, replan_prompts, tell
+from bot.facts.prompts import list_secretary_ids, replan_prompts, tell
 from bot.people.prompts import ACCOUNT_CLOSED
 from bot.ports import Transaction
 
@@ -47,9 +47,7 @@ def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
         tx.feeds.delete(member_id)
     accounts = tx.accounts.of_member(member_id)
     asked_about = [account for account in accounts if account.is_in_chat and account.closure is Closure.ASKED]
-    if len(asked_about) > 1:
-        renew_requests(tx, ACCOUNT_CLOSED, member_id)
-    elif is_in_question(tx, tx.people.member(member_id)):
+    if len(asked_about) <= 1 and is_in_question(tx, tx.people.member(member_id)):
         secretaries = set(list_secretary_ids(tx)) - {member_id}
         tell(tx, join_key("closed", member_id, tx.now), ACCOUNT_CLOSED, member_id, secretaries)
     replan_prompts(tx)  # so that their alternate is asked at once

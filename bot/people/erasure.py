@@ -77,9 +77,6 @@ def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
 
 def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], speeches: Speeches) -> None:
     entries = tx.erasures.replace_name(member_id, mentions, _name_former_member(tx, speeches))
-    for mention in mentions:
-        if mention.table == "note_versions":  # their message shows the hash
-            tx.slots.touch(Key.MINUTES.of(int(mention.key[0])), urgency=2)
     if entries:
         tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, entries))})
 

@@ -10,13 +10,12 @@ from bot.domain.people.people import IdentityKey, Member, Platform, are_namesake
 from bot.domain.refusal import Refusal
 from bot.facts.closed_accounts import has_way_in
 from bot.facts.merging import find_merging_obstacle, find_personal_vote
-from bot.facts.people import find_claim
-from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.people.claims import end_waiting
 from bot.people.closed_accounts import end_question
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import give_up_own
-from bot.people.prompts import CLAIM, SAME_PERSON
+from bot.people.prompts import SAME_PERSON
 from bot.ports import Transaction
 
 
@@ -26,9 +25,6 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
         raise obstacle
     if find_personal_vote(tx, gone):
         gone, kept = kept, gone
-    claims = [claim for member in (gone, kept) if (claim := find_claim(tx, member))]
-    for member in (gone, kept):
-        renew_requests(tx, SAME_PERSON, member.id)
     if tx.community.is_of_people:
         give_up_own(tx, gone, kept)
     tx.merge_members(gone.id, kept.id)
@@ -36,8 +32,6 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
     start_mandates(tx, kept.id)
     if has_way_in(tx, kept.id):
         end_question(tx, kept.id)
-    for claim in claims:  # one of two is gone
-        renew_requests(tx, CLAIM, claim.id)
     return end_waiting(tx, kept.id)
 
 

@@ -114,7 +114,6 @@ def load_plan(tx: Transaction, plan: Plan, by: int | None) -> None:
     for group in (group for group in tx.groups.all() if group.id in joined):
         represent_leads(tx, group)
         plan_next_step(tx, group)
-        tx.slots.touch(Key.GROUP.of(group.id))
     if any(entry.places or entry.rank for entry in members):
         replan_prompts(tx)
 

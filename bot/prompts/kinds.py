@@ -16,14 +16,14 @@ from bot.elections import prompts as elections
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
 from bot.facts.prompt_kinds import PromptKind, Reminder
-from bot.facts.prompts import RECENT, REWRITTEN, build_rewriting
+from bot.facts.prompts import REWRITTEN
 from bot.facts.to_do import find_open_duties
 from bot.groups import calls, chat_updates, replies, unposted
 from bot.groups import prompts as groups
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
-from bot.phrases import Speech, Speeches
+from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts import weekly_news
 from bot.prompts.cards.reminders import gather_cards
@@ -60,8 +60,6 @@ URGENT = frozenset(kind.name for kind in KINDS.values() if kind.is_urgent)
 ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.is_on_desk)
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question)
 _FOR_NEWS = frozenset({groups.NEWS_ASKED.name, unposted.UNPOSTED.name})
-_OF_FEW = QUESTIONS - {name for name, kind in REMINDERS.items() if kind.whom in ("everybody", "members")}
-"""Questions to so few people that each planning can check whether they are still open."""
 
 LOOKED_AT = 50
 """How many of a member's latest messages are searched for open questions."""
@@ -136,15 +134,6 @@ def identify_part(prompt: Prompt) -> Hashable:
         return prompt.key
     kind = reminder.repeats or reminder
     return kind.name, prompt.subject_id, prompt.unit, prompt.deadline
-
-
-def list_rewritings(tx: Transaction, speeches: Speeches, url: str) -> Iterator[Prompt]:
-    """Edits for the messages whose question has been settled, in whatever way."""
-    for message in tx.messages.list_since(tx.now - RECENT, _OF_FEW):
-        reader = tx.people.member(message.reader_id)
-        for prompt in message.prompts:
-            if render_prompt(tx, prompt, reader, speeches(reader.language), url) is None:
-                yield build_rewriting(message, join_key("over", prompt.kind, prompt.subject_id), tx.now)
 
 
 def list_duties(

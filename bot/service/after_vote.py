@@ -6,12 +6,9 @@ from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.recounts import strike_withdrawn
 from bot.elections.results import apply_result, handle_no_result, keep_winners
-from bot.facts.minutes import find_minutes_of
-from bot.facts.prompts import renew_outcome, renew_requests
 from bot.facts.routine import wake_routine
 from bot.groups.lifecycle import close_if_over
 from bot.meetings.minutes import ask_next_step
-from bot.meetings.prompts import MINUTES_CORRECTED
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 
@@ -19,14 +16,10 @@ from bot.ports.votes import Seals
 def _follow_end(tx: Transaction, vote: Vote) -> None:
     close_if_over(tx, vote.group_id)
     wake_routine(tx)
-    if minutes := find_minutes_of(tx, vote):
-        renew_requests(tx, MINUTES_CORRECTED, minutes.meeting_id)
-    renew_outcome(tx, vote)
 
 
 def _follow_final(tx: Transaction, vote: Vote, _: Seals) -> None:
     ask_next_step(tx, vote)
-    renew_outcome(tx, vote)
 
 
 AFTER_VOTE = AfterVote(

@@ -26,14 +26,13 @@ from bot.ports.messenger import BY_MAIL
 from bot.ports.timers import Occurrences, Timer, TimerKind
 from bot.ports.votes import Seals
 from bot.prompts import planning
-from bot.prompts.kinds import list_rewritings
 from bot.sending import Couriers, PatientStore, Sender, log_failure
 from bot.sending.rosters import RosterKeeper
 from bot.service.account_checks import AccountChecker
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.delivery import Deliverer
 from bot.service.message_builder import MessageBuilder
-from bot.service.numbering import number_record
+from bot.service.redrawing import Redrawer
 from bot.tools.webhook_calls import WebhookCaller
 from bot.votes.closing import VOTE_TIMERS
 
@@ -76,6 +75,7 @@ class Duties:
     """the platforms whose people cannot reach the pages at `url`"""
     patient: PatientStore = field(init=False)
     deliverer: Deliverer = field(init=False)
+    redrawer: Redrawer = field(init=False)
     couriers: Couriers = field(init=False)
     rosters: RosterKeeper = field(init=False)
     accounts: AccountChecker = field(init=False)
@@ -85,6 +85,7 @@ class Duties:
         self.patient = PatientStore(self.store)
         builder = MessageBuilder(self.speeches, self.url, self.sender.messengers, self.without_pages)
         self.deliverer = Deliverer(self.store, self.patient, self.sender, builder)
+        self.redrawer = Redrawer(self.store, builder, self.sender.monotonic)
         self.couriers = Couriers(self.deliverer, self.sender.messengers)
         self.rosters = RosterKeeper(self.patient, self.sender.messengers, self.sender.monotonic)
         self.accounts = AccountChecker(self.patient, self.sender.messengers, self.sender.monotonic)
@@ -92,6 +93,7 @@ class Duties:
     async def tick(self) -> None:
         """Does everything once, including messages. In `plenary serve` the couriers deliver them."""
         await self.round()
+        await self.redrawer.finish()
         await self.couriers.round()
         has_checked = await self.accounts.finish()
         if await self.rosters.finish() or has_checked:  # messages may have waited for them
@@ -113,6 +115,7 @@ class Duties:
             self.destroy_keys,
             self.sequence,
             self.deliverer.route,
+            self.redrawer.round,
             *calling,
         ):
             try:
@@ -169,6 +172,8 @@ class Duties:
                 log.warning("timer refused", extra={"timer": timer.key, "reason": reason})
                 tx.log.append("timer-refused", Key.TIMER.of(timer.key), {"reason": reason})
             tx.timers.mark_fired(timer.key)
+            if timer.subject_id:
+                tx.drawings.note_timer(timer.subject_id)
 
     def _notice_clock(self, tx: Transaction) -> None:
         """Plans again if the clock was ahead when the plans were made."""
@@ -190,8 +195,6 @@ class Duties:
         await self.patient.run(lambda tx: planning.finish_planning(tx, plan))
         if BY_MAIL in self.sender.messengers and (invitations := await self.patient.read(list_invitations)):
             await self.patient.run(lambda tx: tx.deliveries.plan(invitations))
-        if edits := await self.patient.read(lambda tx: [*list_rewritings(tx, self.speeches, self.url)]):
-            await self.patient.run(lambda tx: tx.deliveries.plan(edits))
 
     async def destroy_keys(self) -> None:
         """Destroys the keys of sealed votes whose result is committed."""
@@ -201,8 +204,8 @@ class Duties:
                 self.seals.destroy(vote_id)
 
     async def sequence(self) -> None:
-        """Numbers new entries of the record and marks the messages that have to be edited."""
-        if await self.store.run(number_record):
+        """Numbers new entries of the record."""
+        if await self.store.run(lambda tx: tx.log.sequence()):
             self.changed()
 
 

@@ -74,6 +74,7 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
         if reply is None:
             ctx.authorise_command()
             reply = _call_handler(ctx)
+    ctx.tx.drawings.note_actor(ctx.member.id)
     if runs_once and not ctx.secret:
         ctx.tx.requests.store_answer(key, encode_reply(reply))
     if is_private_message(ctx.request):

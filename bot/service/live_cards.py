@@ -31,6 +31,15 @@ def render_notice(tx: Transaction, key: str, languages: Sequence[str], speeches:
     return join_languages(cards[0], cards[1]) if len(cards) == 2 else cards[0]
 
 
+def render_posted(tx: Transaction, key: str, languages: Sequence[str], speeches: Speeches, url: str) -> Card:
+    """The same for a message that people already see, so that it must say something."""
+    try:
+        return render_notice(tx, key, languages, speeches, url)
+    except Refusal:
+        speech = speeches(next(iter(languages or tx.community.languages)))
+        return speech.card(speech.words("There is nothing to show here any more."))
+
+
 def find_parent_notice(tx: Transaction, key: str) -> str:
     """The key of the message that this one answers, if any."""
     kind, number = split_key(key)

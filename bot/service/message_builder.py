@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from bot.domain.community import choose_name
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member, Platform, Unreachable
 from bot.domain.prompts.prompts import Prompt
@@ -21,10 +20,10 @@ from bot.meetings.announcements import is_too_late
 from bot.meetings.calendar_invitations import CALENDAR_INVITATION
 from bot.people import code_mails
 from bot.people.closed_accounts import note_account
-from bot.phrases import Speech, Speeches
+from bot.phrases import Speeches
 from bot.ports import Address, Gone, Spoilt, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import Delivery, Message, Slot
+from bot.ports.outgoing import Delivery, Shown, Slot
 from bot.prompts import kinds
 from bot.prompts.cards import reminders as reminder_cards
 from bot.prompts.full_weeks import find_time_after_full_week
@@ -34,6 +33,7 @@ from bot.sending import Parcel
 from bot.service import live_cards
 from bot.service.fresh_invitations import write_invitation
 from bot.service.page_links import remove_from_card
+from bot.service.sent_cards import describe_part, digest_card, render_message
 from bot.views import Card
 
 BETWEEN_EDITS = timedelta(seconds=1)
@@ -73,7 +73,7 @@ class MessageBuilder:
                 member = _find_reader(tx, prompt)
                 if member and self._is_invited(tx, prompt, member):
                     return BY_MAIL
-                address = find_private_address(tx, member, mails=self._mails) if member else None
+                address = find_private_address(tx, member, mails=self.mails) if member else None
             connection = address.connection if address else None
         return connection if connection and connection in self.connections else next(iter(self.connections))
 
@@ -81,7 +81,8 @@ class MessageBuilder:
         """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
         if not slot.reference and (is_too_late(tx, slot.key) or has_missed_start(tx, slot.key)):
             raise TooLate
-        card = live_cards.render_notice(tx, slot.key, slot.languages, self.speeches, self.url)
+        render = live_cards.render_posted if slot.reference else live_cards.render_notice
+        card = render(tx, slot.key, slot.languages, self.speeches, self.url)
         address = slot.address
         if answered := live_cards.find_parent_notice(tx, slot.key):
             under = tx.slots.get_reference(answered, slot.conversation_id)
@@ -91,9 +92,14 @@ class MessageBuilder:
                 address = replace(address, under=under)
             elif split_key(slot.key)[0] != Key.RESULT:
                 raise Refusal("The message that this answers cannot be shown.")
+        shown = Shown(digest_card(card))
+
+        def mark_sent(tx: Transaction, reference: str) -> None:
+            tx.slots.mark_sent(slot, reference, tx.now + BETWEEN_EDITS)
+            tx.drawings.note_slot(slot, shown)
+
         return Parcel(
-            address, self._fit_card(card, address), join_key("slot", slot.id), slot.attempts,
-            sent=lambda tx, ref: tx.slots.mark_sent(slot, ref, tx.now + BETWEEN_EDITS),
+            address, self._fit_card(card, address), join_key("slot", slot.id), slot.attempts, mark_sent,
             again=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
             park=lambda tx, refused: tx.slots.park(slot, str(refused), alone=isinstance(refused, Spoilt)),
             missing=lambda tx: tx.slots.repost_once(slot),
@@ -121,7 +127,7 @@ class MessageBuilder:
         if self._is_invited(tx, sent[0].prompt, member):
             return self._build_invitation(tx, sent, member, connection, writes)
         tried = connection if any(delivery.attempts > 1 for delivery in sent) else None
-        address = find_private_address(tx, member, mails=self._mails, first=tried)
+        address = find_private_address(tx, member, mails=self.mails, first=tried)
         if address is None:
             return PreparedMessage(writes=(*writes, _park(sent, "no account to reach")))
         if address.connection != connection and address.connection in self.connections:
@@ -140,7 +146,8 @@ class MessageBuilder:
         cards = [(delivery.prompt, card) for delivery, card in parts]
         if address.connection != BY_MAIL:
             card = self._fit_card(kinds.join_cards(cards, speech), address)
-            return _build_parcel(sent, address, card, member.id)
+            shown = {prompt: describe_part(prompt, part) for prompt, part in cards}
+            return _note_shown(_build_parcel(sent, address, card, member.id), shown)
         cards = [
             (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech, self.url))
             for prompt, card in cards
@@ -150,7 +157,7 @@ class MessageBuilder:
 
     def _is_invited(self, tx: Transaction, prompt: Prompt, member: Member) -> bool:
         kind = kinds.KINDS[prompt.kind]
-        return bool(kind.for_invited) and find_way(tx, kind, member, mails=self._mails) is Way.INVITATION
+        return bool(kind.for_invited) and find_way(tx, kind, member, mails=self.mails) is Way.INVITATION
 
     def _build_invitation(
         self,
@@ -176,7 +183,7 @@ class MessageBuilder:
         (delivery,) = claimed
         speech = self.speeches(member.language).fit(tx.community)
         card = kinds.render_prompt(tx, delivery.prompt, member, speech, self.url)
-        address = find_calendar_address(tx, member) if self._mails else None
+        address = find_calendar_address(tx, member) if self.mails else None
         if card is None or address is None:
             return PreparedMessage(writes=(_skip(claimed, "nothing left to send"),))
         if at := find_time_after_notice(tx, delivery.prompt, member, speech, self.url):
@@ -205,11 +212,11 @@ class MessageBuilder:
         writes: list[Write] = []
         speech = self.speeches(member.language).fit(tx.community)
         for delivery in sorted(claimed, key=lambda one: not kinds.KINDS[one.prompt.kind].comes_first):
-            way = find_way(tx, kinds.KINDS[delivery.prompt.kind], member, mails=self._mails)
+            way = find_way(tx, kinds.KINDS[delivery.prompt.kind], member, mails=self.mails)
             is_sent = way is not None and way.is_planned
             card = None
             if is_sent:
-                card = kinds.render_prompt(tx, delivery.prompt, member, speech, self.url, mails=self._mails)
+                card = kinds.render_prompt(tx, delivery.prompt, member, speech, self.url, mails=self.mails)
             if card is None:
                 writes.append(_settle(delivery, tx.now))
             elif at := _find_later_time(tx, delivery, member):
@@ -233,10 +240,11 @@ class MessageBuilder:
         if address is None or address.connection != message.connection:
             return PreparedMessage(writes=(_skip(claimed, "its reader is not there any more"),))
         speech = self.speeches(member.language).fit(tx.community)
-        card = _rewrite_message(tx, message, member, speech, self.url, mails=self._mails)
+        card, shown = render_message(tx, message, member, speech, self.url, mails=self.mails)
         parcel = _build_parcel(claimed, address, self._fit_card(card, address), member.id)
         missing = _skip(claimed, "the message was deleted")
-        return PreparedMessage(replace(parcel, reference=message.reference, missing=missing))
+        edit = replace(parcel, reference=message.reference, missing=missing)
+        return PreparedMessage(_note_shown(edit, shown))
 
     def build_code_mail(self, tx: Transaction, message: Sequence[Delivery]) -> PreparedMessage:
         """A mail with a new code. It goes to the address that it proves, not to an account."""
@@ -256,10 +264,10 @@ class MessageBuilder:
         return PreparedMessage(self._build_mail(tx, message, build_mail_address(to, member), card, member))
 
     def _is_mailed(self, tx: Transaction, prompt: Prompt, member: Member) -> bool:
-        return find_way(tx, kinds.KINDS[prompt.kind], member, mails=self._mails) is Way.DIRECT
+        return find_way(tx, kinds.KINDS[prompt.kind], member, mails=self.mails) is Way.DIRECT
 
     @property
-    def _mails(self) -> bool:
+    def mails(self) -> bool:
         return BY_MAIL in self.connections
 
 
@@ -374,22 +382,12 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     return Parcel(address, card, mark, attempts, mark_sent, again, park, awaited=awaited)
 
 
-def _rewrite_message(
-    tx: Transaction, message: Message, reader: Member, speech: Speech, url: str, *, mails: bool
-) -> Card:
-    """A private message with its current text. If nothing is left to say, it shows only the topic."""
-    current: list[tuple[Prompt, Card]] = []
-    answered: list[Card] = []
-    for prompt in message.prompts:
-        if card := kinds.render_prompt(tx, prompt, reader, speech, url, mails=mails):
-            current.append((prompt, card))
-        elif card := kinds.render_afterwards(tx, prompt, reader, speech, url):
-            answered.append(card)
-    if current or answered:
-        return kinds.join_cards(current, speech, answered)
-    if not reader.is_in_community and not any(kinds.may_read(tx, one, reader) for one in message.prompts):
-        community = choose_name(tx.community.names, speech.language)
-        title = speech.words("You are no longer in {community}", community=community)
-        return speech.card(title, speech.text("This message was only for members."))
-    topics = dict.fromkeys(kinds.name_topic(tx, prompt, reader, speech) for prompt in message.prompts)
-    return speech.card("; ".join(topics), speech.text("Nothing is needed from you any more."))
+def _note_shown(parcel: Parcel, shown: Mapping[Prompt, Shown]) -> Parcel:
+    """The parcel. Once it is sent, it also stores what each of its prompts shows."""
+
+    def mark_sent(tx: Transaction, reference: str) -> None:
+        parcel.sent(tx, reference)
+        for prompt, part in shown.items():
+            tx.drawings.note_prompt(prompt, part)
+
+    return replace(parcel, sent=mark_sent)

@@ -9,7 +9,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.facts.groups import list_member_ids
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import NEWS_FOR, renew_requests, tell
+from bot.facts.prompts import NEWS_FOR, tell
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
@@ -49,8 +49,7 @@ def ask_for_date(tx: Transaction, poll: QuickPoll) -> None:
 
 
 def tell_date(tx: Transaction, poll: QuickPoll) -> None:
-    """Shows the result in the requests. If the time has run out, the person who asked gets it too."""
-    renew_requests(tx, DATE_ASKED, poll.id)
+    """Sends the result to the person who asked, if the time has run out."""
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
         key = Key.POLL.of(poll.id, "found")
         deadline = min([tx.now + NEWS_FOR, *(at for at in poll.instants.values() if at > tx.now)])

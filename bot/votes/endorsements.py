@@ -11,15 +11,14 @@ from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.domain.community import Names, choose_name
-from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import find_end_of_day
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import join_key
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Phrase, Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.votes.endorsements import Subject, SubjectKind, is_under_way
+from bot.domain.votes.endorsements import Subject, is_under_way
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import list_agenda_items
@@ -80,30 +79,11 @@ def _offer_vote(refusal: Refusal, vote: Vote) -> Refusal:
     return refusal.offer("See the vote", "vote", str(vote.id))
 
 
-def refresh_endorsement(tx: Transaction, vote: Vote) -> None:
-    if not vote.rule.subject:
-        return
-    subject = Subject.parse(vote.rule.subject)
-    for other in tx.votes.about_subject(subject.unversioned):
-        for key in ("vote", "result"):
-            tx.slots.touch(join_key(key, other.id))
-    if subject.kind is SubjectKind.MANDATE:
-        refresh_mandate(tx, expect(tx.groups.find_by_slug(subject.key)))
+def plan_end(tx: Transaction, vote: Vote) -> None:
+    """Sets a timer for the end of an endorsement that has a last day."""
     last = vote.rule.last_day
     if last and (ends := find_end_of_day(last, tx.community.zone)) > tx.now:
         tx.timers.set(join_key("endorsement", vote.id, "end"), TimerKind.ENDORSEMENT_END, vote.id, ends)
-
-
-def end_endorsement(tx: Transaction, vote_id: int) -> None:
-    vote = tx.votes.get(vote_id)
-    if vote:
-        refresh_endorsement(tx, vote)
-
-
-def refresh_mandate(tx: Transaction, group: Group) -> None:
-    """In channels, the updates that earlier versions have posted say whether the mandate is endorsed."""
-    for update in tx.updates.list_latest(group.id, ALL):
-        tx.slots.touch(Key.UPDATE.of(update.id))
 
 
 MOST_OFFERED = 8

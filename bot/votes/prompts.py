@@ -1,9 +1,9 @@
-"""The reminders and private messages about votes: who gets them, and when they are updated."""
+"""The reminders and private messages about votes, and who gets them."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
@@ -18,10 +18,9 @@ from bot.facts.hall import is_show_of_hands
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.minutes import find_minutes_of
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.facts.prompts import NEWS_FOR, build_rewriting, tell
+from bot.facts.prompts import NEWS_FOR, tell
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.ports.timers import TimerKind
 from bot.views import Text
 from bot.votes.cards import consensus, mails, notices, reminders
 from bot.votes.cards import officers as officer_cards
@@ -56,12 +55,6 @@ def _list_voters(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
                 yield Recipient(member, unit.id, max(since, extended))
 
 
-def _check_sent_request(tx: Transaction, prompt: Prompt) -> None:
-    """Updates a request if the ballot arrived, or the vote closed, while the request was being sent."""
-    if prompt.deadline <= tx.now or tx.ballots.of_unit(prompt.subject_id, prompt.unit):
-        update_soon(tx, prompt.subject_id)
-
-
 def _list_in_session(tx: Transaction, vote_id: int) -> Collection[int]:
     """The people who take part in a session of the vote's meeting now."""
     vote = tx.votes.get(vote_id)
@@ -80,7 +73,6 @@ OPENING = PromptKind(
     awake=_list_in_session,
     by_mail=mails.adapt_request,
     why=mails.explain_request,
-    after_sending=_check_sent_request,
     is_urgent=True,
 )
 
@@ -108,7 +100,6 @@ VOTE = Reminder(
     awake=_list_in_session,
     by_mail=mails.adapt_request,
     can_nudge=_can_always_nudge,
-    after_sending=_check_sent_request,
     is_urgent=True,
     is_to_do=False,  # the list finds open votes without their messages
 )
@@ -231,60 +222,6 @@ SUSPENDED = PromptKind(
     "suspended", officer_cards.render_suspended, afterwards=notices.render_vote_over, is_to_do=True
 )
 RESUMED = PromptKind("resumed", notices.render_resumed, afterwards=notices.render_vote_over)
-
-_SHOWING_STATE = (
-    OPENING, VOTE, EXTENDED, RESERVE, RECORDED, RESUMED, CALLED, OBJECTED, RETRACTED, RESULT, OWN_RESULT,
-    CHALLENGED, RULED,
-)  # fmt: skip
-"""Messages that are on no to-do list, so that only a change of their vote edits them."""
-
-
-SOON = timedelta(seconds=2)
-"""Delay of the update, so that several ballots need only one."""
-OVERLAP = timedelta(minutes=1)
-
-
-def update_soon(tx: Transaction, vote_id: int) -> None:
-    """Sets a timer that updates the requests of a vote.
-
-    It is called for every ballot. Only the first of several writes, so that on PostgreSQL the others do not
-    wait for its row. A timer that is about to fire may miss this ballot, and is set again.
-    """
-    key = Key.VOTE.of(vote_id, "requests")
-    due_at = tx.timers.get_due_time(key)
-    if due_at is None or due_at < tx.now + SOON / 4:
-        tx.timers.hasten(key, TimerKind.VOTE_REQUESTS, vote_id, tx.now + SOON)
-
-
-def update_requests(tx: Transaction, vote_id: int, since: datetime) -> None:
-    """Edits the messages to those whose organisation has voted since then; after the close, all of them."""
-    vote = tx.votes.get(vote_id)
-    if vote is None:
-        return
-    if vote.state is not VoteState.OPEN:
-        update_messages(tx, vote_id)
-        return
-    cast = tx.ballots.list_changed(vote_id, since - OVERLAP)
-    outdated = [
-        (message, message.prompts[0].unit) for message in tx.messages.list_about(VOTE.names, vote_id, cast)
-    ]
-    if facts.list_extensions(tx, vote):
-        for unit in cast:
-            voters = [member_id for member_id, _ in tx.voters.of_unit(vote, unit)]
-            outdated += [(message, unit) for message in tx.messages.list_to(voters, EXTENDED.names, vote_id)]
-    tx.deliveries.plan(
-        [build_rewriting(message, Key.VOTE.of(vote_id, cast[unit]), tx.now) for message, unit in outdated]
-    )
-
-
-def update_messages(tx: Transaction, vote_id: int, *change: str | int) -> None:
-    """Edits every private message that shows the state of a vote, once for each step of its history.
-
-    `change` names an occasion that is not in that history.
-    """
-    occasion = Key.VOTE.of(vote_id, len(tx.vote_history.steps(vote_id)), *change)
-    messages = tx.messages.list_about([kind.name for kind in _SHOWING_STATE], vote_id)
-    tx.deliveries.plan([build_rewriting(message, occasion, tx.now) for message in messages])
 
 
 def send_result(tx: Transaction, vote: Vote) -> None:

@@ -13,12 +13,9 @@ from bot.domain.policy import Action, Target
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
-from bot.facts.prompts import build_rewriting, tell
+from bot.facts.prompts import tell
 from bot.ports import Transaction
 from bot.votes.prompts import UNCLEAR
-
-REPLIED = "replied"
-"""The name of the private messages that quote replies."""
 
 _SUBJECTS: Mapping[str, Key] = {
     Key.VOTE: Key.VOTE,
@@ -119,14 +116,14 @@ def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:
     if text == remark.markdown and (remark.hidden or remark.withdrawn_at is None):
         return remark
     tx.remarks.reword(remark.id, text)
-    return _refresh_remark(tx, remark, "remark-edited")
+    return _log_change(tx, remark, "remark-edited")
 
 
 def withdraw_remark(tx: Transaction, remark: Remark, *, is_deleted: bool = False) -> Remark:
     """`is_deleted` says that its chat message was deleted. Other withdrawals outlast an *Undo* of that."""
     if remark.withdrawn_at is None:
         tx.remarks.withdraw(remark.id, is_deleted=is_deleted)
-        return _refresh_remark(tx, remark, "remark-withdrawn")
+        return _log_change(tx, remark, "remark-withdrawn")
     if remark.is_deleted and not is_deleted:
         tx.remarks.keep_withdrawn(remark.id)
     return remark
@@ -134,31 +131,18 @@ def withdraw_remark(tx: Transaction, remark: Remark, *, is_deleted: bool = False
 
 def restore_remark(tx: Transaction, remark: Remark) -> None:
     tx.remarks.restore(remark.id)
-    _refresh_remark(tx, remark, "remark-restored")
+    _log_change(tx, remark, "remark-restored")
 
 
 def hide_remark(tx: Transaction, remark: Remark, reason: str) -> Remark:
     """Hides a remark everywhere except in the chat message that the author wrote."""
     tx.remarks.hide(remark.id, reason)
-    return _refresh_remark(tx, remark, "remark-hidden")
+    return _log_change(tx, remark, "remark-hidden")
 
 
-def _refresh_remark(tx: Transaction, remark: Remark, what: str) -> Remark:
-    """Edits every message that shows a remark."""
-    tx.slots.touch(Key.REMARK.of(remark.id))
+def _log_change(tx: Transaction, remark: Remark, what: str) -> Remark:
     _log_remark(tx, remark, what)
-    occasion = join_key(what, remark.id)
-    if remark.update_id:
-        renew_quotes(tx, REPLIED, remark.update_id, occasion)
-    elif remark.kind is RemarkKind.UNCLEAR:
-        renew_quotes(tx, UNCLEAR.name, expect(remark.vote_id), occasion)
     return expect(tx.remarks.get(remark.id))
-
-
-def renew_quotes(tx: Transaction, kind: str, subject_id: int, occasion: str) -> None:
-    """Edits the private messages of a kind that quote a member's words, however old they are."""
-    messages = tx.messages.list_about([kind], subject_id)
-    tx.deliveries.plan([build_rewriting(message, join_key(occasion, tx.now), tx.now) for message in messages])
 
 
 def publish_remark(tx: Transaction, remark: Remark, what: str) -> None:
@@ -171,7 +155,5 @@ def publish_remark(tx: Transaction, remark: Remark, what: str) -> None:
 
 
 def _log_remark(tx: Transaction, remark: Remark, what: str) -> None:
-    """Logs the change without the text, which must be erasable. This also updates a vote's messages."""
+    """Logs the change without the text, which must be erasable."""
     tx.log.append(what, remark.subject, {"remark": remark.id}, remark.member_id)
-    if remark.update_id:
-        tx.slots.touch(remark.subject)

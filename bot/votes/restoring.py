@@ -69,5 +69,4 @@ def _suspend(tx: Transaction, vote: Vote, epoch: Epoch) -> None:
     tx.votes.set_state(vote.id, VoteState.SUSPENDED)
     tx.vote_history.add_step(vote.id, StepKind.SUSPENDED)
     tx.log.append("vote-suspended", Key.VOTE.of(vote.id), {"epoch": epoch.number})
-    tx.slots.touch(Key.VOTE.of(vote.id), urgency=0)
     ask_officers(tx, vote, SUSPENDED, list_openers(tx, vote), epoch.number)

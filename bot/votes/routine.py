@@ -37,8 +37,6 @@ def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
     except Refusal:
         if not tx.votes.unschedule(vote.id):
             return
-        if vote.meeting_id is not None:
-            tx.slots.touch(Key.AGENDA.of(vote.meeting_id))
         tx.log.append("vote-unscheduled", Key.VOTE.of(vote.id), {})
         _leave_to_openers(tx, vote)
 

@@ -51,7 +51,7 @@ class InlineStore:
 
     async def run(self, work: Callable[[Transaction], T], *, batched: bool = False) -> T:  # noqa: ARG002
         with self._connection.begin():
-            return work(self._transactions.on(self._connection, reading=datetime.now(UTC)))
+            return self._transactions.on(self._connection, reading=datetime.now(UTC)).perform(work)
 
     async def read(self, work: Callable[[Transaction], T]) -> T:
         with self._connection.begin() as transaction:

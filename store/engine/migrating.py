@@ -17,11 +17,12 @@ from sqlalchemy import (
 )
 from sqlalchemy.util import OrderedSet
 
+from store.drawings import forget_digests
 from store.schema import metadata
 
 BASELINE = "0020"
 """The schema of Plenary 0.1.0; the first migration creates all of it."""
-HEAD = "0058"
+HEAD = "0059"
 """The newest migration; a test compares it with the folder."""
 REVISIONS = Table(
     "alembic_version",
@@ -87,6 +88,7 @@ def upgrade(connection: Connection) -> bool:
         _create(connection)
     else:
         _run(connection, revision)
+        connection.execute(forget_digests())  # so that a new wording is no reason for an edit
     return True
 
 

@@ -143,6 +143,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "questions": _erased_with_member(Kept.MESSAGES, words="question"),
     "enquiries": Holding(Kept.MESSAGES, own="text reply"),
     "slots": Holding(codes="key reference parked"),
+    "drawings": Holding(words="words", codes="digest sources"),
+    "writes": Holding(codes="sources subjects"),
     "timers": Holding(codes="key kind"),
     "routine_notices": Holding(codes="routine"),
     "routine_holds": Holding(codes="routine"),

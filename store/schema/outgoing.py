@@ -5,7 +5,18 @@ from __future__ import annotations
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, case, text
 
 from bot.domain.meetings.routine import Routine
-from store.schema.types import Choice, Flag, Id, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import (
+    Choice,
+    Flag,
+    Id,
+    Instant,
+    instant,
+    instant_if_any,
+    number,
+    partial_index,
+    table,
+    words,
+)
 
 timers = table(
     "timers",
@@ -93,6 +104,28 @@ partial_index(
     deliveries.c.next_at,
     where=NEW,
 )
+
+drawings = table(
+    "drawings",
+    number(),
+    Column("slot_id", Id, ForeignKey("slots.id", ondelete="CASCADE"), unique=True),
+    Column("delivery_id", Id, ForeignKey("deliveries.id", ondelete="CASCADE"), unique=True),
+    Column("subject_id", Id, nullable=False, index=True),
+    words("digest"),
+    words("words"),
+    words("sources"),
+    Column("recent_until", Instant, nullable=False, index=True),
+    instant_if_any("due_at"),
+    instant_if_any("wake_at"),
+)
+"""What each slot and each sent prompt shows; see `store.drawings`."""
+
+DUE = text("due_at IS NOT NULL")
+partial_index("ix_drawings_due", drawings.c.due_at, where=DUE)
+partial_index("ix_drawings_wake", drawings.c.wake_at, where=text("wake_at IS NOT NULL"))
+
+writes = table("writes", number(), words("sources"), words("subjects"))
+"""What each transaction has changed, until the drawings that depend on it are marked."""
 
 senders = table(
     "senders",

@@ -7,9 +7,10 @@ Write every other statement into the method that uses it.
 
 from __future__ import annotations
 
+import re
 from collections import namedtuple
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any, cast
 
 from sqlalchemy import BindParameter, Dialect
@@ -17,10 +18,18 @@ from sqlalchemy.sql import ClauseElement
 from sqlalchemy.sql.compiler import SQLCompiler
 from sqlalchemy.sql.selectable import ReturnsRows
 
+from store.schema import metadata
+
 Build = Callable[[], ClauseElement]
 """A function that always builds the same statement, with named `bindparam`s."""
 Coder = Callable[[Any], Any]
 """Converts one value for the database, or from it."""
+
+
+@lru_cache(4096)
+def list_tables(statement: str) -> tuple[str, ...]:
+    """The tables that a statement names. A change names the table that it writes first."""
+    return tuple(dict.fromkeys(word for word in re.findall(r"\w+", statement) if word in metadata.tables))
 
 
 class Prepared:
@@ -34,6 +43,7 @@ class Prepared:
         if not isinstance(compiled, SQLCompiler):
             raise TypeError(f"not a statement: {compiled}")
         self.text = str(compiled)
+        self.tables = list_tables(self.text)
         names = list((compiled.positiontup if compiled.positional else compiled.params) or ())
         constants = {name: value for name, value in compiled.params.items() if value is not None}
         self.names = tuple(name for name in names if name not in constants)

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import datetime, timedelta
 from typing import Any, Protocol, TypeVar
 
@@ -12,7 +13,7 @@ from sqlalchemy.ext.compiler import compiles
 
 from bot.ports import WouldWrite
 from store.schema.types import Instant
-from store.statements.prepared import Build, Statements
+from store.statements.prepared import Build, Statements, list_tables
 from store.statements.queries import (
     build_insert,
     build_returning_insert,
@@ -28,6 +29,10 @@ T = TypeVar("T")
 
 Clock = Callable[[datetime], datetime]
 """Returns the current time for a clock's reading in UTC. Only the demo and tests change it."""
+
+
+CLOCK = "clock"
+"""The only source of a card that is no table."""
 
 
 class Strand(Protocol):
@@ -70,14 +75,21 @@ class Sql:
         self.may_write = True
         self.changes = 0
         """how many statements have tried to change something"""
-        self._read: dict[Hashable, Any] = {}
-        """what `remember` has read"""
+        self.sources: set[str] = set()
+        """the tables that it has read, and perhaps `CLOCK`"""
+        self.written: set[str] = set()
+        """the tables that it has changed"""
+        self.subjects: set[str] = set()
+        """the keys of the things and people that its changes are about"""
+        self._read: dict[Hashable, tuple[Any, set[str]]] = {}
+        """what `remember` has read, and from which sources"""
         self._whole: dict[Build, Mapping[Any, list[Any]]] = {}
         """rows that `read_all` has read, by value"""
 
     @property
     def now(self) -> datetime:
         """The time of this transaction, read at the first use and again after `reset_now`."""
+        self.sources.add(CLOCK)
         if self._now is None:
             self._now = self._clock(self.rows(_reading)[0].now)
         return self._now
@@ -91,6 +103,7 @@ class Sql:
         """Runs a prepared query, and remembers its rows."""
         if whole := self._whole.get(build):
             (value,) = values.values()
+            self.sources.update(self._statements[build].tables)
             return whole.get(value, [])
         return self.remember((build, *values.items()), lambda: self._query(build, values))
 
@@ -101,6 +114,7 @@ class Sql:
 
     def _query(self, build: Build, values: Mapping[str, Any]) -> list[Any]:
         prepared = self._statements[build]
+        self.sources.update(prepared.tables)
         return prepared.rows(self._cursor.execute(prepared.text, prepared.parameters(values)).fetchall())
 
     def read_all(self, build: Build, everything: Select[Any], column: str) -> None:
@@ -122,9 +136,29 @@ class Sql:
         if self.is_postgres and not self.snapshot:
             return read()
         if key not in self._read:
-            self._read[key] = read()
-        value: T = self._read[key]
+            self._read[key] = self.trace(read)
+        value: T
+        value, sources = self._read[key]
+        self.sources |= sources
         return value
+
+    def trace(self, read: Callable[[], T]) -> tuple[T, set[str]]:
+        """What `read` returns, and the sources that it has read."""
+        outer = self.sources
+        inner: set[str] = set()
+        self.sources = inner
+        try:
+            return read(), inner
+        finally:
+            outer |= inner
+            self.sources = outer
+
+    @contextmanager
+    def unnoticed(self) -> Iterator[None]:
+        """For frequent changes of a column that no card shows, in a table that many cards read."""
+        before = {*self.written}
+        yield
+        self.written = before
 
     def claim(self, *key: Hashable) -> None:
         """Keeps other jobs of the same batch from using `key`. Call this before locking its row.
@@ -150,6 +184,8 @@ class Sql:
         self._begin_change()
         prepared = self._statements[build]
         touched: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
+        if touched:
+            self.written.add(prepared.tables[0])
         return touched
 
     def run_each(self, build: Build, several: Sequence[Mapping[str, Any]]) -> None:
@@ -158,6 +194,8 @@ class Sql:
         prepared = self._statements[build]
         cursor = self._connection.connection.cursor()
         cursor.executemany(prepared.text, [prepared.parameters(values) for values in several])
+        if several:
+            self.written.add(prepared.tables[0])
 
     def execute(self, statement: Executable, parameters: Any = None) -> Result[Any]:  # noqa: ANN401 - Core's own
         """Runs a statement with SQLAlchemy."""
@@ -165,7 +203,13 @@ class Sql:
             self._begin_change()
             if self._strand:
                 self._strand.wrote = True
-        return self._connection.execute(statement, parameters)
+        result = self._connection.execute(statement, parameters)
+        tables = list_tables(str(result.context.compiled))
+        if statement.is_select:
+            self.sources.update(tables)
+        elif result.returns_rows or result.rowcount:
+            self.written.update(tables[:1])
+        return result
 
     def find(self, table: Table, row_id: int, read: Callable[[Any], T]) -> T | None:
         """Reads the row with this number, if there is one."""

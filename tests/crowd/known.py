@@ -24,11 +24,6 @@ EXCEPTIONS = {
 """What is meant to be so, with the reason."""
 
 _BY_ISSUE = {
-    67: (
-        "law 2: outdated: *",
-        "law 7: *: old message *",
-        "law 7: reply to a removed update: *",
-    ),
     68: (
         "law 3: offered by a sentence, *",
         "law 4: form cut: post-update",

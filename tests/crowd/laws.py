@@ -79,7 +79,7 @@ def a_refusal_changes_nothing(_: Judge, act: Act) -> Found:
 @law(2, AT_REST)
 def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
     for message in judge.sample(judge.list_editable()):
-        card = witnesses.draw_again(judge.world, message)
+        card = witnesses.is_recent(judge.world, message) and witnesses.draw_again(judge.world, message)
         if card and (shown := read_view(message.card)) != read_view(card):
             person, _ = judge.find_reader(message)
             sent = f"sent to {person.name if person else 'a channel'} on {message.at:%a %d %b %H:%M}"

@@ -14,12 +14,11 @@ from bot.commands.proposals import ONCE
 from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal
 from bot.domain.votes.stamps import drop_stamp
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
-from bot.service.live_cards import render_notice
-from bot.service.message_builder import _rewrite_message
+from bot.service.live_cards import render_posted
+from bot.service.sent_cards import render_message
 from bot.views import Card
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.screens import Person
@@ -28,6 +27,7 @@ from tests.rigs.office import WORDS
 
 LONG_ENOUGH = timedelta(days=3)
 """A vote that is open for so long has had a working hour of everybody."""
+RECENT = timedelta(days=60)
 
 
 def quote(text: str, word: str) -> str:
@@ -102,22 +102,25 @@ def name_kind(world: World, message: Message) -> str:
 
 
 def draw_again(world: World, message: Message) -> Card | None:
-    """None if Plenary has forgotten the message, or if its language has changed."""
+    """None if Plenary has forgotten the message."""
 
     def draw(tx: Transaction) -> Card | None:
         if message.mark.startswith("slot"):
             key, languages = _find_slot(world, message)
-            return render_notice(tx, key, re.findall("[a-z]+", languages), WORDS, URL) if key else None
+            return render_posted(tx, key, re.findall("[a-z]+", languages), WORDS, URL) if key else None
         if stored := _find_stored(tx, world, message):
-            speech = WORDS(message.card.language).fit(tx.community)
-            return _rewrite_message(tx, stored, tx.people.member(stored.reader_id), speech, URL, mails=True)
+            reader = tx.people.member(stored.reader_id)
+            speech = WORDS(reader.language).fit(tx.community)
+            return render_message(tx, stored, reader, speech, URL, mails=True)[0]
         return None
 
-    try:
-        card = world.read(draw)
-    except Refusal as refusal:
-        return WORDS(message.card.language).card(str(refusal))
-    return card if card and card.language == message.card.language else None
+    return world.read(draw)
+
+
+def is_recent(world: World, message: Message) -> bool:
+    """Whether Plenary still follows every change in a message. What is taken back leaves older ones too."""
+    deadline = min((prompt.deadline for prompt in list_prompts(world, message)), default=message.changed_at)
+    return max(message.changed_at, deadline) + RECENT > world.now
 
 
 def find_recipient(world: World, message: Message) -> Member | None:

@@ -7,7 +7,7 @@ import logging
 import sqlite3
 import sys
 from collections.abc import Callable, Coroutine, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from email.message import EmailMessage
 from pathlib import Path
@@ -51,6 +51,9 @@ _NEXT_WORK = """
         UNION ALL SELECT min(coalesce(next_at, due_at)) FROM deliveries WHERE state = 'new'
         UNION ALL SELECT min(next_at) FROM slots JOIN conversations ON conversations.id = conversation_id
             WHERE want > sent AND slots.parked = '' AND conversations.parked = ''
+        UNION ALL SELECT ?1 FROM writes
+        UNION ALL SELECT ?1 FROM drawings WHERE due_at NOT NULL
+        UNION ALL SELECT ?1 FROM drawings WHERE wake_at <= ?1
     )"""
 
 
@@ -86,6 +89,12 @@ class Message:
     mark: str
     card: Card
     text: str
+    edits: list[tuple[datetime, bool]] = field(default_factory=list)
+    """when it was edited, and whether that has changed it"""
+
+    @property
+    def changed_at(self) -> datetime:
+        return self.edits[-1][0] if self.edits else self.at
 
     @property
     def is_mail(self) -> bool:
@@ -109,6 +118,7 @@ class Tap:
     async def edit(self, address: Address, reference: str, card: Card) -> None:
         await self._messenger.edit(address, reference, card)
         message = self._world.messages[reference]
+        message.edits.append((self._world.now, card != message.card))
         message.card = card
         message.text = read_view(card)
 
@@ -246,8 +256,9 @@ class World(Office):
     async def _work(self) -> None:
         await self.duties.round()
         await self.duties.rosters.finish()
-        await erase_due_people(self.store, WORDS, URL)
+        await erase_due_people(self.store, WORDS)
         for _ in range(50):
+            await self.duties.redrawer.finish()
             busy = [(Platform(platform), tenant) for platform, tenant in self.query(_BUSY, self.microseconds)]
             if not busy:
                 break
@@ -266,7 +277,7 @@ class World(Office):
         self.pass_time(self.now + timedelta(minutes=2))
 
     def _find_next_work(self) -> datetime:
-        ((microseconds,),) = self.query(_NEXT_WORK)
+        ((microseconds,),) = self.query(_NEXT_WORK, self.microseconds)
         return _EPOCH + timedelta(microseconds=microseconds)
 
     def find_member_id(self, person: Person) -> int:
@@ -290,6 +301,8 @@ class World(Office):
         self.query("CREATE TEMP TABLE changes (name, old, new)")
         tables = "SELECT name FROM sqlite_master WHERE type = 'table'"
         for (table,) in self.query(f"{tables} AND name NOT LIKE 'sqlite%' AND name NOT LIKE 'archive%'"):
+            if table in ("drawings", "writes"):
+                continue
             columns = self.query("SELECT name FROM pragma_table_info(?) WHERE type != 'BLOB'", table)
             pairs = ", ".join(f"'{name}', ROW.\"{name}\"" for (name,) in columns)
             old, new = (f"json_object({pairs.replace('ROW.', row)})" for row in ("old.", "new."))

@@ -34,13 +34,13 @@ def test_the_private_announcement_says_nothing_that_an_answer_changes(harbour: H
 
 @pytest.mark.parametrize("is_cancelled", [False, True])
 def test_the_end_of_nominations_takes_their_buttons_away(harbour: Harbour, is_cancelled: bool) -> None:
-    harbour.do(send_editable)
+    send_editable(harbour)
     if is_cancelled:
         harbour.does("clerk", "cancel-election 1 Wrong seat.")
     else:
         harbour.later(days=91)
 
-    edits = harbour.do(read_edits)
+    edits = read_edits(harbour)
     assert [button.command for button in edits["election-called"].buttons] == ["election"]
     assert ("is cancelled" if is_cancelled else "are closed") in read(edits["election-called"])
     assert not edits["nominated"].buttons
@@ -48,11 +48,11 @@ def test_the_end_of_nominations_takes_their_buttons_away(harbour: Harbour, is_ca
 
 @pytest.mark.parametrize("answer", ["accept", "decline"])
 def test_a_late_answer_edits_its_request_and_no_announcement(harbour: Harbour, answer: str) -> None:
-    harbour.do(send_editable)
+    send_editable(harbour)
     harbour.later(days=70)
     harbour.says("b", f"{answer} 1")
 
-    edits = harbour.do(read_edits)
+    edits = read_edits(harbour)
     assert f"You have {answer}" in read(edits["nominated"])
     assert "election-called" not in edits
 
@@ -62,7 +62,7 @@ def test_a_late_answer_edits_its_request_and_no_announcement(harbour: Harbour, a
     [("I accept", "Stand in election 1?"), ("I decline", "Decline to stand in election 1?")],
 )
 def test_a_typed_answer_is_proposed_in_plain_words(harbour: Harbour, line: str, question: str) -> None:
-    harbour.do(send_editable)
+    send_editable(harbour)
 
     reply = harbour.asks("b", *split_command(line), is_addressed=False)
 
@@ -96,8 +96,8 @@ def test_an_offer_of_a_seat_stops_asking_once_it_is_over(founded: Founded, name:
     harbour.later(days=5)
     harbour.confirms("clerk", "seat pilot vacant gave up")
     harbour.says("clerk", "offer pilot")
-    harbour.do(send_editable)
+    send_editable(harbour)
 
     harbour.does(name, line)
 
-    assert not harbour.do(read_edits)["seat-offered"].buttons
+    assert not read_edits(harbour)["seat-offered"].buttons

@@ -146,9 +146,9 @@ def provisional(harbour: Harbour) -> Harbour:
     vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", "a", "b"))
     harbour.rank(vote, **dict.fromkeys("bcdef", "a>b"))
     harbour.later(days=5)
-    harbour.do(send_editable)
+    send_editable(harbour)
     harbour.later(minutes=1)
-    harbour.do(send_editable)
+    send_editable(harbour)
     return harbour
 
 
@@ -158,22 +158,22 @@ def test_a_sent_result_says_at_once_that_its_winner_has_withdrawn(
 ) -> None:
     provisional.does(name, line)
 
-    assert "has withdrawn and takes no seat" in read(provisional.do(read_edits)["own-result"])
+    assert "has withdrawn and takes no seat" in read(read_edits(provisional)["own-result"])
 
 
 def test_a_sent_outcome_of_the_meeting_says_that_the_winner_has_withdrawn(provisional: Harbour) -> None:
     provisional.do(lambda tx: tx.deliveries.plan([Prompt("told", "outcome", 1, tx.now, tx.now, "", 1)]))
-    provisional.do(send_editable)
+    send_editable(provisional)
 
     provisional.does("a", "decline 1")
 
-    assert "has withdrawn and takes no seat" in read(provisional.do(read_edits)["outcome"])
+    assert "has withdrawn and takes no seat" in read(read_edits(provisional)["outcome"])
 
 
 def test_the_withdrawal_of_a_loser_edits_no_result(provisional: Harbour) -> None:
     assert "Your withdrawal is noted" in provisional.does("b", "decline 1")
 
-    assert "own-result" not in provisional.do(read_edits)
+    assert "own-result" not in read_edits(provisional)
 
 
 def send_slots(tx: Transaction) -> dict[str, str]:
@@ -189,8 +189,10 @@ def test_a_channel_says_at_once_that_the_winner_has_withdrawn(provisional: Harbo
     place = ConversationKey(Platform.WEB, "web", "b", personal=True)
     provisional.do(lambda tx: tx.slots.show(key, expect(tx.conversations.get(place)).id))
     provisional.do(send_slots)
+    send_editable(provisional)
 
     provisional.does("clerk", "left a")
+    provisional.redraw()
 
     assert "has withdrawn and takes no seat" in provisional.do(send_slots)[key]
 
@@ -200,11 +202,11 @@ def test_the_notice_of_a_challenge_follows_the_ruling(provisional: Harbour, ruli
     provisional.member("judge", "chair")
     assert "challenges the result" in provisional.does("b", "challenge 1 We could not vote.")
     provisional.later(minutes=1)
-    provisional.do(send_editable)
+    send_editable(provisional)
 
     provisional.does("judge", f"ruling 1 {ruling} We have checked the roll.")
     provisional.later(minutes=1)
 
-    notice = provisional.do(read_edits)["challenged"]
+    notice = read_edits(provisional)["challenged"]
     assert ending in read(notice)
     assert "ruling" not in [button.command for button in notice.buttons]

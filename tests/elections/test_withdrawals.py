@@ -67,11 +67,11 @@ def test_the_ballot_says_who_has_withdrawn(founded: Founded, voters: str, rules:
     harbour = founded(voters)
     vote = harbour.opens(harbour.call(f"pilot until “in 2d” as {rules}", "a", "b", "c"))
     harbour.later(days=1)
-    harbour.do(send_editable)
+    send_editable(harbour)
 
     harbour.does("a", "decline 1")
 
-    requests = [read(card) for kind, card in harbour.do(read_edits).items() if kind in ("opening", "vote")]
+    requests = [read(card) for kind, card in read_edits(harbour).items() if kind in ("opening", "vote")]
     details, form = (reads(harbour, "d", f"{command} {vote.id}") for command in ("vote", "fill"))
     assert requests
     for words in (*requests, details, form):

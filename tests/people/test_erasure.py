@@ -12,11 +12,10 @@ from sqlalchemy import Text, create_engine, select, type_coerce
 
 from bot.domain.groups.groups import Role
 from bot.domain.people.retention import COOLING
-from bot.service.erasure import find_messages_naming
 from store import back_up
 from store.schema import metadata
 from store.schema.types import Json
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import Office
 from tests.scenarios.names import PEOPLE
 
 pytestmark = pytest.mark.slow
@@ -93,17 +92,6 @@ def test_the_last_secretary_stays(office: Office) -> None:
     office.member(PEOPLE[0], "secretary")
 
     assert "last secretary" in office.says(PEOPLE[0], "forget me yes")
-
-
-@pytest.mark.parametrize("name", ["Nita Reyes", 'Ana "Nita" Reyes'])
-def test_messages_that_name_them_are_found(office: Office, name: str) -> None:
-    author = office.member(name)
-    office.says(name, "join training")
-    office.says(name, "update training The tents are counted.")
-
-    naming = office.do(lambda tx: find_messages_naming(tx, ["update:1"], author.id, WORDS, "http://x.test"))
-
-    assert naming == ["update:1"]
 
 
 def _erase(office: Office, name: str) -> None:

@@ -25,10 +25,9 @@ from bot.prompts.forecast import forecast_prompts
 from bot.prompts.planning import Case, list_audience
 from bot.prompts.upcoming import list_sendings
 from bot.requests import Hints
-from bot.service.erasure import SentMessage, find_messages_naming
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming, Prompted
 from tests.rigs.club import Club
-from tests.rigs.office import WORDS, Office, add_person
+from tests.rigs.office import Office, add_person
 from tests.rigs.outgoing import deliver
 from tests.rigs.recorder import Recorder, Sent
 from tests.rigs.room import Room
@@ -309,12 +308,14 @@ def test_a_delegate_who_is_away_reads_that_their_alternate_has_voted(bot: Prompt
 
 def test_an_erased_name_leaves_a_request_that_has_become_a_result(bot: Prompted) -> None:
     bot.person("ana", "A", "delegate")
-    fay = bot.person("Fay Byrne", "F")
+    bot.person("Fay Byrne", "F")
     bot.opens("Thank Fay Byrne?")
     bot.later(days=6)
 
-    def find(tx: Transaction) -> list[SentMessage]:
-        requests = tx.messages.list_since(tx.now - timedelta(days=7), ("opening", "vote"))
-        return find_messages_naming(tx, requests, fay, WORDS, "")
+    bot.does("Fay Byrne", "forget me")
+    bot.later(days=8)
+    bot.forget()
+    bot.later(minutes=1)
 
-    assert bot.do(find)
+    titles = {bot.platform.edited[sent.mark].card.title for sent in bot.platform.sent if sent.user == "ana"}
+    assert titles == {"Thank Former member?"}

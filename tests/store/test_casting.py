@@ -93,25 +93,6 @@ def test_delegate_and_alternate_each_have_a_ballot(database: Database, motion: V
     }
 
 
-def test_only_units_that_have_voted_since_an_instant_are_listed_with_the_delegates_ballot(
-    database: Database, motion: Vote
-) -> None:
-    def cast_as(tx: Transaction, name: str) -> str:
-        found = facts_for(tx, motion.id, name)
-        assert found.unit is not None
-        assert found.rank is not None
-        member = identity(tx, name).member_id
-        ballot = Ballot(found.unit.id, found.rank, "yes", found.identity_id, member, found.now, nonce=name)
-        tx.casting.cast(motion.id, ballot, CastOutcome.COUNTED)
-        return found.unit.id
-
-    unit = database.run(lambda tx: cast_as(tx, "Ann"))
-    database.run(lambda tx: cast_as(tx, "Alt"))
-
-    assert database.read(lambda tx: tx.ballots.list_changed(motion.id, START)) == {unit: "Ann"}
-    assert database.read(lambda tx: tx.ballots.list_changed(motion.id, START + SECOND)) == {}
-
-
 def test_while_the_delegate_is_away_the_alternate_replaces_their_ballot(
     database: Database, motion: Vote
 ) -> None:

@@ -60,7 +60,7 @@ def test_a_change_that_was_refused_under_the_old_id_is_made_under_the_new_one(
 ) -> None:
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _shows(tx, BEFORE, "vote:1", "G1:17.5"))
-    database.run(lambda tx: tx.slots.touch("vote:1"))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=1))
     (under_way,) = database.run(lambda tx: tx.slots.claim((Platform.SLACK, "T1"), 1, timedelta(minutes=1)))
 
     steps: list[Callable[[Transaction], None]] = [

@@ -73,7 +73,7 @@ def test_the_edge_has_the_root_of_the_whole_tree(entries: list[bytes]) -> None:
 
 def test_an_empty_record_has_the_root_of_nothing(database: Database) -> None:
     assert database.read(lambda tx: tx.log.root()) == (0, NOTHING)
-    assert database.run(lambda tx: tx.log.sequence(10)) == frozenset()
+    assert database.run(lambda tx: tx.log.sequence(10)) == 0
 
 
 @on_both
@@ -81,9 +81,9 @@ def test_events_are_numbered_without_a_gap_in_their_order(database: Database) ->
     for number in range(5):
         database.run(lambda tx, n=number: tx.log.append("said", f"vote:{n % 2}", {"n": n, "é": "ü"}, 7))
 
-    assert database.run(lambda tx: tx.log.sequence(3)) == {"vote:0", "vote:1"}
-    assert database.run(lambda tx: tx.log.sequence(3)) == {"vote:0", "vote:1"}
-    assert database.run(lambda tx: tx.log.sequence(3)) == frozenset()
+    assert database.run(lambda tx: tx.log.sequence(3)) == 3
+    assert database.run(lambda tx: tx.log.sequence(3)) == 2
+    assert database.run(lambda tx: tx.log.sequence(3)) == 0
 
     rows = events(database)
     assert [row.number for row in rows] == [0, 1, 2, 3, 4]
@@ -160,20 +160,20 @@ def test_only_one_replica_numbers_at_a_time(postgres: Database) -> None:
         postgres.run(lambda tx: tx.log.append("said", "vote:1", {}))
     numbering, other_done = threading.Event(), threading.Event()
 
-    def first(tx: Transaction) -> frozenset[str]:
-        touched = tx.log.sequence(10)
+    def first(tx: Transaction) -> int:
+        numbered = tx.log.sequence(10)
         numbering.set()
         assert other_done.wait(PATIENCE)
-        return touched
+        return numbered
 
-    def second(tx: Transaction) -> frozenset[str]:
+    def second(tx: Transaction) -> int:
         assert numbering.wait(PATIENCE)
-        touched = tx.log.sequence(10)
+        numbered = tx.log.sequence(10)
         other_done.set()
-        return touched
+        return numbered
 
-    async def replicas() -> list[frozenset[str]]:
+    async def replicas() -> list[int]:
         return await asyncio.gather(postgres.store.run(first), postgres.store.run(second))
 
-    assert asyncio.run(replicas()) == [frozenset({"vote:1"}), frozenset()]
+    assert asyncio.run(replicas()) == [4, 0]
     assert [row.number for row in events(postgres)] == [0, 1, 2, 3]

@@ -73,7 +73,7 @@ def test_many_changes_become_one_edit_and_the_last_always_goes_out(database: Dat
     show(database, chat_id)
     (first,) = claim(database)
     for _ in range(3):
-        database.run(lambda tx: tx.slots.touch("vote:1"))
+        database.run(lambda tx: tx.slots.request_edit(1, urgency=1))
     sent(database, first)
     database.now = START + SECOND
 
@@ -89,9 +89,9 @@ def test_the_next_edit_waits_for_its_turn_unless_it_is_most_urgent(database: Dat
     (slot,) = claim(database)
     sent(database, slot)
 
-    database.run(lambda tx: tx.slots.touch("vote:1"))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=1))
     assert claim(database) == []
-    database.run(lambda tx: tx.slots.touch("vote:1", urgency=0))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=0))
 
     assert [s.version for s in claim(database)] == [3]
 
@@ -99,8 +99,8 @@ def test_the_next_edit_waits_for_its_turn_unless_it_is_most_urgent(database: Dat
 def test_what_became_most_urgent_while_it_was_sent_does_not_wait(database: Database, chat_id: int) -> None:
     show(database, chat_id)
     (slot,) = claim(database)
-    database.run(lambda tx: tx.slots.touch("vote:1", urgency=0))
-    database.run(lambda tx: tx.slots.touch("vote:1"))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=0))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=1))
     sent(database, slot)
 
     assert [s.version for s in claim(database)] == [3]
@@ -117,7 +117,7 @@ def test_the_most_urgent_comes_first_then_who_waits_longest(database: Database, 
 def test_a_late_sender_does_not_take_a_message_back(database: Database, chat_id: int) -> None:
     show(database, chat_id)
     (slow,) = claim(database)
-    database.run(lambda tx: tx.slots.touch("vote:1"))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=1))
     database.now = START + LEASE
     (quick,) = claim(database)
     sent(database, quick)
@@ -167,7 +167,7 @@ def test_a_message_that_was_deleted_does_not_keep_the_others_from_going_out(
     (slot,) = claim(database)
     sent(database, slot)
     show(database, chat_id, "vote:2")
-    database.run(lambda tx: tx.slots.touch("vote:1", urgency=0))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=0))
     gone, _ = claim(database)
     database.run(lambda tx: tx.slots.park(gone, "message_not_found"))
     database.now = START + DAY
@@ -179,7 +179,7 @@ def test_a_message_that_was_deleted_does_not_keep_the_others_from_going_out(
 def test_a_deleted_message_is_posted_anew_once(database: Database, chat_id: int) -> None:
     def lost() -> list[str]:
         """The messages posted after somebody has deleted one."""
-        database.run(lambda tx: tx.slots.touch("vote:1", urgency=0))
+        database.run(lambda tx: tx.slots.request_edit(1, urgency=0))
         (slot,) = claim(database)
         database.run(lambda tx: tx.slots.repost_once(slot))
         reclaimed = claim(database)
@@ -210,7 +210,7 @@ def test_only_who_still_holds_a_message_says_what_came_of_it(database: Database,
     assert database.read(lambda tx: tx.slots.list_parked()) == []
 
     sent(database, quick, "quick's")
-    database.run(lambda tx: tx.slots.touch("vote:1", urgency=0))
+    database.run(lambda tx: tx.slots.request_edit(1, urgency=0))
 
     assert [(s.reference, s.attempts) for s in claim(database)] == [("quick's", 1)]
 

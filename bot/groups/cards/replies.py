@@ -154,12 +154,6 @@ def _say_who_replied(
     )
 
 
-def render_gone(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    return speech.card(
-        speech.words("No longer posted"), speech.text("The reply or its update was withdrawn or hidden.")
-    )
-
-
 def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     """It does not repeat the hidden words. *Edit* shows them to their author."""
     reply = tx.remarks.get(int(prompt.unit))

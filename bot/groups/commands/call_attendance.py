@@ -14,7 +14,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import renew_requests, replan_prompts, tell
+from bot.facts.prompts import replan_prompts, tell
 from bot.groups import apologies, calls
 from bot.groups.call_requests import (
     CALL,
@@ -104,8 +104,6 @@ def _store_answer(ctx: Context, call: Call, *, is_absent: bool) -> None:
     kind = calls.CALL_MISSED if is_absent else calls.CALL_REJOINED
     key = apologies.write_next_key(tx, call, reader)
     tell(tx, key, kind, call.id, apologies.list_hosts(tx, call, reader), str(reader), call.starts_at)
-    for shown in (calls.CALL, calls.CALL_NEWS, calls.CALL_CHANGED):
-        renew_requests(tx, shown, call.id, [reader])
     replan_prompts(tx)
 
 

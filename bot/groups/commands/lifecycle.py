@@ -28,7 +28,6 @@ from bot.groups.lifecycle import plan_next_step, take_step
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Element, Form
-from bot.votes.endorsements import refresh_mandate
 
 router = Router()
 
@@ -188,7 +187,6 @@ def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
     extended = replace(mandate.charter, end=_read_later_day(ctx, mandate.charter.end))
     decision = read_decision(ctx, group)
     ctx.tx.mandates.adopt(group.id, extended, decision)
-    refresh_mandate(ctx.tx, group)
     return _take_step(ctx, group, move, GroupStep(GroupState.EXTENDED, ctx.now, ctx.member.id, decision))
 
 
@@ -310,7 +308,6 @@ def prolong(ctx: Context) -> Reply:
     for group in groups:
         ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
-        refresh_mandate(ctx.tx, group)
         plan_next_step(ctx.tx, group)
     replan_prompts(ctx.tx)
     names = ", ".join(group.name_in(ctx.language) for group in groups)

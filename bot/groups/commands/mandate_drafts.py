@@ -27,7 +27,6 @@ from bot.groups.prompts import MANDATE_ADOPTED
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Element, Form
-from bot.votes.endorsements import refresh_mandate
 
 router = Router()
 
@@ -255,7 +254,6 @@ def adopt(ctx: Context) -> Reply:
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
     take_step(ctx.tx, group.id, step, MANDATE_ADOPTED, str(mandate.version))
-    refresh_mandate(ctx.tx, group)
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.speech),
         ctx.speech.text("It is in force from now on. Its members get a message."),

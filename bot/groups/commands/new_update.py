@@ -24,7 +24,6 @@ from bot.facts.reports import can_be_edited, list_groups_without_news
 from bot.facts.update_buttons import offer_update
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
-from bot.groups.chat_updates import end_suggestion
 from bot.groups.joining import build_outsider_refusal
 from bot.groups.unposted import ANSWERED_WITHIN, ask_again_tomorrow, list_awaiting_news
 from bot.phrases import marked
@@ -168,7 +167,6 @@ def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateD
     update = publishing.post_update(ctx, group, text, number, origin)
     if draft:
         ctx.tx.update_drafts.mark_posted(draft.id, update.id)
-        end_suggestion(ctx.tx, draft)
     if awaiting is None:
         return show_posted(ctx, update)
     args = ("report-from", group.slug, "update", str(update.id))
@@ -321,7 +319,6 @@ def drop_draft(ctx: Context) -> Reply:
     if draft.update_id and (update := ctx.tx.updates.get(draft.update_id)):
         return show_posted(ctx, update)
     ctx.tx.update_drafts.reword(draft.id, "")
-    end_suggestion(ctx.tx, draft)
     return ctx.show(ctx.speech.words("Not posted"), ctx.speech.prose(draft.text))
 
 

@@ -64,7 +64,6 @@ def save_agenda(ctx: Context) -> Reply:
         _take_step(ctx, meeting, rows, read_number(number), -1 if step == "up" else 1)
     if list_agenda_items(ctx.tx, meeting) == before:
         return ctx.done("Nothing changed")
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     ctx.log("agenda-saved", Key.MEETING.of(meeting.id))
     return ctx.done("The agenda is saved")
 

@@ -121,7 +121,6 @@ def add_item(
     item = ctx.tx.agenda.propose(meeting.id, title, kind, *fields[1:], minutes)
     if ctx.may_run(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         item = ctx.tx.agenda.change(item.id, state=rules.ItemState.ACCEPTED.value)
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     slug = group.slug if group else ""
     ctx.log("item-proposed", Key.ITEM.of(item.id), meeting=meeting.id, title=ctx.quote(title), group=slug)
     return item
@@ -235,7 +234,6 @@ def take_step(ctx: Context) -> Reply:
         else:
             state = rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED
             _set_state(ctx, item, meeting, state)
-        ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     if step == "drop":
         return ctx.done(
             "Taken off the agenda",
@@ -266,7 +264,6 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
             ctx.tx.agenda.change(before.id, begun_at=None)
         ctx.tx.agenda.change(item.id, begun_at=ctx.now)
         wake_routine(ctx.tx)
-        ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
         ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
         open_at_item(ctx.tx, item, ctx.seals)
     return ctx.done(

@@ -81,7 +81,6 @@ def change_item(ctx: Context) -> Reply:
         _put_on_session(ctx, item, meeting)
     if ctx.text("minutes") or "minutes" in fields:
         item = ctx.tx.agenda.change(item.id, minutes=check_minutes(ctx.text("minutes")))
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     propose_change(ctx, [item])
     return confirm_change(ctx, item) if fields else show_item(ctx, item, meeting)
 

@@ -214,7 +214,6 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
             ctx.tx.sessions.drop(session)
     ctx.tx.meetings.adjourn(meeting.id)
     follow_sessions(ctx, meeting)
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting.id))
     ctx.log("meeting-ended", Key.MEETING.of(meeting.id))
     names = (Strong(name_session(session, number, ctx.speech)) for number, session in later)
     ctx.confirm(

@@ -27,14 +27,14 @@ from bot.facts.meetings import (
     list_delegates,
 )
 from bot.facts.organisations import has_organisations, list_related
-from bot.facts.prompts import renew_requests, tell
+from bot.facts.prompts import tell
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import name_not_coming, render_answers
 from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
-from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
+from bot.meetings.prompts import SIGNED_OFF
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import marked
@@ -185,8 +185,6 @@ def _store_answer(ctx: Context, meeting: Meeting, organisation: Organisation, ho
         is_changed = registration is None and _has_everybody_declined(ctx, organisation, set(answers))
     if is_changed:
         register_organisation(ctx, meeting, organisation, together)
-    else:
-        renew_requests(ctx.tx, REGISTRATION, meeting.id, {ctx.member.id})
     follow_answer(ctx.tx, meeting, ctx.member)
 
 
@@ -201,8 +199,6 @@ def register_organisation(
 ) -> None:
     ctx.tx.sign_ups.register(meeting.id, organisation.id, how, ctx.member.id)
     ctx.log(REGISTERED, Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value, **facts)
-    asked = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
-    renew_requests(ctx.tx, REGISTRATION, meeting.id, asked)
 
 
 def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation) -> list[Text | Button]:

@@ -11,7 +11,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.text_limits import check_text
-from bot.facts.prompts import list_secretary_ids, renew_requests, tell
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.people.prompts import ENQUIRY, ENQUIRY_REPLY
 from bot.requests import Reply
 
@@ -77,6 +77,5 @@ def reply(ctx: Context) -> Reply:
     ctx.propose(title, ctx.speech.paragraph(text), yes=ctx.speech.words("Send the reply"))
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
     tell(ctx.tx, Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer.id])
-    renew_requests(ctx.tx, ENQUIRY, enquiry.id)
     title = ctx.speech.words("{person} gets your reply", person=writer.name)
     return ctx.show(title, ctx.speech.paragraph(text))

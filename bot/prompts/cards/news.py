@@ -108,7 +108,7 @@ def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
     """Whether the reader's request or notice has turned into the result."""
     if tx.voters.find_unit_of(vote, reader.id):
         return True
-    return bool(tx.messages.list_to([reader.id], [GROUP_NOTICE], vote.id))
+    return reader.id in tx.messages.list_readers([GROUP_NOTICE], vote.id)
 
 
 def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:

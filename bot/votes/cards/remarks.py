@@ -48,10 +48,19 @@ def name_author(tx: Transaction, remark: Remark) -> str:
 
 
 def render_remark(tx: Transaction, remark: Remark, speech: Speech) -> Card:
-    """The message in a thread."""
+    """The message in a thread. A reply goes with its update."""
+    update = tx.updates.get(remark.update_id) if remark.update_id else None
+    if update and update.withdrawn_at:
+        return render_gone(speech)
     has_label = remark.stands and remark.kind in _LABELS
     label = speech.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
     return speech.card(name_author(tx, remark), label, render_text(remark, speech))
+
+
+def render_gone(speech: Speech) -> Card:
+    return speech.card(
+        speech.words("No longer posted"), speech.text("The reply or its update was withdrawn or hidden.")
+    )
 
 
 def render_text(remark: Remark, speech: Speech) -> Text | Prose:

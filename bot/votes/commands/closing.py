@@ -17,7 +17,6 @@ from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import LIVE_STATES, OPEN_AT_LEAST, Vote, VoteState, may_close_early
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.facts.hall import is_show_of_hands
-from bot.facts.prompts import renew_requests
 from bot.facts.routine import find_vote_item
 from bot.facts.shows_of_hands import count_awaited, is_answered
 from bot.facts.votes import read_vote
@@ -32,7 +31,6 @@ from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
 from bot.votes.lookup import is_private, lock_as_opener
 from bot.votes.opening import read_profile
-from bot.votes.prompts import NO_RESULT
 
 router = Router()
 
@@ -164,7 +162,6 @@ def rerun(ctx: Context) -> Reply:
         )
     refuse_moot(ctx.tx, vote.rule, but=vote.id)
     drafted = _run_again(ctx, vote, reason)
-    renew_requests(ctx.tx, NO_RESULT, vote.id)
     return preview_draft(ctx, drafted, read_profile(ctx.tx, drafted))
 
 

@@ -236,7 +236,6 @@ def hand_in(ctx: Context) -> Reply:
         raise Refusal("A vote on this version is on the agenda already.").offer("Agenda", "agenda")
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     meeting_id = expect(vote.meeting_id)
-    ctx.tx.slots.touch(Key.AGENDA.of(meeting_id))
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
         return ctx.show(name_draft(ctx.tx, vote, ctx.speech), questions.quote_question(vote, ctx.speech))

@@ -21,7 +21,7 @@ from bot.requests import Reply
 from bot.votes.choosers import choose_vote
 from bot.votes.commands.closing import REASON
 from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener, offer_vote
-from bot.votes.prompts import EXTENDED, update_messages
+from bot.votes.prompts import EXTENDED
 
 router = Router()
 
@@ -124,9 +124,6 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, 
     tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
     details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-extended", key, details, by)
-    if election := tx.elections.of_vote(vote.id):
-        tx.slots.touch(Key.ELECTION.of(election.id))
-    update_messages(tx, vote.id)
     occurrence = join_key(EXTENDED.name, vote.id, closes_at)
     number = len(facts.list_extensions(tx, vote))
     tell(tx, occurrence, EXTENDED, vote.id, readers, str(number), deadline=closes_at)

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll, change_answer
@@ -20,8 +17,6 @@ from bot.votes.commands.quick_polls import check_may_ask, find_conversation, pos
 router = Router()
 
 POLL = Param("poll", Takes.NUMBER, "Poll")
-EDITED_AFTER = timedelta(seconds=3)
-"""Slack shows a press at once by itself; the edit that follows corrects answers that overtook each other."""
 
 
 def _find_poll(ctx: Context) -> QuickPoll:
@@ -51,7 +46,6 @@ def _find_open(ctx: Context) -> QuickPoll:
 
 def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
-    ctx.tx.slots.touch(Key.POLL.of(poll.id), after=EDITED_AFTER)
     request = ctx.request
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)

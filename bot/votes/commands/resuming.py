@@ -42,7 +42,6 @@ def resume(ctx: Context) -> Reply:
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, vote.closes_at)
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
-    tx.slots.touch(Key.VOTE.of(vote.id), urgency=0)
     replan_prompts(tx)
     voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
     inform_members(tx, vote, RESUMED, map(tx.people.member, voters), tx.epochs.current().number)

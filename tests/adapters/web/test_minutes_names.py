@@ -138,7 +138,7 @@ def test_published_minutes_read_the_same_when_members_change(site: Website) -> N
         tx.erasures.request(ana.id, ana.id, tx.now)
 
     site.run(change)
-    site.wait(erase_due_people(site._store, WORDS, ""))
+    site.wait(erase_due_people(site._store, WORDS))
 
     assert "[name] met Bo Lind and [name]." in site.visitor().get(address).text
     assert "Reyes" not in site.member(SECRETARY).get(f"{address}/content.json").html

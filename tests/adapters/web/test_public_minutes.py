@@ -145,7 +145,7 @@ def test_published_minutes_say_if_an_erasure_has_changed_them(
     site.run(lambda tx: tx.people.grant(reader.id, "secretary"))
     site.run(lambda tx: tx.erasures.request(person.id, person.id, tx.now))
 
-    site.wait(erase_due_people(site._store, WORDS, ""))
+    site.wait(erase_due_people(site._store, WORDS))
 
     for edition, browser in (("members", site.member(reader.name)), ("public", site.visitor())):
         word = docx.Document(io.BytesIO(browser.get(f"{address}/1/{edition}.en.docx").body))

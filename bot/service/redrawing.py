@@ -1,0 +1,115 @@
+"""Draws sent messages again, and has those edited that would look different. Nothing else asks for edits."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+from math import inf
+
+from bot.domain.keys import join_key
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.prompts import REWRITTEN
+from bot.ports import Store, Transaction
+from bot.ports.outgoing import Drawing, Notice, Redrawn, Shown
+from bot.sending import log_failure
+from bot.service.live_cards import render_posted
+from bot.service.message_builder import MessageBuilder
+from bot.service.sent_cards import digest_card, has_other_buttons, render_message
+
+log = logging.getLogger("plenary.redrawing")
+
+AT_ONCE = 25
+WORK, LONGEST_REST = 0.15, 2.0
+"""In seconds."""
+REST_PER_WORK = 4
+"""It leaves most of the processor to people."""
+
+
+@dataclass(slots=True)
+class Redrawer:
+    """`monotonic` returns seconds for its pace."""
+
+    store: Store
+    builder: MessageBuilder
+    monotonic: Callable[[], float]
+    _rests_until: float = -inf
+    _has_begun: bool = False
+
+    async def round(self) -> None:
+        """Checks the most urgent messages for a moment, unless it is resting."""
+        began = self.monotonic()
+        if began < self._rests_until:
+            return
+        while await self._check() and self.monotonic() < began + WORK:
+            pass
+        ended = self.monotonic()
+        self._rests_until = ended + min(REST_PER_WORK * (ended - began), LONGEST_REST)
+
+    async def finish(self) -> None:
+        """Checks all messages that may be outdated."""
+        while await self._check():
+            pass
+
+    async def _check(self) -> bool:
+        """Checks some messages. Returns whether there may be more."""
+        if not self._has_begun:
+            await self.store.run(lambda tx: tx.drawings.adopt(besides=REWRITTEN.names))
+            self._has_begun = True
+        if not await self.store.read(lambda tx: tx.drawings.has_work()):
+            return False
+        claimed = await self.store.run(lambda tx: tx.drawings.claim(AT_ONCE))
+        if claimed:
+            checked = await self.store.read(lambda tx: [self._redraw(tx, drawing) for drawing in claimed])
+            await self.store.run(partial(_settle, checked=checked))
+        return len(claimed) == AT_ONCE
+
+    def _redraw(self, tx: Transaction, drawing: Drawing) -> Redrawn:
+        return Redrawn(drawing, *tx.drawings.trace(partial(self._try_to_draw, tx, drawing)))
+
+    def _try_to_draw(self, tx: Transaction, drawing: Drawing) -> Shown | None:
+        try:
+            return self._draw(tx, drawing)
+        except Exception as error:  # noqa: BLE001 - one broken card must not stop the others
+            log_failure(log, "drawing failed", error, drawing=str(drawing.id))
+            return None
+
+    def _draw(self, tx: Transaction, drawing: Drawing) -> Shown:
+        builder, sent = self.builder, drawing.of
+        if isinstance(sent, Notice):
+            return Shown(
+                digest_card(render_posted(tx, sent.key, sent.languages, builder.speeches, builder.url))
+            )
+        reader = tx.people.member(sent.reader_id)
+        speech = builder.speeches(reader.language).fit(tx.community)
+        _, shown = render_message(tx, sent, reader, speech, builder.url, mails=builder.mails)
+        return shown[sent.prompts[0]]
+
+
+def _settle(tx: Transaction, checked: Sequence[Redrawn]) -> None:
+    """A message of an earlier version is taken as it is, so that an upgrade edits nothing."""
+    tx.drawings.settle(checked)
+    for one in checked:
+        drawing, shown = one.drawing, one.shown
+        if (
+            shown
+            and shown.digest != drawing.digest
+            and tx.drawings.replace(drawing, shown)
+            and drawing.digest
+        ):
+            _request_edit(tx, drawing, shown)
+
+
+def _request_edit(tx: Transaction, drawing: Drawing, shown: Shown) -> None:
+    """Among the messages about a change, those with outdated buttons are edited first."""
+    urgency = 2
+    if drawing.is_pressing:
+        urgency = 0 if has_other_buttons(drawing.digest, shown.digest) else 1
+    sent = drawing.of
+    if isinstance(sent, Notice):
+        tx.slots.request_edit(sent.slot_id, urgency)
+    else:
+        key = join_key(REWRITTEN.name, sent.number)
+        edit = Prompt(key, REWRITTEN.name, sent.number, tx.now, tx.now, member_id=sent.reader_id)
+        tx.deliveries.plan_edit(edit, sent.connection, urgency)

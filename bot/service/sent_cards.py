@@ -1,0 +1,90 @@
+"""Draws a private message again after it was sent, and says what a card shows."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.community import choose_name
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.spelling import hash_text
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.outgoing import Message, Shown
+from bot.prompts import kinds
+from bot.reply_json import from_json, to_json
+from bot.views import Actions, Card
+
+_BUTTONS = 8
+"""A digest begins with so many characters for the buttons."""
+
+
+def digest_card(card: Card) -> str:
+    return hash_text(repr(card.buttons))[:_BUTTONS] + hash_text(repr(card))[:16]
+
+
+def has_other_buttons(digest: str, other: str) -> bool:
+    return digest[:_BUTTONS] != other[:_BUTTONS]
+
+
+def describe_part(prompt: Prompt, card: Card) -> Shown:
+    return Shown(digest_card(card), _write_words(card) if kinds.KINDS[prompt.kind].is_moment else "")
+
+
+def render_message(
+    tx: Transaction, message: Message, reader: Member, speech: Speech, url: str, *, mails: bool
+) -> tuple[Card, Mapping[Prompt, Shown]]:
+    """A private message as it should read now, and what it shows of each prompt."""
+    current: list[tuple[Prompt, Card]] = []
+    settled: list[Card] = []
+    shown: dict[Prompt, Shown] = {}
+    for prompt in message.prompts:
+        card, is_current = render_part(tx, prompt, reader, speech, url, mails=mails)
+        if card is None:
+            shown[prompt] = Shown(digest_card(_render_over(tx, [prompt], reader, speech)))
+            continue
+        shown[prompt] = describe_part(prompt, card)
+        if is_current:
+            current.append((prompt, card))
+        else:
+            settled.append(card)
+    if current or settled:
+        return kinds.join_cards(current, speech, settled), shown
+    return _render_over(tx, message.prompts, reader, speech), shown
+
+
+def render_part(
+    tx: Transaction, prompt: Prompt, reader: Member, speech: Speech, url: str, *, mails: bool
+) -> tuple[Card | None, bool]:
+    """What a sent prompt shows now, if anything, and whether it would still be sent."""
+    current = kinds.render_prompt(tx, prompt, reader, speech, url, mails=mails)
+    card = current or kinds.render_afterwards(tx, prompt, reader, speech, url)
+    if kinds.KINDS[prompt.kind].is_moment and kinds.may_read(tx, prompt, reader):
+        card = _keep_words(tx.drawings.get_words(prompt), card)
+    return card, current is not None
+
+
+def _keep_words(words: str, card: Card | None) -> Card | None:
+    """The words with which a message was sent, above the buttons of its current card."""
+    if not words or (card and _write_words(card) == words):
+        return card
+    sent: Card = from_json(json.loads(words))
+    rows = (part for part in (card.body if card else ()) if isinstance(part, Actions))
+    return replace(sent, body=(*sent.body, *rows))
+
+
+def _write_words(card: Card) -> str:
+    body = tuple(part for part in card.body if not isinstance(part, Actions))
+    return json.dumps(to_json(Card(card.title, body, card.language)), ensure_ascii=False)
+
+
+def _render_over(tx: Transaction, prompts: Sequence[Prompt], reader: Member, speech: Speech) -> Card:
+    """A message that has nothing left to say shows only its topic."""
+    if not reader.is_in_community and not any(kinds.may_read(tx, one, reader) for one in prompts):
+        community = choose_name(tx.community.names, speech.language)
+        title = speech.words("You are no longer in {community}", community=community)
+        return speech.card(title, speech.text("This message was only for members."))
+    topics = dict.fromkeys(kinds.name_topic(tx, prompt, reader, speech) for prompt in prompts)
+    return speech.card("; ".join(topics), speech.text("Nothing is needed from you any more."))

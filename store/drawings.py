@@ -1,0 +1,298 @@
+"""What each sent message shows, what it was drawn from, and when to draw it again.
+
+A drawing stores its sources: the tables that its card has read, and perhaps the clock. Every transaction
+notes the tables that it has written. So no command has to know which messages it makes outdated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from datetime import datetime, timedelta
+from typing import Any, TypeVar
+
+from sqlalchemy import (
+    ColumnElement,
+    Insert,
+    Select,
+    Update,
+    bindparam,
+    case,
+    delete,
+    exists,
+    func,
+    literal,
+    null,
+    or_,
+    select,
+    type_coerce,
+    update,
+)
+
+from bot.domain.keys import Key, split_key
+from bot.domain.people.people import Platform
+from bot.domain.prompts.prompts import Prompt
+from bot.ports import MAIL
+from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown, Slot
+from store.deliveries import read_prompt
+from store.messages import NUMBER
+from store.schema.outgoing import SENT, deliveries, drawings, slots, writes
+from store.schema.people import conversations
+from store.schema.types import MICROSECOND, Id, Instant
+from store.statements.queries import among, insert_or, update_row
+from store.statements.sql import CLOCK, Sql
+from store.statements.subject import Subject
+
+T = TypeVar("T")
+
+RECENT = timedelta(days=60)
+"""For this time after its deadline and its last edit, a message follows every change."""
+FRESH = timedelta(days=14)
+"""For this part of that time, a card that reads the clock is also drawn once a day."""
+DAILY = timedelta(days=1)
+LEASE = timedelta(minutes=1)
+
+# Drawings are checked in the order of their due times. A head start lets some pass those that already wait.
+FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
+
+TAKING_BACK = frozenset({"edited", "ended", "final", "forgotten", "hidden", "left", "restored", "withdrawn"})
+"""An event with one of these words in its kind reaches messages of any age."""
+ANY_AGE = "any-age"
+UNKNOWN, SUSPECT = "", "?"
+"""The digests of a message that an earlier version has sent, before and after a change that concerns it."""
+
+_ALWAYS = frozenset({"community", "erasures"})
+"""Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
+_BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "timers", "writes"})
+"""A change of these tables alone is no news."""
+
+
+def note_writes(sql: Sql) -> None:
+    """Stores in one row what a transaction has changed."""
+    if sql.written and (sources := sql.written - _BOOKKEEPING):
+        sql.insert_prepared(writes, sources=_join(sources), subjects=_join(sql.subjects))
+
+
+def forget_digests() -> Update:
+    """Takes whatever is drawn next for what each message shows."""
+    return update(drawings).values(digest=UNKNOWN, sources="")
+
+
+class Drawings(Subject):
+    # What a change is about. This decides only which messages come first, and whether old ones are included.
+
+    def note_event(self, kind: str, subject: str) -> None:
+        self._sql.subjects.add(subject)
+        if not TAKING_BACK.isdisjoint(kind.split("-")):
+            self._sql.subjects.add(ANY_AGE)
+
+    def note_actor(self, member_id: int) -> None:
+        self._sql.subjects.add(Key.MEMBER.of(member_id))
+
+    def note_timer(self, subject_id: int) -> None:
+        """Notes that something begins or ends, although perhaps no table changes."""
+        self._sql.subjects.add(Key.TIMER.of(subject_id))
+        self._sql.written.add(CLOCK)
+
+    # What was sent. It is checked once at once, because the facts may have changed on its way.
+
+    def note_slot(self, slot: Slot, shown: Shown) -> None:
+        self._note(_note_slot, shown, slot=slot.id, subject=_read_number(slot.key))
+
+    def note_prompt(self, prompt: Prompt, shown: Shown) -> None:
+        until = max(prompt.deadline, self._sql.now) + RECENT
+        self._note(_note_prompt, shown, key=prompt.key, subject=prompt.subject_id, until=until)
+
+    def _note(self, build: Callable[[], Insert], shown: Shown, **values: object) -> None:
+        now = self._sql.now
+        values = {"until": now + RECENT, **values}
+        self._sql.run(build, shows=shown.digest, says=shown.words, now=now, **values)
+
+    def adopt(self, besides: Collection[str]) -> None:
+        """Adds the messages that an earlier version has sent, except prompts of some kinds."""
+        new = {"digest": UNKNOWN, "words": "", "sources": "", "due_at": self._sql.now + LATE}
+        posted = select(slots).where(
+            slots.c.reference != "", ~exists().where(drawings.c.slot_id == slots.c.id)
+        )
+        rows = [
+            {"slot_id": row.id, "subject_id": _read_number(row.key), "recent_until": row.next_at + RECENT}
+            for row in self._sql.execute(posted)
+        ]
+        if rows:
+            self._sql.execute(insert_or(drawings).values(new).on_conflict_do_nothing(), rows)
+        row = deliveries.c
+        recent_until = type_coerce(row.deadline, Id) + RECENT // MICROSECOND
+        constants = (literal(value, drawings.c[name].type) for name, value in new.items())
+        sent = select(row.id, row.subject_id, recent_until, *constants).where(
+            SENT, row.reference != "", row.tenant != MAIL, row.sent_to.is_not(None), row.kind.not_in(besides)
+        )
+        sent = sent.where(~exists().where(drawings.c.delivery_id == row.id))
+        added = insert_or(drawings).from_select(["delivery_id", "subject_id", "recent_until", *new], sent)
+        self._sql.execute(added.on_conflict_do_nothing())
+        unknown = update(drawings).where(drawings.c.digest == UNKNOWN, drawings.c.due_at.is_(None))
+        self._sql.execute(unknown.values(due_at=new["due_at"]))
+
+    def get_words(self, prompt: Prompt) -> str:
+        """The text with which a prompt was sent, if it reports a moment."""
+        row = self._sql.row(_words, key=prompt.key)
+        return row.words if row else ""
+
+    # Checking
+
+    def has_work(self) -> bool:
+        return bool(self._sql.row(_work, now=self._sql.now).has_work)
+
+    def _mark_outdated(self) -> None:
+        """Makes the drawings due whose sources have changed, or whose time has come."""
+        taken = self._sql.execute(delete(writes).returning(writes)).all()
+        sources = {name for row in taken for name in row.sources.split()}
+        subjects = {key for row in taken for key in row.subjects.split()}
+        if sources:
+            self._sql.execute(_mark(sources, subjects, self._sql.now))
+        self._sql.run(_wake, now=self._sql.now, late=self._sql.now + LATE)
+
+    def claim(self, limit: int) -> Sequence[Drawing]:
+        """The most urgent drawings. Until they are settled, every change makes them due again."""
+        self._mark_outdated()
+        rows = self._sql.rows(_due, limit=limit)
+        if rows:
+            self._sql.run(_lease, claimed=[row.drawing for row in rows], until=self._sql.now + LEASE)
+        return [_read_drawing(row, self._sql.now) for row in rows]
+
+    def trace(self, draw: Callable[[], T]) -> tuple[T, frozenset[str]]:
+        """What `draw` returns, and its sources."""
+        value, sources = self._sql.trace(draw)
+        return value, _ALWAYS | sources
+
+    def settle(self, checked: Sequence[Redrawn]) -> None:
+        """Stores the sources of drawings, and when the clock may change them next."""
+        rows = [
+            {"drawing": one.drawing.id, "read": _join(one.sources), "wake": _find_wake(one, self._sql.now)}
+            for one in checked
+        ]
+        self._sql.run_each(_settle, rows)
+
+    def replace(self, drawing: Drawing, shown: Shown) -> bool:
+        """Stores another digest. False if a sender or another replica has done so since the claim."""
+        unchanged = update_row(drawings, drawing.id).where(drawings.c.digest == drawing.digest)
+        words = func.coalesce(func.nullif(drawings.c.words, ""), shown.words)
+        return bool(self._sql.change(unchanged.values(digest=shown.digest, words=words)))
+
+
+def _join(names: Collection[str]) -> str:
+    """With a space on both sides of each name, so that a query can find whole names."""
+    return f" {' '.join(sorted(names))} "
+
+
+def _read_number(key: str) -> int:
+    number = split_key(key)[1]
+    return int(number) if number.isdecimal() and len(number) < 18 else 0
+
+
+def _mark(sources: Collection[str], subjects: Collection[str], now: datetime) -> Update:
+    """Numbers are compared without their kinds. A message about call 12 may come early because of vote 12."""
+    row = drawings.c
+    members = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
+    is_about = row.subject_id.in_({_read_number(key) for key in subjects if key not in members} - {0})
+    theirs = select(deliveries.c.id).where(deliveries.c.sent_to.in_(map(_read_number, members)))
+    is_theirs = row.delivery_id.in_(theirs)
+    is_shared = row.slot_id.is_not(None)
+    is_taken_back = literal(ANY_AGE in subjects)
+    due_at = case(
+        (is_about & (is_shared | is_theirs), literal(now + FIRST, Instant)),
+        (is_about | is_shared, literal(now + EARLY, Instant)),
+        (is_taken_back | is_theirs, literal(now, Instant)),
+        else_=literal(now + LATE, Instant),
+    )
+    is_concerned = or_(_reads({*sources} - {CLOCK}), _reads({*sources} & {CLOCK}) & (is_about | is_shared))
+    is_watched = () if ANY_AGE in subjects else (is_about | (row.recent_until > now),)
+    is_suspect = (row.digest == UNKNOWN) & (is_about | is_taken_back)
+    sooner = or_(row.due_at.is_(None), row.due_at > due_at)
+    marked = update(drawings).where(*is_watched, sooner | is_suspect, (row.sources == "") | is_concerned)
+    return marked.values(due_at=due_at, digest=case((is_suspect, SUSPECT), else_=row.digest))
+
+
+def _reads(sources: Collection[str]) -> ColumnElement[bool]:
+    return or_(literal(False), *(drawings.c.sources.contains(f" {name} ") for name in sorted(sources)))
+
+
+def _find_wake(checked: Redrawn, now: datetime) -> datetime | None:
+    drawing = checked.drawing
+    if CLOCK not in checked.sources or drawing.recent_until - RECENT + FRESH <= now:
+        return None
+    prompts = drawing.of.prompts if isinstance(drawing.of, Message) else ()
+    return min([now + DAILY, *(prompt.deadline for prompt in prompts if prompt.deadline > now)])
+
+
+def _read_drawing(row: Any, now: datetime) -> Drawing:  # noqa: ANN401 - a row
+    of: Notice | Message
+    if row.slot_id:
+        of = Notice(row.slot_id, row.slot_key, tuple(row.languages))
+    else:
+        connection = Platform(row.platform), row.tenant
+        of = Message(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
+    return Drawing(row.drawing, of, row.digest, row.checked_by <= now, row.recent_until)
+
+
+def _note_slot() -> Insert:
+    return _insert_sent("slot_id", slots.c.id, slots.c.id == bindparam("slot"))
+
+
+def _note_prompt() -> Insert:
+    is_sent = (
+        deliveries.c.key == bindparam("key"),
+        deliveries.c.sent_to.is_not(None),
+        deliveries.c.reference != "",
+    )
+    return _insert_sent("delivery_id", deliveries.c.id, *is_sent)
+
+
+def _insert_sent(name: str, row_id: ColumnElement[int], *which: ColumnElement[bool]) -> Insert:
+    """Adds nothing if the message was deleted on its way. The first words of a message stay."""
+    given = {
+        "subject_id": "subject",
+        "digest": "shows",
+        "words": "says",
+        "recent_until": "until",
+        "due_at": "now",
+    }
+    values = (bindparam(parameter, type_=drawings.c[column].type) for column, parameter in given.items())
+    sent = select(row_id, literal(""), *values).where(*which)
+    added = insert_or(drawings).from_select([name, "sources", *given], sent)
+    again = {column: added.excluded[column] for column in ("digest", "recent_until", "due_at")}
+    return added.on_conflict_do_update(index_elements=[name], set_=again)
+
+
+def _words() -> Select[Any]:
+    return select(drawings.c.words).join(deliveries).where(deliveries.c.key == bindparam("key"))
+
+
+def _work() -> Select[Any]:
+    row = drawings.c
+    is_due = exists().where(row.due_at.is_not(None)), exists().where(row.wake_at <= bindparam("now"))
+    return select(or_(exists(select(writes.c.id)), *is_due).label("has_work"))
+
+
+def _wake() -> Update:
+    row = drawings.c
+    due_at = func.coalesce(row.due_at, bindparam("late", type_=Instant))
+    return update(drawings).where(row.wake_at <= bindparam("now")).values(due_at=due_at, wake_at=null())
+
+
+def _due() -> Select[Any]:
+    row = drawings.c
+    own = row.id.label("drawing"), row.slot_id, row.digest, row.recent_until, row.due_at.label("checked_by")
+    of = deliveries, NUMBER.label("number"), slots.c.key.label("slot_key"), conversations.c.languages
+    joined = drawings.outerjoin(deliveries).outerjoin(slots).outerjoin(conversations)
+    due = select(*own, *of).select_from(joined).where(row.due_at.is_not(None))
+    first = due.order_by(row.due_at, row.id.desc()).limit(bindparam("limit"))
+    return first.with_for_update(skip_locked=True, of=drawings)
+
+
+def _lease() -> Update:
+    claimed = update(drawings).where(among(drawings.c.id, "claimed"))
+    return claimed.values(due_at=null(), sources="", wake_at=bindparam("until"))
+
+
+def _settle() -> Update:
+    checked = update(drawings).where(drawings.c.id == bindparam("drawing"))
+    return checked.values(sources=bindparam("read"), wake_at=bindparam("wake"))

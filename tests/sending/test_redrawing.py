@@ -1,0 +1,273 @@
+"""Sent messages follow the facts, although no command asks for an edit."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from sqlalchemy import delete
+
+from bot.domain.people.people import Platform
+from bot.ports import Address, Transaction
+from bot.ports.outgoing import Drawing, Redrawn
+from bot.prompts import kinds
+from bot.service import redrawing
+from bot.service.redrawing import Redrawer
+from bot.views import Card
+from store.drawings import forget_digests
+from store.schema.outgoing import drawings
+from tests.crowd.screens import read_view
+from tests.prompts.prompted import Coming
+from tests.rigs.office import find_group
+from tests.rigs.recorder import Sent
+
+pytestmark = pytest.mark.slow
+
+NEWS = "The module was tested in Dakar"
+
+
+class Watched(Coming):
+    """Lea leads Training, and Mo has joined it. The channel “general” follows Training."""
+
+    def __init__(self, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        super().__init__(folder)
+        self.edits: list[str] = []
+        self.drawn: list[Drawing] = []
+        edit, redraw = self.platform.edit, Redrawer._redraw
+
+        async def note_edit(address: Address, reference: str, card: Card) -> None:
+            self.edits.append(reference)
+            await edit(address, reference, card)
+
+        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Drawing) -> Redrawn:
+            self.drawn.append(drawing)
+            return redraw(redrawer, tx, drawing)
+
+        monkeypatch.setattr(self.platform, "edit", note_edit)
+        monkeypatch.setattr(Redrawer, "_redraw", note_drawing)
+        self.person("lea", "A", roles=("lead",))
+        self.person("Mo Diallo", "B")
+        self.does("Mo Diallo", "join training")
+        self.do(self._follow)
+        self.rest()
+
+    def _follow(self, tx: Transaction) -> None:
+        (channel,) = tx.conversations.followers(tx.groups.plenary.id)
+        tx.conversations.follow(channel.id, find_group(tx).id, ("en",))
+
+    def rest(self, **span: float) -> None:
+        """Lets everything be sent and edited, and begins to count again."""
+        self.later(**span or {"minutes": 15})
+        for _ in range(10):
+            self.later(seconds=2)
+        self.edits.clear()
+        self.drawn.clear()
+
+    def list_shown(self, user: str = "") -> list[Sent]:
+        sent = (one for one in self.platform.sent if user in ("", one.user))
+        return [self.platform.edited.get(one.mark, one) for one in sent]
+
+    def read(self, user: str = "") -> str:
+        return "\n".join(read_view(one.card) for one in self.list_shown(user))
+
+    def restart(self) -> None:
+        self.connect({(Platform.WEB, "web"): self.platform}, lambda: self.now.timestamp())  # noqa: PLW0108 - the time changes
+
+
+@pytest.fixture
+def office(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Watched]:
+    with Watched(tmp_path, monkeypatch) as watched:
+        yield watched
+
+
+def test_the_request_for_a_report_knows_of_a_new_update(office: Watched) -> None:
+    assert "Nobody has posted an update" in office.read("lea")
+
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    office.ticks()
+
+    assert "Nobody has posted an update" not in office.read("lea")
+
+
+@pytest.mark.parametrize("days", [0, 100])
+def test_somebody_who_has_left_a_group_is_not_called_its_lead(office: Watched, days: int) -> None:
+    office.does("clerk", "role training “Mo Diallo” as lead")
+    office.rest()
+    assert "You are lead of" in office.read("Mo Diallo")
+    office.outage(days=days)
+
+    office.does("Mo Diallo", "leave training")
+    office.rest(seconds=1)
+
+    assert "You are lead of" not in office.read("Mo Diallo")
+
+
+def test_a_change_that_no_command_has_made_is_followed_too(office: Watched) -> None:
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    office.rest()
+    (mo,) = office.do(lambda tx: tx.people.find_by_name("Mo Diallo"))
+
+    office.do(lambda tx: tx.people.set(mo.id, name="Mo Keita"))
+    office.ticks()
+
+    assert "Mo Keita" in office.read("general")
+
+
+@pytest.mark.parametrize("line", ["hide update 1 It is dangerous", "withdraw 1"])
+def test_what_is_taken_back_leaves_messages_of_any_age_with_its_replies(office: Watched, line: str) -> None:
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    office.rest()
+    office.fills("lea", "reply update", {"update": "1", "text": "Is it in French"})
+    office.rest(days=7)
+    office.outage(days=100)
+    office.rest()
+    assert NEWS in office.read("ana")  # the week's news
+    assert "Is it in French" in office.read("general")
+
+    office.does("clerk" if "hide" in line else "Mo Diallo", line)
+    office.rest(seconds=1)
+
+    assert NEWS not in office.read()
+    assert "Is it in French" not in office.read()
+
+
+@pytest.mark.parametrize("name", ["Nita Reyes", 'Ana "Nita" Reyes'])
+def test_an_erased_name_leaves_messages_of_any_age(office: Watched, name: str) -> None:
+    office.person(name, "B")
+    office.does(name, "join training")
+    office.does(name, f"update training: {NEWS}")
+    office.rest(days=7)
+    office.outage(days=100)
+    assert "Reyes" in office.read("general")
+
+    office.does(name, "forget me")
+    office.later(days=8)
+    office.forget()
+    office.rest(seconds=1)
+
+    assert [
+        one.text for one in office.list_shown() if one.user != name and "Reyes" in read_view(one.card)
+    ] == []
+
+
+def test_an_idle_plenary_draws_nothing_and_then_each_message_once_a_day(office: Watched) -> None:
+    office.says("Mo Diallo", "groups")
+    for _ in range(30):
+        office.later(minutes=1)
+    assert office.drawn == []
+
+    office.outage(days=1)
+    office.redraw()
+
+    assert 0 < len(office.drawn) == len({drawing.id for drawing in office.drawn})
+
+
+def test_a_change_draws_only_the_messages_that_have_read_its_table(office: Watched) -> None:
+    office.do(lambda tx: tx.enquiries.add(1, "Who pays?"))
+    office.ticks()
+
+    assert office.drawn == []
+
+
+def test_the_voters_request_and_the_channel_come_before_all_others(office: Watched) -> None:
+    office.opens("Earlier?")
+    office.opens("Later?")
+    office.rest(days=1)
+    (ana,) = office.do(lambda tx: tx.people.find_by_name("ana"))
+
+    office.does("ana", "vote 1 yes")
+    first = office.do(lambda tx: tx.drawings.claim(20))[:3]
+
+    shown = [
+        getattr(one.of, "key", None) or (one.of.reader_id, one.of.prompts[0].subject_id) for one in first
+    ]
+    assert {"vote:1", (ana.id, 1)} <= {*shown}
+
+
+def test_a_ballot_edits_each_outdated_message_once(office: Watched) -> None:
+    office.opens("Adopt the glossary?")
+    office.rest(days=1)
+
+    office.does("ana", "vote 1 yes")
+    for _ in range(5):
+        office.later(seconds=2)
+
+    assert len(office.edits) == len({*office.edits})
+    assert {office.platform.edited[mark].user for mark in office.edits} >= {"ana", "general"}
+    assert "ben" not in {office.platform.edited[mark].user for mark in office.edits}
+
+
+@pytest.mark.parametrize("upgrade", [delete(drawings), forget_digests()], ids=["first", "later"])
+def test_an_upgrade_edits_nothing_but_later_changes_do(
+    office: Watched, monkeypatch: pytest.MonkeyPatch, upgrade: object
+) -> None:
+    office.opens("Adopt the glossary?")
+    office.rest(days=1)
+    monkeypatch.setattr(
+        "bot.service.sent_cards.hash_text", lambda text: f"{hash(text):x}"
+    )  # all words are new
+    office.do(lambda tx: tx._sql.execute(upgrade))
+
+    office.restart()
+    office.later(seconds=5)
+    assert office.drawn
+    assert office.edits == []
+
+    office.does("ana", "vote 1 yes")
+    office.ticks()
+    assert "You voted" in office.read("ana")
+
+
+def test_a_change_right_after_an_upgrade_reaches_the_messages_about_it(office: Watched) -> None:
+    office.opens("Adopt the glossary?")
+    office.rest(days=1)
+    office.do(lambda tx: tx._sql.execute(delete(drawings)))
+    office.restart()
+
+    office.does("ana", "vote 1 yes")
+    office.rest(seconds=1)
+
+    assert "You voted" in office.read("ana")
+
+
+def test_a_check_that_was_cut_off_is_made_again(office: Watched) -> None:
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    assert office.do(lambda tx: tx.drawings.claim(1000))
+
+    office.restart()
+    office.rest(minutes=2)
+
+    assert "Nobody has posted an update" not in office.read("lea")
+
+
+def test_a_broken_card_stops_no_other(
+    office: Watched, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    office.rest()
+    monkeypatch.setitem(kinds.KINDS, "update", replace(kinds.KINDS["update"], card=lambda *_: 1 / 0))
+
+    office.does("Mo Diallo", "withdraw 1")
+    office.rest(seconds=1)
+
+    assert NEWS not in office.read("general")
+    assert 0 < caplog.text.count("drawing failed") < 4
+
+
+def test_a_round_leaves_the_rest_for_later_and_rests(
+    office: Watched, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(redrawing, "AT_ONCE", 1)
+    office.duties.redrawer.monotonic = lambda: office.now.timestamp() + len(office.drawn)
+    office.do(lambda tx: tx.people.set(1, name="The clerk"))
+
+    def count_after_round() -> int:
+        office._runner.run(office.duties.round())
+        return len(office.drawn)
+
+    assert (count_after_round(), count_after_round()) == (1, 1)
+    office.now += timedelta(seconds=redrawing.LONGEST_REST)
+    assert count_after_round() == 2
