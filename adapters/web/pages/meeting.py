@@ -14,7 +14,7 @@ from starlette.routing import Route
 from adapters.text.times import format_days, format_distance
 from adapters.web.parts.agenda_editor import Unsaved, build_editor
 from adapters.web.parts.chair_desk import build_chair_desk
-from adapters.web.parts.hall import MOST_VOTES, build_hall, list_decided
+from adapters.web.parts.hall import MOST_VOTES, build_hall, describe_gathering, list_decided
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.sharing import share
@@ -101,6 +101,7 @@ def build_page(
     is_held = meeting.dropped_at is None
     return page | {
         "is_whole": True,
+        "room": describe_gathering(tx, meeting, speech) if page["hall"] else None,
         "is_edited": editor is not None,
         "editor": editor,
         "online": meeting.link if sees else "",
@@ -131,6 +132,7 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
     is_next = common["is_next"]
     return common | {
         "is_whole": False,
+        "room": None,
         "is_edited": is_edited,
         "by_name": VALUES,
         "hall": hall,

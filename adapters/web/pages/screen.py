@@ -8,7 +8,13 @@ from functools import lru_cache
 from starlette.routing import Route
 
 from adapters.text.times import format_distance
-from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, list_fresh_results
+from adapters.web.parts.hall import (
+    build_hall,
+    build_topic,
+    describe_gathering,
+    describe_time_left,
+    list_fresh_results,
+)
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -53,6 +59,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "title": visit.speech.title(meeting),
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
         "hall": hall,
+        "room": describe_gathering(tx, meeting, visit.speech) if hall else None,
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,

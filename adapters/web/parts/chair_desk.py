@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
-from adapters.web.parts.hall import build_hall, build_topic, describe_time_left, list_fresh_results
+from adapters.web.parts.hall import (
+    build_hall,
+    build_topic,
+    describe_gathering,
+    describe_time_left,
+    list_fresh_results,
+)
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.visits import Content, Visit
 from bot.commands.access import has_right
@@ -61,6 +67,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "title": visit.speech.title(meeting),
         "link": meeting.link,
         "hall": hall,
+        "room": describe_gathering(tx, meeting, visit.speech),
         "item": item,
         "heading": f"{place + 1}. {hall['now']}" if item else "",
         "left": describe_time_left(tx, item, visit) if item else "",

@@ -92,6 +92,7 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     ):
         current = None  # a vote that is open for days does not hide the result of a show of hands
     others = [vote for vote in votes if vote != current]
+    gathering = share(tx, count_present, meeting)
     return {
         "session": " · ".join(sessions.name_session(session, number, speech) for number, session in running),
         "now": agenda.name_item(tx, progress.now, speech) if progress.now else "",
@@ -104,8 +105,8 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
         "has_more": len(others) >= MOST_VOTES,
         "item": progress.now,
         "counted": counted,
-        "is_small": share(tx, count_present, meeting).here <= FEW,
-        **describe_gathering(tx, meeting, speech),
+        "is_small": gathering.here <= FEW,
+        "has_quorum_rule": bool(gathering.needed),
     }
 
 
@@ -178,6 +179,7 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
 
 
 def describe_gathering(tx: Transaction, meeting: Meeting, speech: Speech) -> Content:
+    """Who is there, in words. It is separate from the hall, because each check-in changes it."""
     gathering = share(tx, count_present, meeting)
     return {"here": _describe_presence(gathering, speech), "enough": _describe_quorum(gathering, speech)}
 
