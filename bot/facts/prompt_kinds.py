@@ -81,8 +81,6 @@ class PromptKind:
     """lists the events that it is about. Its mail takes the invitation to one along, if that is due"""
     by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
     """adapts its card for a mail, which has a subject and more room"""
-    after_sending: Callable[[Transaction, Prompt], None] | None = None
-    """runs in the transaction that records the message as sent"""
     is_urgent: bool = False
     """whether it is sent before the other messages that have waited"""
     comes_first: bool = False

@@ -351,8 +351,6 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     def mark_sent(tx: Transaction, reference: str) -> None:
         for delivery in sent:
             tx.deliveries.mark_sent(delivery, member_id, reference, address.connection)
-            if after_sending := kinds.KINDS[delivery.prompt.kind].after_sending:
-                after_sending(tx, delivery.prompt)
         if invitation := address.envelope.invitation:
             tx.calendar_entries.save(invitation.entry)
         is_new = sent[0].prompt.kind != REWRITTEN.name
