@@ -163,10 +163,10 @@ class Accounts(Subject):
         closed = {"unreachable": Unreachable.CLOSED.value, "closure": Closure.ASKED.value}
         self._sql.execute(update(identities).where(_has_key(key)).values(closed))
 
-    def give_up_closed(self, member_id: int) -> bool:
-        """Gives up a member's closed accounts; returns whether any was left."""
+    def give_up_closed(self, member_id: int) -> None:
+        """Notes that a member stays without their closed accounts."""
         own = update(identities).where(identities.c.member_id == member_id, ~is_open(), ~is_given_up())
-        return self._sql.change(own.values(closure=Closure.GIVEN_UP.value)) > 0
+        self._sql.change(own.values(closure=Closure.GIVEN_UP.value))
 
     def list_unanswered(self) -> set[int]:
         """The members with a closed account in a chat that is not given up."""

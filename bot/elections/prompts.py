@@ -18,19 +18,33 @@ def _list_groups(tx: Transaction, election_id: int) -> tuple[int, ...]:
 NOMINATED = PromptKind(
     "nominated", notices.render_consent_request, afterwards=notices.render_nomination_over, is_to_do=True
 )
-NOMINEE_ANSWERED = PromptKind("nominee-answered", notices.render_answer)
-NOT_STANDING = PromptKind("not-standing", notices.render_not_standing)
-CANDIDATE_OUTCOME = PromptKind("candidate-outcome", notices.render_outcome)
-
-ELECTION_DRAFTED = PromptKind("election-drafted", notices.render_drafted, waits=True)
-ELECTION_SETTLED = PromptKind("election-settled", notices.render_settled, waits=True, right=Action.ADMINISTER)
-ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled)
-
-SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy, right=Action.ADMINISTER)
-SEAT_OFFERED = PromptKind(
-    "seat-offered", notices.render_offer, afterwards=notices.render_nomination_over, is_to_do=True
+NOMINEE_ANSWERED = PromptKind(
+    "nominee-answered", notices.render_answer, afterwards=notices.render_candidacy, is_moment=True
 )
-TERM_ENDING = PromptKind("term-ending", seats.render_term_ending, waits=True, right=Action.ADMINISTER)
+NOT_STANDING = PromptKind("not-standing", notices.render_not_standing, is_moment=True)
+CANDIDATE_OUTCOME = PromptKind(
+    "candidate-outcome", notices.render_outcome, afterwards=notices.render_candidacy
+)
+
+ELECTION_DRAFTED = PromptKind(
+    "election-drafted", notices.render_drafted, afterwards=notices.render_progress, waits=True
+)
+ELECTION_SETTLED = PromptKind(
+    "election-settled",
+    notices.render_settled,
+    afterwards=notices.render_progress,
+    waits=True,
+    right=Action.ADMINISTER,
+)
+ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled, is_moment=True)
+
+SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy, topic=seats.name_topic, right=Action.ADMINISTER)
+SEAT_OFFERED = PromptKind(
+    "seat-offered", notices.render_offer, afterwards=notices.render_offer_over, is_to_do=True
+)
+TERM_ENDING = PromptKind(
+    "term-ending", seats.render_term_ending, topic=seats.name_topic, waits=True, right=Action.ADMINISTER
+)
 
 ELECTION_CALLED = PromptKind(
     "election-called",

@@ -10,7 +10,7 @@ from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.elections import candidates
 from bot.domain.elections.candidates import Consent, list_runners_up
-from bot.domain.elections.elections import Election, ElectionState, can_change_candidates
+from bot.domain.elections.elections import UNDER_WAY, Election, ElectionState, can_change_candidates
 from bot.domain.elections.seats import Cap, find_runner_up_deadline, is_elected, is_in_constituency
 from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
@@ -204,3 +204,18 @@ def name_seat(tx: Transaction, slug: str, speech: Speech) -> str:
     """What a seat is called, also once the file does not name it any more."""
     entry = tx.community.seat(slug)
     return choose_name(entry.names, speech.language) if entry else slug
+
+
+def list_contested_seats(tx: Transaction) -> set[str]:
+    """The seats of the elections that are under way. No other election can be called for them."""
+    return {slug for election in tx.elections.list_in_state(*UNDER_WAY, limit=100) for slug in election.seats}
+
+
+def is_vacant(tx: Transaction, slug: str) -> bool:
+    return any(seat.slug == slug and seat.holder_id is None for seat in tx.seats.all())
+
+
+def can_offer(tx: Transaction, seat: Seat) -> bool:
+    """Whether a seat is vacant and has a runner-up who can be asked now."""
+    is_free = seat.holder_id is None and find_asked_runner_up(tx, seat) is None
+    return is_free and find_next_runner_up(tx, seat) is not None

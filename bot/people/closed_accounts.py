@@ -26,12 +26,6 @@ def note_account(tx: Transaction, key: IdentityKey, *, is_closed: bool) -> None:
         replan_prompts(tx)
 
 
-def end_question(tx: Transaction, member_id: int) -> None:
-    """Notes that somebody stays without their closed accounts."""
-    if tx.accounts.give_up_closed(member_id):
-        replan_prompts(tx)  # edits the question
-
-
 def close_browser_accounts(tx: Transaction, member_id: int) -> None:
     """Sends nothing more to pages that somebody cannot open, until they sign in again."""
     for account in tx.accounts.of_member(member_id):

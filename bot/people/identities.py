@@ -54,7 +54,7 @@ def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
     if known is None:
         return None
     if known.is_back:
-        replan_prompts(tx)  # edits the question whether they have left
+        replan_prompts(tx)  # so that they get reminders again
     if known.before is not None:
         known = _update_profile(tx, known, known.before, request.hints)
     if not known.admitted:

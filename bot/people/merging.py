@@ -12,7 +12,6 @@ from bot.facts.closed_accounts import has_way_in
 from bot.facts.merging import find_merging_obstacle, find_personal_vote
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.people.claims import end_waiting
-from bot.people.closed_accounts import end_question
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import give_up_own
 from bot.people.prompts import SAME_PERSON
@@ -31,7 +30,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
     tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
     start_mandates(tx, kept.id)
     if has_way_in(tx, kept.id):
-        end_question(tx, kept.id)
+        tx.accounts.give_up_closed(kept.id)
     return end_waiting(tx, kept.id)
 
 

@@ -40,8 +40,10 @@ CLAIM = PromptKind(
     is_on_desk=True,
     right=Action.CONFIRM_CLAIM,
 )
-CONFIRMED = PromptKind("confirmed", claims.render_confirmed)
-REFUSED_CLAIM = PromptKind("refused-claim", claims.render_refused, right=Action.HELP)
+CONFIRMED = PromptKind("confirmed", claims.render_confirmed, is_moment=True)
+REFUSED_CLAIM = PromptKind(
+    "refused-claim", claims.render_refused, is_moment=True, topic=marked("Not confirmed"), right=Action.HELP
+)
 
 SAME_PERSON = PromptKind(
     "same-person",
@@ -51,8 +53,14 @@ SAME_PERSON = PromptKind(
     is_to_do=True,
     right=Action.ADMINISTER,
 )
-LINK = PromptKind("link", corrections.render_link_request, right=Action.HELP)
-OFFICE = PromptKind("office", _render_offices, right=Action.HELP)
+LINK = PromptKind(
+    "link",
+    corrections.render_link_request,
+    is_moment=True,
+    topic=marked("Link an account"),
+    right=Action.HELP,
+)
+OFFICE = PromptKind("office", _render_offices, topic=marked("Offices"), right=Action.HELP)
 MAIL_CODE = PromptKind(
     "mail-code",
     topic=marked("A code for your mail address"),
@@ -84,8 +92,13 @@ MAIL_WELCOME = PromptKind(
     right=Action.HELP,
 )
 
-DELEGATE = PromptKind("delegate", delegates.render_change)
-AWAY = PromptKind("away", absences.render_absence_notice)
+
+def _name_organisation(tx: Transaction, prompt: Prompt, _speech: Speech) -> str:
+    return tx.organisations.get(prompt.subject_id).name
+
+
+DELEGATE = PromptKind("delegate", delegates.render_change, topic=_name_organisation)
+AWAY = PromptKind("away", absences.render_absence_notice, is_moment=True)
 
 
 def _name_handover(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
@@ -95,23 +108,41 @@ def _name_handover(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
 HANDOVER_ORGANISATION = PromptKind(
     "handover-organisation",
     handover.render_new_delegate,
+    afterwards=handover.render_delegate,
     topic=_name_handover,
 )
 
-CONNECTION_CUT = PromptKind("connection-cut", workspaces.render_cut, right=Action.ADMINISTER)
-SECRET_EXPIRES = PromptKind("secret-expires", workspaces.render_expiring_secret, right=Action.ADMINISTER)
-WORKSPACE_WAITS = PromptKind("workspace-waits", workspaces.render_waiting_workspace, right=Action.ADMINISTER)
-ADMITTED = PromptKind("admitted", workspaces.render_admitted, right=Action.HELP)
+CONNECTION_CUT = PromptKind(
+    "connection-cut", workspaces.render_cut, topic=marked("A connection was cut"), right=Action.ADMINISTER
+)
+SECRET_EXPIRES = PromptKind(
+    "secret-expires",
+    workspaces.render_expiring_secret,
+    topic=marked("A secret had to be renewed"),
+    right=Action.ADMINISTER,
+)
+WORKSPACE_WAITS = PromptKind(
+    "workspace-waits",
+    workspaces.render_waiting_workspace,
+    topic=marked("A workspace wanted to take part"),
+    right=Action.ADMINISTER,
+)
+ADMITTED = PromptKind("admitted", workspaces.render_admitted, is_moment=True, right=Action.HELP)
 
-LEFT = PromptKind("left", leaving.render_left, right=Action.HELP)
+LEFT = PromptKind("left", leaving.render_left, topic=marked("Somebody has left"), right=Action.HELP)
 ACTION_OWNERLESS = PromptKind(
     "action-ownerless",
     leaving.render_ownerless,
     topic=marked("An action without an owner"),
     right=Action.ADMINISTER,
 )
-TO_BE_FORGOTTEN = PromptKind("to-be-forgotten", own_data.render_erasure_notice, right=Action.HELP)
-ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended, right=Action.HELP)
+TO_BE_FORGOTTEN = PromptKind(
+    "to-be-forgotten",
+    own_data.render_erasure_notice,
+    topic=marked("An erasure of your data was planned"),
+    right=Action.HELP,
+)
+ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended, is_moment=True, right=Action.HELP)
 ACCOUNT_CLOSED = PromptKind(
     "account-closed",
     closed_accounts.render_question,
@@ -122,12 +153,13 @@ ACCOUNT_CLOSED = PromptKind(
     right=Action.ADMINISTER,
 )
 
+_ENQUIRY_TOPIC = marked("A message to the secretariat")
 ENQUIRY = PromptKind(
     "enquiry",
     enquiries.render_enquiry,
     afterwards=enquiries.render_enquiry_over,
-    topic=marked("A message to the secretariat"),
+    topic=_ENQUIRY_TOPIC,
     is_to_do=True,
     right=Action.ADMINISTER,
 )
-ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply, right=Action.HELP)
+ENQUIRY_REPLY = PromptKind("enquiry-reply", enquiries.render_reply, topic=_ENQUIRY_TOPIC, right=Action.HELP)

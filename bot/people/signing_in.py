@@ -11,7 +11,6 @@ from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.people.claims import end_waiting
-from bot.people.closed_accounts import end_question
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import enrol
 from bot.people.merging import join_members
@@ -61,7 +60,7 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
         tx.people.grant(member.id, payload["role"])
     if is_of_people:
         enrol(tx, tx.people.member(member.id))
-    end_question(tx, member.id)
+    tx.accounts.give_up_closed(member.id)
     return end_waiting(tx, member.id)
 
 

@@ -7,7 +7,6 @@ from datetime import datetime
 from functools import partial
 
 from bot.commands.access import has_right
-from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
@@ -185,8 +184,7 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
         yield _build_prompt(asks, candidate.id, tx.now, member)
     for claim in due.claims:
         yield _build_prompt(people.CLAIM, claim.id, tx.now, member)
-    if tx.codes.peek(join_key("pending", member.id), "link-pending"):
-        yield _build_prompt(people.LINK, member.id, tx.now, member)
+    yield _build_prompt(people.LINK, member.id, tx.now, member)
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:

@@ -124,6 +124,7 @@ FORECAST = Reminder(
     "forecast",
     officer_cards.render_forecast,
     afterwards=notices.render_vote_over,
+    topic=_name_topic,
     deadlines=_list_votes_lacking_ballots,
     readers=_list_opener,
     skips_absent=True,
@@ -154,9 +155,7 @@ OWN_RESULT = PromptKind(
     why=marked("You get this because you opened the vote."),
     waits=True,
 )
-RESERVE = PromptKind(
-    "reserve", notices.render_reserve, afterwards=notices.render_vote_over, topic=_name_topic
-)
+RESERVE = PromptKind("reserve", notices.render_reserve, afterwards=reminders.render_answer, topic=_name_topic)
 RECORDED = PromptKind(
     "recorded", notices.render_recorded, afterwards=notices.render_vote_over, topic=_name_topic
 )
@@ -164,7 +163,7 @@ RECORDED = PromptKind(
 SUGGESTED = PromptKind(
     "suggested",
     officer_cards.render_suggestion,
-    afterwards=officer_cards.render_over,
+    afterwards=notices.render_vote_over,
     topic=_name_topic,
     waits_for_return=True,
     is_to_do=True,
@@ -184,8 +183,8 @@ RETRACTED = PromptKind(
     "retracted", consensus.render_retraction, afterwards=notices.render_vote_over, topic=_name_topic
 )
 
-UNCLEAR = PromptKind("unclear", notices.render_doubt, topic=_name_topic)
-HIDDEN = PromptKind("hidden", notices.render_hidden, topic=_name_topic)
+UNCLEAR = PromptKind("unclear", notices.render_doubt, afterwards=notices.render_vote_over, topic=_name_topic)
+HIDDEN = PromptKind("hidden", notices.render_hidden, afterwards=notices.render_vote_over, topic=_name_topic)
 
 TIE = PromptKind(
     "tie", officer_cards.render_tie, afterwards=notices.render_vote_over, topic=_name_topic, is_to_do=True
@@ -194,13 +193,13 @@ LOT = PromptKind(
     "lot", officer_cards.render_lot, afterwards=notices.render_vote_over, topic=_name_topic, is_to_do=True
 )
 NO_RESULT = PromptKind(
-    "no-result", officer_cards.render_no_result, afterwards=officer_cards.render_over, topic=_name_topic
+    "no-result", officer_cards.render_no_result, afterwards=notices.render_vote_over, topic=_name_topic
 )
 KEY_LOST = PromptKind("key-lost", officer_cards.render_key_lost, topic=_name_topic, right=Action.ADMINISTER)
 CERTIFY = PromptKind(
     "certify",
     officer_cards.render_certify,
-    afterwards=officer_cards.render_over,
+    afterwards=notices.render_vote_over,
     topic=_name_topic,
     is_to_do=True,
     is_on_desk=True,
@@ -209,7 +208,7 @@ CERTIFY = PromptKind(
 NOT_OPENED = PromptKind(
     "not-opened",
     officer_cards.render_not_opened,
-    afterwards=officer_cards.render_over,
+    afterwards=notices.render_vote_over,
     topic=_name_topic,
     is_to_do=True,
 )

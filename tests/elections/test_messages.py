@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from bot.domain.expecting import expect
+from bot.ports import Transaction
 from bot.requests import split_command
 from bot.views import plain
 from bot.votes.cards.rule_words import say_rule
@@ -87,7 +89,8 @@ def test_the_rule_for_one_seat_is_in_the_singular(harbour: Harbour) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "line"), [("b", "accept 1"), ("b", "decline 1"), ("clerk", "offer pilot next")]
+    ("name", "line"),
+    [("b", "accept 1"), ("b", "decline 1"), ("clerk", "offer pilot next"), ("clerk", "seat pilot d")],
 )
 def test_an_offer_of_a_seat_stops_asking_once_it_is_over(founded: Founded, name: str, line: str) -> None:
     harbour = founded("abcde")
@@ -101,3 +104,44 @@ def test_an_offer_of_a_seat_stops_asking_once_it_is_over(founded: Founded, name:
     harbour.does(name, line)
 
     assert not read_edits(harbour)["seat-offered"].buttons
+    holders = harbour.seats()
+    harbour.does("b", "accept 1")
+    assert harbour.seats() == holders
+
+
+def test_a_runner_up_who_is_offered_a_seat_is_not_called_elected(founded: Founded) -> None:
+    harbour = founded("abcde")
+    vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", "a", "b", "c"))
+    harbour.rank(vote, a="a", b="a", c="a", d="b>c", e="b>c")
+    harbour.later(days=5)
+    harbour.confirms("clerk", "seat pilot vacant gave up")
+    runner_up, seat_id = harbour.candidates(1)["b"].id, harbour.do(_find_pilot)
+    assert "runner-up 1" in read(expect(harbour.shows("b", "candidate-outcome", runner_up, harbour.now)))
+
+    harbour.says("clerk", "offer pilot")
+
+    assert harbour.shows("b", "candidate-outcome", runner_up, harbour.now) is None
+    vacancy = expect(harbour.shows("clerk", "seat-vacant", seat_id, harbour.now))
+    assert [button.args for button in vacancy.buttons] == [("pilot", "next")]
+
+
+def test_a_vacancy_offers_no_second_election(harbour: Harbour) -> None:
+    vacancy = expect(harbour.shows("clerk", "seat-vacant", harbour.do(_find_pilot), harbour.now))
+
+    assert "An election for it is under way." in read(vacancy)
+    assert not vacancy.buttons
+
+
+def _find_pilot(tx: Transaction) -> int:
+    return next(seat.id for seat in tx.seats.all() if seat.slug == "pilot")
+
+
+def test_the_request_to_open_a_draft_ends_when_it_is_opened(harbour: Harbour) -> None:
+    harbour.says("b", "accept 1")
+    harbour.later(days=91)
+    send_editable(harbour)
+
+    harbour.does("clerk", "open 1")
+
+    assert "open until" in (shown := read(read_edits(harbour)["election-drafted"]))
+    assert "is drafted" not in shown

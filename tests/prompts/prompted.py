@@ -70,6 +70,12 @@ class Prompted(Office):
     def later(self, **span: float) -> list[Sent]:
         return self.until(self.now + timedelta(**span))
 
+    def list_current(self, user: str, words: str = "") -> list[Sent]:
+        """What somebody's messages show after their edits, if they were sent with these words."""
+        self.later(minutes=1)
+        sent = (one for one in self.platform.sent if one.user == user and words in one.text)
+        return [self.platform.edited.get(one.mark, one) for one in sent]
+
     def outage(self, **span: float) -> None:
         """Lets time pass without doing anything."""
         self.now += timedelta(**span)

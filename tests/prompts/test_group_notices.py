@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+from pathlib import Path
+
 import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
+from bot.domain.people.people import Platform
 from bot.facts.prompts import replan_prompts
-from bot.facts.votes import GROUP_NOTICE
 from bot.ports import Transaction
-from bot.prompts.kinds import render_afterwards
-from bot.views import Card
 from tests.prompts.prompted import Prompted
-from tests.rigs.office import WORDS, find_group
+from tests.rigs.club import Club
+from tests.rigs.mail_office import MailOffice
+from tests.rigs.office import find_group
+from tests.rigs.recorder import Recorder
 
 pytestmark = pytest.mark.slow
 
@@ -36,15 +40,12 @@ def test_a_colleague_hears_once_and_the_message_becomes_the_result(group: Prompt
     group.says("ana", "vote 1 yes")
     group.later(days=12)
 
-    def render(tx: Transaction) -> Card:
-        (planned,) = tx.deliveries.list_about([GROUP_NOTICE], 1)
-        reader = tx.people.member(expect(planned.prompt.member_id))
-        return expect(render_afterwards(tx, planned.prompt, reader, WORDS("en"), ""))
-
     (notice,) = [text for text in read(group, "al") if "Floods" not in text]
     assert "Training votes: Buy tents?" in notice
     assert "ana votes for A, until" in notice
-    assert "Passed" in repr(group.do(render))
+    (result,) = group.list_current("al", "Training votes")
+    assert result.text.startswith("Buy tents?\nPassed")
+    assert [button.label for button in result.buttons] == ["Details"]
     assert not any("Training votes" in text for text in read(group, "ana"))
 
 
@@ -88,3 +89,52 @@ def test_a_consensus_call_reaches_those_who_cannot_object_too(group: Prompted) -
     (notice,), (call,) = read(group, "olga"), read(group, "al")
     assert "Training decides: agreed" in notice
     assert "You can object" in call
+
+
+def test_a_ballot_edits_no_notice(group: Prompted) -> None:
+    group.opens("Buy tents?")
+    group.later(hours=1)
+
+    group.does("ana", "vote 1 yes")
+
+    assert group.list_current("al", "Buy tents?") == [one for one in group.platform.sent if one.user == "al"]
+
+
+def test_an_observer_in_a_club_hears_of_the_vote_and_then_reads_its_result(tmp_path: Path) -> None:
+    voters = "ana", "ben", "kim"
+    with Club(tmp_path) as club:
+        chat = Recorder(lambda: club.now)
+        club.connect({(Platform.WEB, "web"): chat}, lambda: club.now.timestamp())  # noqa: PLW0108 - the time changes
+        club.member("sol", "secretary")
+        club.members(*voters, "olga")
+        for name in voters:
+            club.does(name, "join woodwork")
+        club.does("sol", "role woodwork olga as observer")
+        club.open_motion("sol", "woodwork “Buy a lathe?” closes in 2d")
+        for name in voters:
+            assert "You voted" in club.does(name, "vote 1 yes")
+
+        for _ in range(4 * 8):
+            club.ticks()
+            club.now += timedelta(hours=3)
+
+    (notice,) = [one for one in chat.sent if one.user == "olga" and "Buy a lathe?" in one.text]
+    assert notice.text.startswith("Woodwork votes: Buy a lathe?\nYou have no vote in it.")
+    assert chat.edited[notice.mark].text.startswith("Buy a lathe?\nPassed")
+
+
+def test_a_colleague_with_only_mail_gets_the_notice_and_then_the_result(tmp_path: Path) -> None:
+    with MailOffice(tmp_path) as office:
+        office.add_voting_lead("ana")
+        office.reader("al")
+        office.joins("al", Role.REPRESENTATIVE)
+        office.open_motion("ana", "training “Buy tents?” closes in 2d")
+
+        (notice,) = office.waits("al", days=1)
+        office.does("ana", "vote 1 yes")
+        later = office.waits("al", days=7)
+
+    assert notice.mail["Subject"] == "Training votes: Buy tents?"
+    assert "ana votes for" in notice.text
+    assert "You get this because you take part in Training." in notice.text
+    assert ["Passed: Buy tents?" in one.mail["Subject"] for one in later].count(True) == 1

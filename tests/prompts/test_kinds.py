@@ -180,6 +180,15 @@ class World:
         tx.elections.set_state(made.id, state)
         return made.id
 
+    def drafted_election(self) -> int:
+        election_id = self.election(ElectionState.VOTING)
+        self.tx.elections.add_vote(election_id, self.vote(VoteState.DRAFT), None)
+        return election_id
+
+    def linking(self) -> int:
+        self.tx.codes.issue(f"pending:{self.ana.id}", "link-pending", {}, self.tx.now + DAY)
+        return self.ana.id
+
     def candidate(
         self, consent: Consent, state: ElectionState = ElectionState.NOMINATING, seat: str = ""
     ) -> int:
@@ -399,7 +408,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "nominee-answered": lambda w: w.candidate(Consent.ACCEPTED),
     "not-standing": lambda w: w.candidate(Consent.ACCEPTED),
     "candidate-outcome": lambda w: w.candidate(Consent.ACCEPTED, ElectionState.SETTLED),
-    "election-drafted": lambda w: w.election(ElectionState.VOTING),
+    "election-drafted": World.drafted_election,
     "election-settled": lambda w: w.election(ElectionState.SETTLED),
     "election-cancelled": lambda w: w.election(ElectionState.CANCELLED),
     "seat-offered": lambda w: w.candidate(Consent.ASKED, ElectionState.SETTLED, "sag-ngo-1"),
@@ -471,7 +480,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "secret-expires": World.secret,
     "workspace-waits": World.workspace,
     "admitted": World.workspace,
-    "link": lambda w: w.ana.id,
+    "link": World.linking,
     "same-person": lambda w: (w.ana.id, str(w.ben.id)),
     "office": lambda w: w.ana.id,
     "delegate": lambda w: w.home.id,

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from bot.domain.elections.candidates import (
     Candidate,
     Consent,
@@ -13,6 +15,8 @@ from bot.domain.elections.elections import Election, ElectionState, is_nominatin
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.votes import VoteState
+from bot.elections.cards.candidates import render_election
 from bot.elections.cards.elections import (
     build_answer_buttons,
     build_nominate_button,
@@ -21,7 +25,7 @@ from bot.elections.cards.elections import (
     render_overview,
 )
 from bot.elections.cards.seats import name_seats
-from bot.facts.elections import find_voting_units, has_secret_ranking, list_current_votes, name_seat
+from bot.facts import elections as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style
@@ -93,11 +97,35 @@ _CONSENTS = {
 def render_nomination_over(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card:
-    consent = tx.elections.candidate(prompt.subject_id).consent
-    return speech.card(speech.words("Your nomination"), speech.text(_CONSENTS[consent]))
+    """Somebody on the ballot has accepted, whatever they answer to the later offer of a seat."""
+    candidate = tx.elections.candidate(prompt.subject_id)
+    has_stood = candidate.key and candidate.consent is not Consent.WITHDRAWN
+    return _render_consent(tx, candidate, Consent.ACCEPTED if has_stood else candidate.consent, speech)
 
 
-def render_answer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_offer_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    candidate = tx.elections.candidate(prompt.subject_id)
+    return _render_consent(tx, candidate, candidate.consent, speech)
+
+
+def _render_consent(tx: Transaction, candidate: Candidate, consent: Consent, speech: Speech) -> Card:
+    election = _read_election(tx, candidate)
+    is_cancelled = election.state is ElectionState.CANCELLED
+    fate = speech.text("This election is cancelled.") if is_cancelled else speech.text(_CONSENTS[consent])
+    return speech.card(name_election(tx, election, speech), fate)
+
+
+def render_progress(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    """The election as a channel shows it, once a message about it has nothing else to say."""
+    return render_election(tx, expect(tx.elections.get(prompt.subject_id)), speech)
+
+
+def render_candidacy(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    """The same for a message about a candidate."""
+    return render_election(tx, _read_election(tx, tx.elections.candidate(prompt.subject_id)), speech)
+
+
+def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election = _read_election(tx, candidate)
     person = tx.people.member(candidate.member_id)
@@ -109,21 +137,23 @@ def render_answer(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     if answer is None:
         return None
     buttons = [build_see_button(election, speech)]
-    if prompt.unit and candidate.consent is Consent.DECLINED:
+    seat = next((seat for seat in tx.seats.all() if seat.slug == prompt.unit), None)
+    may_offer = seat and "secretary" in member.community_roles and facts.can_offer(tx, seat)
+    if may_offer and candidate.consent is Consent.DECLINED:
         buttons.insert(0, speech.button("Ask the next person", "offer", prompt.unit, style=Style.PRIMARY))
     return speech.card(name_election(tx, election, speech), answer, *buttons)
 
 
 def render_offer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
-    if candidate.consent is not Consent.ASKED or not candidate.seat:
+    if candidate.consent is not Consent.ASKED or not facts.is_vacant(tx, candidate.seat):
         return None
     election = _read_election(tx, candidate)
     return speech.card(
         name_election(tx, election, speech),
         speech.text(
             "The seat {seat} has fallen vacant, and you are the next runner-up. Do you take it?",
-            seat=Strong(name_seat(tx, candidate.seat, speech)),
+            seat=Strong(facts.name_seat(tx, candidate.seat, speech)),
         ),
         *build_answer_buttons(election, speech),
     )
@@ -137,7 +167,7 @@ def render_not_standing(
     headline = speech.text(
         "You are not a candidate, because {number} of {needed} other organisations seconded you.",
         Style.NOTICE,
-        number=len(find_seconding_units(candidate, find_voting_units(tx))),
+        number=len(find_seconding_units(candidate, facts.find_voting_units(tx))),
         needed=election.rules.seconders,
     )
     return speech.card(name_election(tx, election, speech), headline, build_see_button(election, speech))
@@ -148,11 +178,11 @@ def render_outcome(
 ) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election = _read_election(tx, candidate)
-    if election.state is not ElectionState.SETTLED:
+    if election.state is not ElectionState.SETTLED or candidate.consent is not Consent.ACCEPTED:
         return None
     in_line = find_place_in_line(candidate, tx.elections.candidates(election.id))
     if candidate.seat:
-        seat = Strong(name_seat(tx, candidate.seat, speech))
+        seat = Strong(facts.name_seat(tx, candidate.seat, speech))
         outcome = speech.text("You are elected to {seat}.", Style.NOTICE, seat=seat)
     elif in_line:
         outcome = speech.text(
@@ -171,7 +201,9 @@ def render_drafted(
     election = tx.elections.get(prompt.subject_id)
     if election is None or election.state is not ElectionState.VOTING:
         return None
-    votes = list_current_votes(tx, election)
+    votes = [vote for vote in facts.list_current_votes(tx, election) if vote.state is VoteState.DRAFT]
+    if not votes:
+        return None
     return speech.card(
         name_election(tx, election, speech),
         speech.text("A vote of this election is drafted. Open it once you have seen it.")
@@ -205,9 +237,16 @@ def render_settled(
     buttons = [build_see_button(election, speech)]
     if empty := list_unfilled_seats(election, candidates):
         body.append(speech.text("Not filled: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, speech)))
-        if has_secret_ranking(tx, election):
+        if facts.has_secret_ranking(tx, election):
             body.append(speech.text(SECRET_RANKING))
+    if callable_seats := _list_callable_seats(tx, election, empty):
         group = tx.groups.get(election.group_id).slug
-        args = (group, ",".join(empty))
-        buttons.append(speech.button("Call an election", "call-election", *args))
+        buttons.append(speech.button("Call an election", "call-election", group, ",".join(callable_seats)))
     return speech.card(name_election(tx, election, speech), *body, *buttons)
+
+
+def _list_callable_seats(tx: Transaction, election: Election, empty: Collection[str]) -> list[str]:
+    """Those of the seats that an election has not filled, and that no later election is about."""
+    free = {*empty} - facts.list_contested_seats(tx)
+    seats = (seat for seat in tx.seats.all() if seat.slug in free)
+    return [seat.slug for seat in seats if facts.find_last_election(tx, seat) in (None, election)]

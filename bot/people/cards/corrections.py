@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.merging import find_merging_obstacle
@@ -94,9 +95,11 @@ def _list_foreign_workspaces(tx: Transaction, first: Member, other: Member, spee
 
 
 def render_link_request(
-    _tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
-    """Asks whether the account that entered a code belongs to the same person."""
+    """Asks whether the account that entered a code belongs to the same person, until the code is gone."""
+    if tx.codes.peek(join_key("pending", member.id), "link-pending") is None:
+        return None
     return speech.card(
         speech.words("Link an account"),
         speech.text("Somebody entered your linking code from another account. Was that you?"),

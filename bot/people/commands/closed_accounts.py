@@ -15,7 +15,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.closed_accounts import has_way_in, list_closed_accounts
-from bot.people.closed_accounts import close_browser_accounts, end_question
+from bot.people.closed_accounts import close_browser_accounts
 from bot.people.commands.invitations import issue_invitation
 from bot.requests import Reply
 
@@ -59,7 +59,7 @@ def _end_question(ctx: Context, person: Member) -> Reply:
         raise refusal.offer("No, stays", "keep-member", f"#{person.id}")
     news = ctx.speech.words("{person} stays", person=person.name)
     ctx.propose(news, yes=ctx.speech.words("No, stays"))
-    end_question(ctx.tx, person.id)
+    ctx.tx.accounts.give_up_closed(person.id)
     return ctx.show(news, ctx.button("My to-do list", "home"))
 
 

@@ -24,7 +24,6 @@ from bot.facts.closed_accounts import has_way_in, list_closed_accounts
 from bot.facts.people import find_account_owner
 from bot.people.cards.closed_accounts import ask_for_address
 from bot.people.cards.unreachable import invite_next
-from bot.people.closed_accounts import end_question
 from bot.people.code_mails import send_invitation
 from bot.people.leaving import can_report_leaving
 from bot.people.signing_in import is_only_listed, make_code
@@ -83,7 +82,7 @@ def issue_invitation(
     is_again = ctx.tx.codes.revoke("invitation", partial(_is_same_person, payload))
     ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION)
     if listed:
-        end_question(ctx.tx, listed.id)
+        ctx.tx.accounts.give_up_closed(listed.id)
     ctx.log("invited", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
     return ctx.done(
         "Invitation",

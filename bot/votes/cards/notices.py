@@ -11,11 +11,10 @@ from bot.domain.votes.remarks import is_discussed
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.votes import read_vote
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
-from bot.votes.cards import history, own_ballots, questions
+from bot.votes.cards import history, own_ballots, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons
 from bot.votes.cards.consensus import render_stopped_call, render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
@@ -25,10 +24,13 @@ from bot.votes.cards.withdrawals import render_withdrawn
 
 
 def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
-    """Tells a delegate that the alternate has voted."""
-    vote = tx.votes.get(prompt.subject_id)
-    acting = tx.voters.find_unit_of(vote, member.id) if vote and vote.state is VoteState.OPEN else None
+    """Tells a delegate that the alternate has voted, until the delegate votes too."""
+    vote = facts.find_open_vote(tx, prompt.subject_id)
+    acting = tx.voters.find_unit_of(vote, member.id) if vote else None
     if vote is None or acting is None:
+        return None
+    own = facts.find_own_ballot(tx, vote, *acting)
+    if (own and own.member_id == member.id) or facts.stays_out(tx, vote, acting[0]):
         return None
     return questions.render_news(
         vote,
@@ -139,23 +141,37 @@ def render_with_state(
     return questions.render_news(vote, title, speech, *body, *history.render_state(tx, vote, speech))
 
 
-def render_vote_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    """Replaces an outdated message about a vote with its result or its closing time."""
-    vote = read_vote(tx, prompt.subject_id)
+def render_vote_over(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    """The question and the state of a vote, once a message about it has nothing else to say."""
+    vote = tx.votes.get(prompt.subject_id)
+    if vote is None:
+        return None
+    details = build_details_button(vote, speech) if vote.opened_at else None
+    return speech.card(name_question(vote.rule, speech), *_render_fate(tx, vote, speech), details)
+
+
+def _render_fate(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    """It has no turnout, so that a ballot does not change everybody's message."""
     if vote.state in COUNTED_STATES:
-        fate = speech.paragraph(*say_outcome(tx, vote, speech))
-    elif vote.state is VoteState.VOID:
-        fate = speech.text("Cancelled.")
-    elif vote.rule.kind is Kind.CONSENSUS and (call := facts.find_call(tx, vote)).objections:
-        fate = render_stopped_clock(call, speech)
-    else:
-        fate = speech.text("It needs nothing from you now, and closes {at}.", at=vote.closes_at)
-    return speech.card(name_question(vote.rule, speech), fate, build_details_button(vote, speech))
+        return [speech.paragraph(*say_outcome(tx, vote, speech))]
+    if vote.state is VoteState.VOID:
+        return [speech.text("Cancelled.")]
+    if vote.state is VoteState.SUSPENDED:
+        return history.render_suspended(tx, vote, speech)
+    if vote.state is not VoteState.OPEN:
+        return votes.render_unopened(vote, speech)
+    call = facts.find_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
+    if call and call.objections:
+        return [render_stopped_clock(call, speech)]
+    ends_at = call.ends_at if call else vote.closes_at
+    return [speech.text("It needs nothing from you now, and closes {at}.", at=ends_at)]
 
 
 def render_consensus_call_over(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
-) -> Card:
+) -> Card | None:
     """Replaces the call for objections. While one has stopped the clock, others can still read and object."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
     if vote is None:
@@ -185,7 +201,7 @@ def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech
 
 def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     remark = tx.remarks.get(int(prompt.unit))
-    if remark is None or not remark.hidden:
+    if remark is None or not remark.hidden or remark.withdrawn_at:
         return None
     edit = speech.button("Edit", "reword", str(remark.id), form=True)
     return speech.card(

@@ -24,8 +24,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Style, Text
 from bot.votes.cards import history, votes
 from bot.votes.cards.notices import render_with_state
-from bot.votes.cards.questions import build_details_button, name_question, render_news
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.questions import name_question, render_news
 from bot.votes.officers import is_among, list_chairs, list_judges, list_lot_drawers, list_openers
 
 
@@ -197,15 +196,6 @@ def render_key_lost(
         "nothing may tidy it up. Then have the vote run again."
     )
     return render_news(vote, title, speech, votes.render_lost_key(speech), remedy)
-
-
-def render_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
-    """The question with its result and “Details”, once there is nothing left to do about it."""
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None:
-        return None
-    result = speech.paragraph(*say_outcome(tx, vote, speech)) if vote.state in COUNTED_STATES else None
-    return speech.card(name_question(vote.rule, speech), result, build_details_button(vote, speech))
 
 
 def render_not_opened(

@@ -30,9 +30,11 @@ from bot.votes.cards.questions import render_link
 MOST_BUTTONS = 5
 
 
-def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None) -> views.Card:
+def render_poll(
+    tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None, *, has_counts: bool = True
+) -> views.Card:
     """The question and the answers so far, or the result. A private card shows the `reader` their answer."""
-    people, counts = tx.quick_polls.count(poll)
+    people, counts = tx.quick_polls.count(poll) if has_counts else (0, ())
     body: list[views.Element | views.Button] = [*render_link(poll.question, speech)]
     if poll.dates:
         body.append(_render_dates(poll, speech))
@@ -59,6 +61,12 @@ def render_poll(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | 
     )
 
 
+def render_private(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int) -> views.Card:
+    """A request for a date has no numbers before the close, or each answer would change everybody's copy."""
+    is_request = poll.dates and poll.group_id is not None and reader != poll.asker_id
+    return render_poll(tx, poll, speech, reader, has_counts=not (is_request and poll.is_open(tx.now)))
+
+
 def render_request(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
 ) -> views.Card | None:
@@ -74,7 +82,7 @@ def render_message(
 ) -> views.Card | None:
     """The poll as a private message, which is in its reader's zone already."""
     poll = tx.quick_polls.get(prompt.subject_id)
-    return replace(render_poll(tx, poll, speech, member.id), own=None) if poll else None
+    return replace(render_private(tx, poll, speech, member.id), own=None) if poll else None
 
 
 def adapt_for_mail(

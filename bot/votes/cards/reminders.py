@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import (
     schedule_reader,
 )
 from bot.domain.votes.stamps import stamp_number
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.hall import is_show_of_hands
 from bot.phrases import Speech
@@ -21,7 +21,8 @@ from bot.ports import Transaction
 from bot.views import Card, join_sentences
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import name_choice
-from bot.votes.cards.own_ballots import render_request, say_not_voted, say_voted
+from bot.votes.cards.notices import render_vote_over
+from bot.votes.cards.own_ballots import render_own_view, render_request, say_not_voted, say_voted
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.results import say_outcome
 from bot.votes.cards.rule_words import say_short_secrecy
@@ -41,29 +42,35 @@ def render_reminder(tx: Transaction, prompt: Prompt, member: Member, speech: Spe
 
 
 def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
-    """What a request says once somebody has voted, and after the close."""
+    """What a request says once its reader is not asked any more: the ballot, and later the result."""
     vote = tx.votes.get(prompt.subject_id)
     unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote else None
     if vote is None or unit is None:
-        return None
-    ballot = facts.find_counting_ballot(tx, vote, unit)
+        return render_vote_over(tx, prompt, member, speech, url)
     if vote.state in COUNTED_STATES:
-        is_public = vote.rule.secrecy is Secrecy.OPEN
-        own = name_choice(vote.rule, ballot.choice, speech) if ballot and is_public else ""
-        own_vote = speech.say("Your vote: {choice}.", choice=own) if own else ()
-        settled = endorsements.say_settled(tx, vote, speech)
-        button = build_details_button(vote, speech)
-        words = join_sentences(settled, say_outcome(tx, vote, speech), own_vote)
-    elif vote.state is VoteState.OPEN and ballot:
-        until = speech.say("Until {at} you can change it.", at=vote.closes_at)
-        words = join_sentences(
-            say_voted(tx, vote, unit, ballot, member, speech), say_withdrawn(tx, vote, speech), until
-        )
-        button = speech.button("Change", "change", stamp_number(vote))
-    else:
+        return _render_counted(tx, vote, unit, speech)
+    if vote.state is not VoteState.OPEN:
         return votes.render_vote(tx, vote, speech, url)
-    title = name_question(vote.rule, speech)
-    return speech.card(title, speech.paragraph(*words), button)
+    if all(voter_id != member.id for voter_id, _ in tx.voters.of_unit(vote, unit.id)):
+        return render_vote_over(tx, prompt, member, speech, url)
+    ballot = facts.find_counting_ballot(tx, vote, unit)
+    if ballot is None:
+        return render_own_view(tx, vote, unit, member, speech, url)
+    until = speech.say("Until {at} you can change it.", at=vote.closes_at)
+    words = join_sentences(
+        say_voted(tx, vote, unit, ballot, member, speech), say_withdrawn(tx, vote, speech), until
+    )
+    change = speech.button("Change", "change", stamp_number(vote))
+    return speech.card(name_question(vote.rule, speech), speech.paragraph(*words), change)
+
+
+def _render_counted(tx: Transaction, vote: Vote, unit: Unit, speech: Speech) -> Card:
+    ballot = facts.find_counting_ballot(tx, vote, unit) if vote.rule.secrecy is Secrecy.OPEN else None
+    choice = name_choice(vote.rule, ballot.choice, speech) if ballot else ""
+    own = speech.say("Your vote: {choice}.", choice=choice) if choice else ()
+    words = join_sentences(endorsements.say_settled(tx, vote, speech), say_outcome(tx, vote, speech), own)
+    details = build_details_button(vote, speech)
+    return speech.card(name_question(vote.rule, speech), speech.paragraph(*words), details)
 
 
 def _is_last(tx: Transaction, vote: Vote, prompt: Prompt, member: Member) -> bool:

@@ -10,7 +10,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll, change_answer
 from bot.facts.groups import list_groups_of
 from bot.requests import Reply
-from bot.votes.cards.quick_polls import render_answers, render_poll
+from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
 from bot.votes.closing import close_poll
 from bot.votes.commands.quick_polls import check_may_ask, find_conversation, post_poll
 
@@ -47,6 +47,8 @@ def _find_open(ctx: Context) -> QuickPoll:
 def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
     request = ctx.request
+    if ctx.in_chat and request.conversation.personal:
+        return Reply(render_private(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
