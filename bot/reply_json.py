@@ -42,9 +42,11 @@ _HOW_SHOWN = frozenset(
         "opens",
         "own",
         "posted",
+        "quotes",
         "replaces",
         "settles",
         "shaped",
+        "slot",
     }
 )
 """Fields without content. Leaving them out keeps the hashes of minutes, and older versions can read each

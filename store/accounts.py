@@ -48,6 +48,9 @@ class Accounts(Subject):
         row = self._sql.row(_identity, platform=key.platform.value, tenant=key.tenant, external=key.user)
         return None if row is None else Identity(row.id, key, row.member_id)
 
+    def get_by_id(self, identity_id: int) -> Identity:
+        return _read_account(self._sql.row(_identity_by_id, id=identity_id))
+
     def list_with_id(self, platform: Platform, user: str) -> Sequence[Identity]:
         """The accounts with this user id in all tenants, the oldest first."""
         return list(
@@ -343,6 +346,10 @@ def _store_conversation() -> Insert:
     return new.on_conflict_do_update(
         index_elements=_PLACE, set_={"reference": new.excluded.reference}
     ).inline()
+
+
+def _identity_by_id() -> Select[Any]:
+    return select(identities).where(identities.c.id == bindparam("id"))
 
 
 def _conversation_id() -> Select[Any]:

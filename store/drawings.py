@@ -32,7 +32,7 @@ from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import MAIL
-from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown, Slot
+from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown
 from store.deliveries import read_prompt
 from store.messages import NUMBER
 from store.schema.outgoing import SENT, deliveries, drawings, slots, writes
@@ -95,8 +95,8 @@ class Drawings(Subject):
 
     # What was sent. It is checked once at once, because the facts may have changed on its way.
 
-    def note_slot(self, slot: Slot, shown: Shown) -> None:
-        self._note(_note_slot, shown, slot=slot.id, subject=_read_number(slot.key))
+    def note_slot(self, slot_id: int, key: str, shown: Shown) -> None:
+        self._note(_note_slot, shown, slot=slot_id, subject=_read_number(key))
 
     def note_prompt(self, prompt: Prompt, shown: Shown) -> None:
         until = max(prompt.deadline, self._sql.now) + RECENT

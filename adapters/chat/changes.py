@@ -1,14 +1,18 @@
-"""Stores the changes that a platform reports: new ids, members of channels, and removals of our app."""
+"""Stores what a platform reports: new ids, members of channels, removals of our app, and posted answers."""
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import closed_accounts, merging, workspaces
-from bot.ports import Store
-from bot.requests import ConversationKey
+from bot.ports import Store, Transaction
+from bot.requests import ConversationKey, Reply
+from bot.sending import log_failure
+
+log = logging.getLogger("plenary.answers")
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +49,23 @@ class Changes:
     async def add_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
         """Stores additional ids of people, given by their known ids."""
         await self.store.run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
+
+    async def note_answer(self, reader: IdentityKey, reference: str, reply: Reply, *, is_new: bool) -> None:
+        """Records what a message in a private conversation shows from now on. It raises nothing."""
+
+        def store_slot(tx: Transaction) -> None:
+            tx.slots.forget_answer(reference)
+            account = tx.accounts.get(reader)
+            if reply.slot and account and (private := tx.conversations.get_private(account)):
+                tx.slots.add_answer(reply.slot, private.id, reference)
+
+        try:
+            if reply.slot or (
+                not is_new and await self.store.read(lambda tx: tx.slots.has_answer(reference))
+            ):
+                await self.store.run(store_slot)
+        except Exception as error:  # noqa: BLE001 - the person has their answer all the same
+            log_failure(log, "an answer was not stored", error)
 
     async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
         """Records that somebody has removed our app from a conversation."""

@@ -13,7 +13,8 @@ class Press:
     """Somebody pressed one of our buttons in a message, in a modal or on the Home tab.
 
     `response_url` is empty outside messages, and `view` is empty inside them. Only one person can see an
-    `ephemeral` message.
+    `ephemeral` message. If the message lasts in a private conversation, its reference follows the
+    response_url after a "#", because a modal that it opens learns nothing else about it.
     """
 
     request: Request

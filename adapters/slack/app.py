@@ -52,6 +52,7 @@ class SlackApp:
         self.session = session
         self._speeches = speeches
         self._clock = clock or now
+        self._changes = changes
         self.handlers = Handlers(dispatch, changes)
         self._listeners = Listeners(self.handlers, limits)
         self.asgi = Gate((), now, self.route)
@@ -71,7 +72,7 @@ class SlackApp:
 
     def connect(self, connection: SlackConnection) -> SlackMessenger:
         """Serves another workspace, or a known one with a new token."""
-        workspace = Workspace(connection, self.session, self._speeches, self._clock)
+        workspace = Workspace(connection, self.session, self._speeches, self._clock, self._changes)
         self._workspaces[connection.team] = workspace
         self.asgi.get_connections(connection.signing_secret)[connection.team] = connection
         return workspace.messenger

@@ -11,6 +11,7 @@ from aiohttp import BytesPayload, ClientError, ClientSession
 from yarl import URL
 
 from adapters.chat.background import send_patiently
+from adapters.chat.changes import Changes
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
@@ -43,13 +44,19 @@ class Replies:
     """Shows replies to the people of one workspace."""
 
     def __init__(
-        self, connection: SlackConnection, session: ClientSession, channels: Channels, speeches: Speeches
+        self,
+        connection: SlackConnection,
+        session: ClientSession,
+        channels: Channels,
+        speeches: Speeches,
+        changes: Changes | None = None,
     ) -> None:
         self._connection = connection
         self._session = session
         self._client = make_client(session, connection.api_url, connection.bot_token)
         self._channels = channels
         self._speeches = speeches
+        self._changes = changes
         self._api_origin = URL(connection.api_url).origin()
         self.openers = Openers()
         self.proposals = OpenProposals()
@@ -93,7 +100,8 @@ class Replies:
             await self.open_modal(reply, request, press.trigger, press.response_url, press.step)
         elif reply.posted:
             if reply.settles or (press.ephemeral and not reply.keeps):
-                await self._remove_question(press, await self.add_invite_hint(reply, request))
+                hinted = await self.add_invite_hint(reply, request)
+                await self._replace_pressed(press.response_url, hinted, request)
         else:
             is_own_ballot = press.ephemeral and not (reply.keeps or reply.public)
             replaces = reply.replaces or reply.settles or is_own_ballot
@@ -101,8 +109,28 @@ class Replies:
                 if replaces:
                     await self.respond(press.response_url, {"delete_original": True})
                 return
-            content = {**self.render_message(reply, request), "replace_original": replaces}
-            await self.respond(press.response_url, content)
+            if replaces:
+                await self._replace_pressed(press.response_url, reply, request)
+            else:
+                content = {**self.render_message(reply, request), "replace_original": False}
+                await self.respond(press.response_url, content)
+
+    async def _replace_pressed(self, url: str, reply: Reply, request: Request) -> None:
+        """Puts the reply in a message's place, or removes the message if the conversation shows the reply."""
+        if reply.posted:
+            await self.respond(url, {"delete_original": True})
+            return
+        sending = self.respond(url, {**self.render_message(reply, request), "replace_original": True})
+        if reply.settles and (reference := url.partition("#")[2]):
+            await asyncio.gather(sending, self._note_answer(reference, reply, request))
+        else:
+            await sending
+
+    async def _note_answer(
+        self, reference: str, reply: Reply, request: Request, *, is_new: bool = False
+    ) -> None:
+        if self._changes:
+            await self._changes.note_answer(request.identity, reference, reply, is_new=is_new)
 
     async def post_lasting(self, reply: Reply, request: Request) -> bool:
         """Posts an answer in the private conversation; returns False if Slack does not allow that.
@@ -118,22 +146,17 @@ class Replies:
 
     async def close_proposal(self, message: str, reply: Reply, request: Request) -> None:
         """Edits the message with a proposal that typed words have answered."""
-        content = render_message(build_closed_card(reply), self._make_place(request))
+        closed = build_closed_card(reply)
+        content = render_message(closed, self._make_place(request))
         channel = request.conversation.id
         with suppress(Undelivered):
             await call_slack(self._client.chat_update(channel=channel, ts=message, **content))
+            await self._note_answer(f"{channel}:{message}", Reply(closed), request)
 
     async def settle_step(self, step: str, reply: Reply, request: Request) -> None:
         """Shows the answer of a modal in the place of the message that has opened it."""
         if step and reply.settles and isinstance(reply.view, Card):
-            instead = {**self.render_message(reply, request), "replace_original": True}
-            await self.respond(step, {"delete_original": True} if reply.posted else instead)
-
-    async def _remove_question(self, press: Press, reply: Reply) -> None:
-        """Removes a private message once the conversation shows the answer, or says why it cannot."""
-        gone = {"delete_original": True}
-        instead = {**self.render_message(reply, press.request), "replace_original": True}
-        await self.respond(press.response_url, gone if reply.posted else instead)
+            await self._replace_pressed(step, reply, request)
 
     async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:
         """Shows a reply in an open modal."""
@@ -179,6 +202,7 @@ class Replies:
                     self._client.chat_update(channel=request.conversation.id, ts=answer, **content)
                 )
                 self.proposals.note(request.identity, reply, answer)
+                await self._note_answer(f"{request.conversation.id}:{answer}", reply, request)
                 return
         await self.post(reply, request, thread)
 
@@ -187,10 +211,11 @@ class Replies:
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
         message |= {"unfurl_links": False, "unfurl_media": False}
         posted = await send_patiently(lambda: call_slack(self._client.chat_postMessage(**message)))
-        if request.conversation.personal:
-            self.proposals.note(request.identity, reply, posted["ts"])
         if request.origin:
             self._answers[request.origin] = posted["ts"]
+        if request.conversation.personal:
+            self.proposals.note(request.identity, reply, posted["ts"])
+            await self._note_answer(f"{posted['channel']}:{posted['ts']}", reply, request, is_new=True)
 
     async def publish_home(self, view: View, request: Request) -> None:
         """Shows the view on the person's Home tab."""
@@ -199,7 +224,7 @@ class Replies:
 
     async def respond(self, url: str, content: Json) -> None:
         """Posts to a response_url and repeats this after temporary errors. Duplicates are harmless there."""
-        target = find_response_address(url, self._api_origin)
+        target = find_response_address(url.partition("#")[0], self._api_origin)
         if target is None:
             log.error("a response_url leads away from Slack")
             return

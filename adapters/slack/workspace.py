@@ -7,6 +7,7 @@ from datetime import datetime
 
 from aiohttp import ClientSession
 
+from adapters.chat.changes import Changes
 from adapters.slack import SlackConnection
 from adapters.slack.api import make_client
 from adapters.slack.channels import Channels
@@ -25,10 +26,11 @@ class Workspace:
         session: ClientSession,
         speeches: Speeches,
         now: Callable[[], datetime],
+        changes: Changes | None = None,
     ) -> None:
         client = make_client(session, connection.api_url, connection.bot_token)
         self.connection = connection
         self.messenger = SlackMessenger(connection, client, speeches)
         self.people = People(connection.team, client, now)
         self.channels = Channels(client, now)
-        self.replies = Replies(connection, session, self.channels, speeches)
+        self.replies = Replies(connection, session, self.channels, speeches, changes)

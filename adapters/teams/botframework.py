@@ -22,6 +22,7 @@ from bot.ports import Undelivered
 from bot.requests import Reply
 
 ARRIVAL = "plenary.arrival"
+REPLY = "plenary.reply"
 TARGET = "plenary.target"
 
 log = logging.getLogger("plenary.teams")
@@ -73,6 +74,7 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
         self, context: TurnContext, activities: list[Activity]
     ) -> list[ResourceResponse]:
         arrival: Arrival = context.turn_state[ARRIVAL]
+        reply: Reply = context.turn_state[REPLY]
         sent = []
         for activity in activities:
             target: Reference = context.turn_state.get(TARGET, arrival.thread)
@@ -83,7 +85,7 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
             }
             if activity.reply_to_id and target == arrival.thread:
                 message["replyToId"] = activity.reply_to_id
-            sent.append(ResourceResponse(id=await self._replies.deliver(arrival, target, message)))
+            sent.append(ResourceResponse(id=await self._replies.deliver(arrival, reply, target, message)))
         return sent
 
     async def update_activity(self, context: TurnContext, activity: Activity) -> None:
@@ -146,9 +148,9 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         except TEMPORARY_ERRORS:
             replies.run_later(replies.say(arrival, reply))
             return
+        turn.turn_state[REPLY] = reply
         for target, message in messages:
             turn.turn_state[TARGET] = target
             activity = Activity(type=ActivityTypes.message, summary=message["summary"])
             activity.attachments = message["attachments"]
-            sent = await turn.send_activity(activity)
-            replies.note_proposal(arrival, reply, sent.id)
+            await turn.send_activity(activity)

@@ -79,7 +79,7 @@ class Handlers:
         self._dispatch = dispatch
         self._now = now
         self._speeches = speeches
-        self.replies = Replies(messengers, speeches)
+        self.replies = Replies(messengers, speeches, changes)
         self._profiles = profiles
         self._changes = changes
         self._welcomed = BoundedDict[str, datetime](MOST_WELCOMES)

@@ -11,12 +11,13 @@ from functools import partial
 from typing import Any
 
 from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_patiently
+from adapters.chat.changes import Changes
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.teams.button_data import THIS_MESSAGE
 from adapters.teams.lines import Block
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival
-from adapters.teams.reference import Reference
+from adapters.teams.reference import PERSONAL, Posted, Reference
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from bot.phrases import Speeches, marked
@@ -39,9 +40,12 @@ log = logging.getLogger("plenary.teams")
 class Replies:
     """Shows replies to the senders of activities. `messengers` are by app id."""
 
-    def __init__(self, messengers: Mapping[str, TeamsMessenger], speeches: Speeches) -> None:
+    def __init__(
+        self, messengers: Mapping[str, TeamsMessenger], speeches: Speeches, changes: Changes | None = None
+    ) -> None:
         self._messengers = messengers
         self._speeches = speeches
+        self._changes = changes
         self._answer_ids = BoundedDict[str, str](MOST)
         self.proposals = OpenProposals()
         self._late = Errands(at_once=MOST, most=MOST)
@@ -73,8 +77,7 @@ class Replies:
         if reply.posted:
             return []
         message = self._write(arrival, reply.view)
-        if reply.replaces and await self._replace_answer(arrival, message):
-            self.note_proposal(arrival, reply, self._answer_ids.get(arrival.id, ""))
+        if reply.replaces and await self._replace_answer(arrival, reply, message):
             return []
         if (reply.public and not reply.replaces) or arrival.conversation.personal:
             return [(arrival.thread, message)]
@@ -87,14 +90,20 @@ class Replies:
             return [self._write_note(arrival, reply, CANNOT_WRITE if reply.refused else CANNOT_SHOW)]
         return [private] if reply.replaces else [private, self._write_note(arrival, reply, ANSWERED)]
 
-    async def deliver(self, arrival: Arrival, target: Reference, message: Block) -> str:
-        """Sends a message and returns its id; "" if it failed for now and is sent again soon."""
-        attempt = partial(self.get_messenger(arrival).send, target, message)
+    async def deliver(self, arrival: Arrival, reply: Reply, target: Reference, message: Block) -> str:
+        """Sends a message of a reply and returns its id; "" if it failed for now and is sent again soon."""
+
+        async def attempt() -> str:
+            sent = await self.get_messenger(arrival).send(target, message)
+            self._note_answer(arrival, reply, target, sent, is_new=True)
+            return sent
+
         try:
             message_id = await attempt()
         except TEMPORARY_ERRORS as error:
             self.run_later(send_patiently(attempt, error))
             return ""
+        self._note_proposal(arrival, reply, message_id)
         if arrival.conversation.personal and arrival.type.startswith("message"):
             self._answer_ids[arrival.id] = message_id
         return message_id
@@ -102,9 +111,16 @@ class Replies:
     async def say(self, arrival: Arrival, reply: Reply) -> None:
         """Sends a reply, however long the platform takes to accept it."""
         for target, message in await send_patiently(partial(self.address_reply, arrival, reply)):
-            self.note_proposal(arrival, reply, await self.deliver(arrival, target, message))
+            await self.deliver(arrival, reply, target, message)
 
-    def note_proposal(self, arrival: Arrival, reply: Reply, message_id: str) -> None:
+    def _note_answer(
+        self, arrival: Arrival, reply: Reply, place: Reference, message_id: str, *, is_new: bool = False
+    ) -> None:
+        if self._changes and place.kind == PERSONAL:
+            reference = Posted(place.conversation, message_id).dump()
+            self.run_later(self._changes.note_answer(arrival.identity, reference, reply, is_new=is_new))
+
+    def _note_proposal(self, arrival: Arrival, reply: Reply, message_id: str) -> None:
         """Remembers the message of a reply that typed words may answer."""
         if arrival.conversation.personal:
             self.proposals.note(arrival.identity, reply, message_id)
@@ -121,9 +137,9 @@ class Replies:
         message = self._write(arrival, reply.view)
         try:
             if reply.public or arrival.conversation.personal:
-                self.note_proposal(arrival, reply, await self.deliver(arrival, arrival.thread, message))
+                await self.deliver(arrival, reply, arrival.thread, message)
             elif not await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
-                await self.deliver(arrival, *await self._write_privately(arrival, reply.view))
+                await self.deliver(arrival, reply, *await self._write_privately(arrival, reply.view))
         except Undelivered as error:
             log.info("an answer is shown in the pressed message: %s", type(error).__name__)
             return False
@@ -133,6 +149,7 @@ class Replies:
         """Edits the message of a step. Teams forgets the card in the answer to a press at the next reload."""
         if not (step and reply.settles):
             return
+        self._note_answer(arrival, reply, arrival.thread, step)
         messenger = self.get_messenger(arrival)
         attempt = partial(messenger.replace_answer, arrival.thread, step, self._write(arrival, reply.view))
         try:
@@ -146,7 +163,7 @@ class Replies:
         """Posts a public reply to a press for the others. The person who pressed sees it anyway."""
         if reply.public and not reply.replaces and not arrival.conversation.personal:
             try:
-                await self.deliver(arrival, arrival.thread, self._write(arrival, reply.view))
+                await self.deliver(arrival, reply, arrival.thread, self._write(arrival, reply.view))
             except Undelivered as error:
                 log.warning("a public reply was not posted: %s", type(error).__name__)
 
@@ -167,11 +184,13 @@ class Replies:
         """Waits at most `seconds` for answers that are still to be sent."""
         await asyncio.gather(self._late.drain(seconds), self._receipts.drain(seconds))
 
-    async def _replace_answer(self, arrival: Arrival, message: Block) -> bool:
+    async def _replace_answer(self, arrival: Arrival, reply: Reply, message: Block) -> bool:
         """Changes our answer to an edited message, if this process has sent it."""
         if arrival.is_edit and (message_id := self._answer_ids.get(arrival.id)):
             with suppress(Undelivered):
                 await self.get_messenger(arrival).replace_answer(arrival.thread, message_id, message)
+                self._note_proposal(arrival, reply, message_id)
+                self._note_answer(arrival, reply, arrival.thread, message_id)
                 return True
         return False
 

@@ -44,6 +44,7 @@ class Proposal:
 class MustAsk(Exception):
     """Ends a handler. Its changes are rolled back, and the reader gets the question."""
 
-    def __init__(self, proposal: Proposal) -> None:
+    def __init__(self, proposal: Proposal, quotes: str = "") -> None:
         super().__init__(proposal.title)
         self.proposal = proposal
+        self.quotes = quotes

@@ -35,7 +35,6 @@ from bot.ports.votes import Seals
 from bot.ports.webhooks import Caller
 from bot.prompts.cards.mail_buttons import describe_press
 from bot.reading.readings import Reading, Understood
-from bot.reply_json import decode_reply
 from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, split_command
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.asking import add_other_readings
@@ -43,6 +42,7 @@ from bot.service.chat_messages import is_under_update, read_deletion, read_edit,
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
+from bot.service.lasting_answers import load_reply
 from bot.service.long_cards import show_in_parts
 from bot.service.page_links import PAGE_COMMANDS, find_in_chat, remove_page_links
 from bot.service.placing import place_reply
@@ -193,8 +193,8 @@ class Dispatcher:
         """What plain words mean. If a newcomer's first words ask for nothing, they get the start page."""
         is_new = not tx.is_snapshot and tx.accounts.get(request.identity) is None
         ctx = self._build_context(tx, request)
-        if request.args.line and not request.is_edit and (answer := tx.requests.get_answer(ctx.request_key)):
-            return decode_reply(answer)  # sent again, the same words would answer the next question
+        if request.args.line and not request.is_edit and (stored := load_reply(tx, ctx.request_key)):
+            return stored  # sent again, the same words would answer the next question
         ctx.question = self._questions.recall(ctx)
         line = request.args.line or " ".join((request.command, *request.args.tokens))
         try:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.commands.command import Command, Effect
 from bot.commands.context import Context
@@ -15,11 +15,11 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.facts.questions import Question, find_question
 from bot.home.commands.start import add_introduction
-from bot.reply_json import decode_reply, encode_reply
 from bot.requests import Reply
 from bot.service.asking import ask_first, find_proposal
 from bot.service.command_values import ask_about_unused, complete_reply, fill_values, show_refused_form
 from bot.service.last_questions import is_private_message
+from bot.service.lasting_answers import add_slot, load_reply, store_reply
 from bot.service.refusals import answer_refusal
 
 
@@ -48,7 +48,8 @@ def catch_refusals(ctx: Context) -> Iterator[None]:
         reply = show_refused_form(ctx, refusal) or add_introduction(ctx, answer_refusal(refusal, ctx.speech))
         raise Unchanged(note_left_out(ctx, reply)) from None
     except MustAsk as question:
-        raise Unchanged(note_left_out(ctx, ask_first(ctx, question.proposal))) from None
+        reply = replace(ask_first(ctx, question.proposal), quotes=question.quotes)
+        raise Unchanged(note_left_out(ctx, add_slot(ctx, reply))) from None
 
 
 def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
@@ -67,8 +68,8 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
     key = _identify_request(ctx)
     # An edit may bring back earlier words.
     runs_once = ctx.command.effect is Effect.WRITES and not ctx.request.is_edit
-    if runs_once and (answer := ctx.tx.requests.get_answer(key)):
-        return decode_reply(answer)
+    if runs_once and (stored := load_reply(ctx.tx, key)):
+        return stored
     with catch_refusals(ctx):
         reply = fill_values(ctx, keywords)
         if reply is None:
@@ -76,7 +77,7 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
             reply = _call_handler(ctx)
     ctx.tx.drawings.note_actor(ctx.member.id)
     if runs_once and not ctx.secret:
-        ctx.tx.requests.store_answer(key, encode_reply(reply))
+        store_reply(ctx.tx, key, reply)
     if is_private_message(ctx.request):
         ctx.tx.last_questions.put(ctx.identity, (Question() if ctx.secret else find_question(reply)).dump())
     return reply
@@ -93,7 +94,7 @@ def _call_handler(ctx: Context) -> Reply:
     has_changed = ctx.tx.changes > changes_before and not reply.is_question
     if proposal := find_proposal(ctx, has_changed=has_changed):
         raise MustAsk(proposal)
-    return add_introduction(ctx, complete_reply(ctx, reply))
+    return add_introduction(ctx, complete_reply(ctx, add_slot(ctx, reply)))
 
 
 def _identify_request(ctx: Context) -> str:

@@ -18,6 +18,7 @@ from bot.meetings.cards.briefing_message import render_briefing
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.service.bilingual_cards import join_languages
+from bot.service.lasting_answers import render_answer
 from bot.views import Card
 from bot.votes.cards import channel_message, quick_polls, receipts, remarks
 
@@ -26,6 +27,8 @@ T = TypeVar("T")
 
 def render_notice(tx: Transaction, key: str, languages: Sequence[str], speeches: Speeches, url: str) -> Card:
     """The card of `key` in one or two languages. Raises a refusal if it no longer exists."""
+    if split_key(key)[0] == Key.ANSWER:
+        return render_answer(tx, key, speeches, url)
     spoken = tuple(dict.fromkeys(languages))[:2] or tx.community.languages[:1]
     cards = [_render_card(tx, key, speeches(language).fit(tx.community), url) for language in spoken]
     return join_languages(cards[0], cards[1]) if len(cards) == 2 else cards[0]

@@ -96,7 +96,7 @@ class MessageBuilder:
 
         def mark_sent(tx: Transaction, reference: str) -> None:
             tx.slots.mark_sent(slot, reference, tx.now + BETWEEN_EDITS)
-            tx.drawings.note_slot(slot, shown)
+            tx.drawings.note_slot(slot.id, slot.key, shown)
 
         return Parcel(
             address, self._fit_card(card, address), join_key("slot", slot.id), slot.attempts, mark_sent,

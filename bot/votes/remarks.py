@@ -86,21 +86,21 @@ def find_repeated(ctx: Context, earlier: Iterable[Remark], kind: RemarkKind, tex
     return next((r for r in recent if (r.member_id, r.kind, r.text) == (ctx.member.id, kind, text)), None)
 
 
-def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> None:
+def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark | None:
     """Stores a comment and shows it under the vote's messages. An edited message changes its comment."""
     place = find_place_under(ctx, Key.VOTE.of(vote.id))
     if place and (existing := ctx.tx.remarks.find_by_message(place)):
-        reword_remark(ctx.tx, existing, text)
-        return
-    if place is None and find_repeated(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text):
-        return
+        return reword_remark(ctx.tx, existing, text)
+    if place is None and (repeated := find_repeated(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text)):
+        return repeated
     remark = ctx.tx.remarks.add(vote.id, kind, ctx.member.id, ctx.member.organisation_id, text, place)
     if remark is None:  # the platform delivered it twice
-        return
+        return None
     publish_remark(ctx.tx, remark, "commented")
     if kind is RemarkKind.UNCLEAR:
         concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
         tell(ctx.tx, join_key("unclear", remark.id), UNCLEAR, vote.id, concerned, str(remark.id))
+    return remark
 
 
 def give_reason(tx: Transaction, vote: Vote, ballot: Ballot, member: Member, text: str) -> Remark:

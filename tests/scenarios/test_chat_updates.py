@@ -72,7 +72,7 @@ def test_the_author_posts_a_suggested_message_with_one_press(stage: Town, author
     assert "Posted to Training" in author.presses("Post it", "24 drivers")
 
     assert "has already posted" in post_from_menu(stage, lead, message)
-    assert author.name in read_channel(stage)
+    stage.await_in_channel(author.name)
     assert lead.name not in read_channel(stage)
     assert not any("suggests" in text for text in author.reads())
 

@@ -29,7 +29,7 @@ from bot.views import (
     TextAnswer,
     join_facts,
 )
-from bot.votes.cards.remarks import render_buttons, render_text, say_time
+from bot.votes.cards.remarks import render_buttons, render_gone, render_remark, render_text, say_time
 
 REPLY = "reply update"
 """The command. `reply` alone answers a message to the secretariat."""
@@ -81,6 +81,22 @@ def quote_update(tx: Transaction, update: Update, speech: Speech) -> Text:
     """How an update begins. A report may have no text, and a withdrawn update is not quoted."""
     words = "" if update.withdrawn_at else speech.prose(update.markdown).excerpt(FIRST_WORDS)
     return speech.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, speech)
+
+
+def render_own_remark(tx: Transaction, remark: Remark, author: Actor, speech: Speech) -> Card:
+    """A reply, comment or reason in its author's private conversation."""
+    update = tx.updates.get(remark.update_id) if remark.update_id else None
+    if update and update.withdrawn_at:
+        return render_gone(speech)
+    card = render_remark(tx, remark, speech)
+    if update is None:
+        return speech.card(
+            card.title, *card.body, speech.button("Read comments", "comments", str(remark.vote_id))
+        )
+    rows = render_buttons(remark, speech, author, update.group_id) if remark.stands else ()
+    buttons = (button for row in rows for button in row.buttons)
+    read = speech.button("Read replies", "replies", str(update.id))
+    return speech.card(card.title, name_subject(tx, update, speech), *card.body, *buttons, read)
 
 
 def build_reply_form(tx: Transaction, update: Update, speech: Speech, value: str = "") -> Form:

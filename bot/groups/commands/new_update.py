@@ -14,20 +14,21 @@ from bot.commands.rich_text import refuse_edit
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import MOST_NAME_WORDS, OVER, Group, find_group
 from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
-from bot.domain.policy import Action, Target
+from bot.domain.keys import Key
+from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import read_number
-from bot.domain.text_limits import LIMIT, LONGEST_ARGUMENT, check_text
+from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives, list_postable_groups
 from bot.facts.meetings import list_coming_meetings
-from bot.facts.reports import can_be_edited, list_groups_without_news
+from bot.facts.reports import list_groups_without_news
 from bot.facts.update_buttons import offer_update
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.joining import build_outsider_refusal
 from bot.groups.unposted import ANSWERED_WITHIN, ask_again_tomorrow, list_awaiting_news
 from bot.phrases import marked
-from bot.requests import IN_PLACE, Args, Reply
+from bot.requests import Args, Reply
 from bot.views import Button, Form, Style
 from bot.votes.cards import endorsements
 
@@ -174,41 +175,22 @@ def _post(ctx: Context, group: Group, words: str, objective: str, draft: UpdateD
 
 
 def show_posted(ctx: Context, update: Update, offer: Button | None = None) -> Reply:
-    if update.withdrawn_at is not None:
-        title = ctx.speech.words("No longer posted")
-        return ctx.show(title, *cards.render_content(ctx.tx, update, ctx.speech))
     group = ctx.tx.groups.get(update.group_id)
-    meeting = ctx.tx.meetings.get(update.meeting_id) if update.is_report and update.meeting_id else None
-    return ctx.show(
-        ctx.speech.words("Thank you: report sent")
-        if meeting
-        else ctx.speech.words("Posted to {group}", group=group),
-        *cards.cut_content(cards.render_content(ctx.tx, update, ctx.speech), characters=LIMIT),
-        cards.render_author(ctx.tx, update, ctx.speech) if update.version > 1 else None,
-        ctx.muted("It goes to {meeting}.", meeting=meeting) if meeting else None,
+    card = cards.render_posted(
+        ctx.tx,
+        update,
+        ctx.speech,
         ctx.speech.text("{group}’s report is still missing.", group=group) if offer else None,
         *endorsements.render_endorsed_mandates(ctx.tx, [group], ctx.speech, ctx.url),
         offer,
         *offer_changes(ctx, update),
     )
+    return Reply(card, quotes=Key.POSTED.of(update.id))
 
 
 def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:
-    """The buttons for the author, or for those who run the group.
-
-    Unless the update is one of a list, *Withdraw* replaces its message, so that the text goes from there too.
-    """
-    number = str(update.id)
-    if update.withdrawn_at is not None:
-        return ()
-    if ctx.is_allowed(Action.EDIT_UPDATE, Target(member_id=update.member_id)):
-        in_place = Args.from_names({"update": number, IN_PLACE: "yes"}).to_button()
-        args = in_place if ctx.in_chat and not is_listed else (number,)
-        edit = [ctx.button("Edit", "edit", number)] if can_be_edited(ctx.tx, ctx.actor, update) else []
-        return (*edit, ctx.button("Withdraw", "withdraw", *args))
-    if ctx.may_run(update.group_id):
-        return (ctx.button("Hide", "hide update", number),)
-    return ()
+    """Unless the update is one of a list, *Withdraw* replaces its message in a chat."""
+    return cards.offer_changes(ctx.tx, update, ctx.actor, ctx.speech, in_place=ctx.in_chat and not is_listed)
 
 
 def preview_text(ctx: Context, text: str, objective: str) -> Reply:
@@ -256,7 +238,7 @@ def _revise(ctx: Context, words: str, objective: str, group: Group | None) -> Re
     if update and update.withdrawn_at is None and not update.is_report:
         text, number = read_update(ctx, ctx.tx.groups.get(update.group_id), words, objective)
         posted = show_posted(ctx, publishing.edit_update(ctx, update, text, number or update.objective))
-        return Reply(replace(posted.view, title=ctx.speech.words("Update changed")))
+        return replace(posted, view=replace(posted.view, title=ctx.speech.words("Update changed")))
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
         raise refuse_edit()

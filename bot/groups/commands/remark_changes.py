@@ -11,7 +11,7 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
-from bot.domain.keys import join_key
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import check_reason
@@ -91,6 +91,7 @@ def unsay(ctx: Context) -> Reply:
             ctx.speech.prose(remark.markdown),
             yes=ctx.speech.words("Take it back"),
             erases=True,
+            quotes=Key.REMARK.of(remark.id),
         )
     withdrawn = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
     return _show(ctx, ctx.speech.words("Taken back"), withdrawn)

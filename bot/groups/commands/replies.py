@@ -10,6 +10,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
 from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import Remark
@@ -89,6 +90,7 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
         render_text(reply, ctx.speech),
         *(button for row in rows for button in row.buttons),
         ctx.button("Read replies", "replies", str(update.id)),
+        quotes=Key.REMARK.of(reply.id) if reply.stands else "",
     )
 
 

@@ -215,9 +215,11 @@ def refuse_late_change(ctx: Context, group: Group, meeting_id: int | None) -> No
 
 
 def show_sent(ctx: Context, report: Update) -> Reply:
-    card = show_posted(ctx, report).view
+    posted = show_posted(ctx, report)
     copied = report_drafts.list_copied(ctx.tx, report.group_id, report_drafts.read_sent(ctx.tx, report))
-    return Reply(card.add_notes(*render_copy_warning(copied, ctx.speech)) if isinstance(card, Card) else card)
+    if isinstance(posted.view, Card):
+        return replace(posted, view=posted.view.add_notes(*render_copy_warning(copied, ctx.speech)))
+    return posted
 
 
 @router.command(

@@ -14,7 +14,7 @@ from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
-from bot.domain.keys import join_key
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
@@ -146,6 +146,7 @@ def edit_update(ctx: Context) -> Reply:
         *cards.render_body(ctx.tx, edited, ctx.speech),
         *offer_changes(ctx, edited),
         ctx.button("Earlier versions", "history", str(edited.id)),
+        quotes=Key.POSTED.of(edited.id),
     )
 
 
@@ -211,6 +212,7 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
         back,
         yes=ctx.speech.words("Yes, withdraw it"),
         erases=True,
+        quotes=Key.POSTED.of(update.id),
     )
 
 
@@ -265,6 +267,7 @@ def hide_update(ctx: Context) -> Reply:
             ctx.speech.text("Everybody reads your reason: {reason}", reason=reason),
             yes=ctx.speech.words("Hide the update"),
             erases=True,
+            quotes=Key.OPENED.of(update.id),
         )
         publishing.withdraw_update(ctx, update, reason)
         author = {update.member_id} - {ctx.member.id}

@@ -11,6 +11,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
+from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind, is_discussed
@@ -88,7 +89,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     if not ctx.text("text"):
         return _open_remark_form(ctx, vote)
     text = ctx.text("text")
-    remark_steps.add_comment(ctx, vote, kind, text)
+    remark = remark_steps.add_comment(ctx, vote, kind, text)
     speech = ctx.speech
     ctx.propose(
         speech.words("Post this comment on vote {number}?", number=vote.id),
@@ -106,6 +107,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
         questions.quote_question(vote, ctx.speech),
         ctx.speech.prose(text),
         ctx.button("Read comments", "comments", str(vote.id)),
+        quotes=Key.REMARK.of(remark.id) if remark else "",
     )
 
 
@@ -194,4 +196,5 @@ def show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     card = cards.render_remark(ctx.tx, remark, ctx.speech)
     who = ctx.speech.paragraph(card.title, style=Style.MUTED)
     button = ctx.button("Read comments", "comments", str(vote.id))
-    return ctx.show(title, questions.quote_question(vote, ctx.speech), *card.body, who, button)
+    quotes = Key.REMARK.of(remark.id) if remark.stands else ""
+    return ctx.show(title, questions.quote_question(vote, ctx.speech), *card.body, who, button, quotes=quotes)
