@@ -109,7 +109,14 @@ def _blur_path(path: str) -> str:
 
 
 def list_facts(changes: list[Change]) -> list[Change]:
-    return [one for one in changes if not one.is_introduction and one.table not in BOOKKEEPING]
+    return [
+        one for one in changes if not (one.is_introduction or one.table in BOOKKEEPING or _is_answer(one))
+    ]
+
+
+def _is_answer(change: Change) -> bool:
+    """Whether it only says which message holds an answer."""
+    return change.table == "slots" and (change.new or change.old)["key"].startswith(Key.ANSWER)
 
 
 class Crowd:

@@ -117,7 +117,9 @@ class Tap:
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
         await self._messenger.edit(address, reference, card)
-        message = self._world.messages[reference]
+        message = self._world.messages.get(reference)
+        if message is None:  # an answer, which the adapter has posted itself
+            return
         message.edits.append((self._world.now, card != message.card))
         message.card = card
         message.text = read_view(card)
