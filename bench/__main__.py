@@ -14,7 +14,7 @@ from typing import Any
 
 import uvloop
 
-from bench import growth, hall, pages, presses, starting, storm
+from bench import growth, hall, pages, presses, redrawing, starting, storm
 from bench.bench import VOTERS, Bench, Figure, format_table
 from bench.processes import ROOT
 
@@ -26,6 +26,7 @@ FAMILIES: dict[str, Callable[[Bench], Coroutine[Any, Any, list[Figure]]]] = {
     "postgres": presses.measure_postgres,
     "storm": storm.measure,
     "growth": growth.measure,
+    "redrawing": redrawing.measure,
     "pages": pages.measure,
     "hall": hall.measure,
     "starting": starting.measure,

@@ -145,7 +145,8 @@ class DirectChat:
 
     def _look(self, person: Person, message: Message, channel: str) -> Screen:
         answer = partial(self.write, person, channel=channel, under=message.reference)
-        return replace(self._show(person, message.card, channel), is_shared=True, answer=answer)
+        screen = self._show(person, message.card, channel)
+        return replace(screen, is_shared=True, answer=answer, reference="" if channel else message.reference)
 
     def _show(self, person: Person, view: View, channel: str) -> Screen:
         if isinstance(view, Form):

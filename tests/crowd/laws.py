@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import difflib
 import logging
+from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 from typing import TYPE_CHECKING
@@ -88,10 +89,24 @@ def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
             yield f"outdated: {kind}", f"{legend}\n{_compare(shown, read_view(card))}"
 
 
+@law(2, AT_REST)
+def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
+    """On one day, the clock may change a card when its event comes near, begins and ends."""
+    for message in judge.list_editable():
+        edits = Counter((edit.at.date(), edit.requests) for edit in message.edits)
+        if max(edits.values(), default=0) > 4:
+            yield f"edited again and again: {witnesses.name_kind(judge.world, message)}", message.card.title
+
+
 @law(3, ON_ACT)
 def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
-    is_own = act.is_fresh and not act.source.is_shared
-    if is_own and act.is_refused and not act.offer.boxes:
+    if not (act.is_fresh and act.is_refused) or act.offer.boxes:
+        return
+    message = judge.world.messages.get(act.source.reference)
+    if message and witnesses.draw_again(judge.world, message) == message.card:
+        kind = witnesses.name_kind(judge.world, message)
+        yield f"offered by message {kind}, then refused: {act.command}", act.screen.text[:300]
+    elif not act.source.is_shared:
         source = witnesses.name_source(judge.world, act)
         yield f"offered by {source}, then refused: {act.command}", act.screen.text[:300]
 

@@ -71,6 +71,8 @@ class Screen:
     offers: Sequence[Offer] = ()
     is_shared: bool = False
     """whether others see the same, as in a channel"""
+    reference: str = ""
+    """of a private message that Plenary has sent by itself"""
     path: str = ""
     """of a page"""
     status: int = 200

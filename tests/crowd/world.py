@@ -79,6 +79,13 @@ class Exchange:
     """whether that command's handler has answered, and nothing was rolled back"""
 
 
+@dataclass(frozen=True)
+class Edit:
+    at: datetime
+    requests: int
+    """how many there had been by then"""
+
+
 @dataclass
 class Message:
     """A message that Plenary has sent by itself, with the card that it shows now."""
@@ -89,12 +96,11 @@ class Message:
     mark: str
     card: Card
     text: str
-    edits: list[tuple[datetime, bool]] = field(default_factory=list)
-    """when it was edited, and whether that has changed it"""
+    edits: list[Edit] = field(default_factory=list)
 
     @property
     def changed_at(self) -> datetime:
-        return self.edits[-1][0] if self.edits else self.at
+        return self.edits[-1].at if self.edits else self.at
 
     @property
     def is_mail(self) -> bool:
@@ -120,7 +126,7 @@ class Tap:
         message = self._world.messages.get(reference)
         if message is None:  # an answer, which the adapter has posted itself
             return
-        message.edits.append((self._world.now, card != message.card))
+        message.edits.append(Edit(self._world.now, len(self._world.exchanges)))
         message.card = card
         message.text = read_view(card)
 
