@@ -147,7 +147,10 @@ class Drawings(Subject):
         sources = {name for row in taken for name in row.sources.split()}
         subjects = {key for row in taken for key in row.subjects.split()}
         if sources:
-            self._sql.execute(_mark(sources, subjects, self._sql.now))
+            people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
+            numbers = {*map(_read_number, subjects - people)} - {0}
+            about = {"numbers": numbers, "members": {*map(_read_number, people)}}
+            self._sql.execute(_mark(sources, self._sql.now, any_age=ANY_AGE in subjects), about)
         self._sql.run(_wake, now=self._sql.now, late=self._sql.now + LATE)
 
     def claim(self, limit: int) -> Sequence[Drawing]:
@@ -188,15 +191,14 @@ def _read_number(key: str) -> int:
     return int(number) if number.isdecimal() and len(number) < 18 else 0
 
 
-def _mark(sources: Collection[str], subjects: Collection[str], now: datetime) -> Update:
+def _mark(sources: Collection[str], now: datetime, *, any_age: bool) -> Update:
     """Numbers are compared without their kinds. A message about call 12 may come early because of vote 12."""
     row = drawings.c
-    members = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
-    is_about = row.subject_id.in_({_read_number(key) for key in subjects if key not in members} - {0})
-    theirs = select(deliveries.c.id).where(deliveries.c.sent_to.in_(map(_read_number, members)))
+    is_about = among(row.subject_id, "numbers")
+    theirs = select(deliveries.c.id).where(among(deliveries.c.sent_to, "members"))
     is_theirs = row.delivery_id.in_(theirs)
     is_shared = row.slot_id.is_not(None)
-    is_taken_back = literal(ANY_AGE in subjects)
+    is_taken_back = literal(any_age)
     due_at = case(
         (is_about & (is_shared | is_theirs), literal(now + FIRST, Instant)),
         (is_about | is_shared, literal(now + EARLY, Instant)),
@@ -204,7 +206,7 @@ def _mark(sources: Collection[str], subjects: Collection[str], now: datetime) ->
         else_=literal(now + LATE, Instant),
     )
     is_concerned = or_(_reads({*sources} - {CLOCK}), _reads({*sources} & {CLOCK}) & (is_about | is_shared))
-    is_watched = () if ANY_AGE in subjects else (is_about | (row.recent_until > now),)
+    is_watched = () if any_age else (is_about | (row.recent_until > now),)
     is_suspect = (row.digest == UNKNOWN) & (is_about | is_taken_back)
     sooner = or_(row.due_at.is_(None), row.due_at > due_at)
     marked = update(drawings).where(*is_watched, sooner | is_suspect, (row.sources == "") | is_concerned)

@@ -85,3 +85,19 @@ def test_what_is_loaded_beside_them_is_known_to_both_at_once(replicas: tuple[Tow
 
     for person in (town.secretary, elsewhere(town, town.secretary, other)):
         assert "Training together" in person.says("groups")
+
+
+def test_two_replicas_make_each_edit_once(replicas: tuple[Town, Server]) -> None:
+    town, other = replicas
+    voters = [town.delegate("slack") for _ in range(4)]
+    number = town.opens("training", "Edited once?", *voters, closes="in 20d")
+    town.lets_bot_look()
+    before = len(town.slack.calls)
+
+    for voter in voters[:3]:
+        elsewhere(town, voter, other).says(f"vote {number} yes")
+    town.lets_bot_look()
+
+    edits = [call.args for call in town.slack.calls[before:] if call.method == "chat.update"]
+    private = [edit["channel"] for edit in edits if edit["channel"].startswith("D")]
+    assert len(private) == len({*private}) == 3

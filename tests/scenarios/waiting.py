@@ -10,7 +10,7 @@ from sqlalchemy import CompoundSelect, NullPool, and_, create_engine, exists, fu
 
 from bot.ports.timers import TimerKind
 from bot.service.duties import RETRY
-from store.schema.outgoing import deliveries, senders, slots, timers
+from store.schema.outgoing import deliveries, drawings, senders, slots, timers, writes
 from store.schema.people import conversations, rosters
 from tests.rigs.waiting import until
 
@@ -19,7 +19,7 @@ LAG = timedelta(seconds=5)
 
 
 def until_done(database_url: str, now: Callable[[], datetime]) -> None:
-    """Waits until a bot with the time `now` has fired, planned, sent and recorded everything that is due."""
+    """Waits until a bot with the time `now` has fired, planned, redrawn, sent and recorded everything that is due."""
     engine = create_engine(database_url, poolclass=NullPool, isolation_level="AUTOCOMMIT")
     with engine.connect() as connection:
         until(lambda: connection.execute(_due(now())).first() is None)
@@ -45,12 +45,17 @@ def _due(now: datetime) -> CompoundSelect[Any]:
     is_asked = or_(
         rosters.c.due_at.is_(None), rosters.c.due_at <= now, is_hastened, rosters.c.lease_until > now
     )
+    is_checked = and_(drawings.c.sources == "", drawings.c.wake_at.is_not(None))
     return union_all(
         select(timers.c.key).where(timers.c.fired_at.is_(None), or_(timers.c.due_at <= now, planning)),
         select(deliveries.c.key)
         .where(deliveries.c.state == "new", func.coalesce(deliveries.c.next_at, deliveries.c.due_at) <= now)
         .where(~exists().where(through, senders.c.paused_until > now)),
         select(slots.c.key).where(slots.c.lease_until > now),
+        select(writes.c.sources),
+        select(drawings.c.digest).where(
+            or_(drawings.c.due_at.is_not(None), drawings.c.wake_at <= now, is_checked)
+        ),
         select(conversations.c.external)
         .outerjoin(rosters)
         .where(conversations.c.follows.is_not(None), conversations.c.parked == "", is_asked),

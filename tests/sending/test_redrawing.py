@@ -271,3 +271,15 @@ def test_a_round_leaves_the_rest_for_later_and_rests(
     assert (count_after_round(), count_after_round()) == (1, 1)
     office.now += timedelta(seconds=redrawing.LONGEST_REST)
     assert count_after_round() == 2
+
+
+def test_one_transaction_may_concern_more_things_than_a_statement_has_parameters(office: Watched) -> None:
+    def rename(tx: Transaction) -> None:
+        tx.people.set(1, name="The clerk")
+        for number in range(300_000):
+            tx.drawings.note_event("added", f"organisation:{number}")
+
+    office.do(rename)
+    office.redraw()
+
+    assert office.drawn
