@@ -39,7 +39,7 @@ slots = table(
     Column("want", Integer, nullable=False),
     Column("sent", Integer, nullable=False),
     Column("urgency", Integer, nullable=False),
-    words("reference"),
+    Column("reference", Text, nullable=False, index=True),
     instant("next_at"),
     instant_if_any("lease_until"),
     Column("attempts", Integer, nullable=False),

@@ -1,4 +1,4 @@
-"""Adds what each sent message shows, and what each transaction has written."""
+"""Adds what each sent message shows, what each transaction has written, and a way to find a slot."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
+    op.create_index("ix_slots_reference", "slots", ["reference"])
     op.create_table(
         "drawings",
         sa.Column("id", big, primary_key=True),
