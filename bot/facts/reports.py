@@ -18,7 +18,7 @@ from bot.domain.meetings.search import PieceKind, Wanted
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
-from bot.facts.groups import list_reporting_groups
+from bot.facts.groups import list_postable_groups, list_reporting_groups
 from bot.facts.meetings import list_coming_meetings
 from bot.ports import Transaction
 
@@ -65,13 +65,6 @@ def list_attached(tx: Transaction, report: Update) -> list[Update]:
         return []
     posted = list_attachable(tx, tx.groups.get(report.group_id), meeting)
     return [update for update in posted if update.id not in report.left_out]
-
-
-def find_covering_report(tx: Transaction, update: Update) -> Update | None:
-    """The report for the first meeting after an update."""
-    later = (m for m in tx.meetings.all() if m.starts_at > update.posted_at and m.dropped_at is None)
-    meeting = next(later, None)
-    return tx.updates.find_report(update.group_id, meeting.id) if meeting else None
 
 
 def find_reported_meeting(tx: Transaction, report: Update) -> Meeting | None:
@@ -147,9 +140,9 @@ def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membersh
 
 
 def is_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
-    """Whether somebody is in a group and has not written there since an instant."""
-    is_in = group.id in tx.memberships.list_group_ids(member.id)
-    return is_in and member.id not in tx.updates.list_writers(group.id, since)
+    """Whether somebody can post in a group and has not written there since an instant."""
+    can_post = group in list_postable_groups(tx, member)
+    return can_post and member.id not in tx.updates.list_writers(group.id, since)
 
 
 def _speaks_for_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:

@@ -166,7 +166,7 @@ CALL_BEGINS = PromptKind(
 CALL_MISSED = PromptKind(
     "call-missed",
     cards.render_apology,
-    afterwards=cards.render_outcome,
+    is_moment=True,
     topic=_name_topic,
     waits=True,
     why=_explain,
@@ -174,7 +174,7 @@ CALL_MISSED = PromptKind(
 CALL_REJOINED = PromptKind(
     "call-rejoined",
     cards.render_apology,
-    afterwards=cards.render_outcome,
+    is_moment=True,
     topic=_name_topic,
     waits=True,
     why=_explain,
@@ -196,6 +196,7 @@ CALL = Reminder(
 CALL_OVER = Reminder(
     "call-over",
     cards.render_follow_up,
+    afterwards=cards.render_outcome,
     topic=_name_topic,
     deadlines=_list_ending,
     readers=_list_leads,

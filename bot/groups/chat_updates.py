@@ -12,7 +12,8 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import list_postable_groups
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
-from bot.groups.cards.updates import render_preview
+from bot.facts.update_buttons import offer_update
+from bot.groups.cards.updates import name_update_topic, render_content, render_preview
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Style
@@ -48,6 +49,8 @@ def _render_answered(tx: Transaction, prompt: Prompt, _member: Member, speech: S
     update = tx.updates.get(draft.update_id) if draft and draft.update_id else None
     if update is None:
         return speech.card(speech.words("Not posted"))
+    if update.withdrawn_at is not None:
+        return speech.card(speech.words("No longer posted"), *render_content(tx, update, speech))
     return speech.card(speech.words("Posted to {group}", group=tx.groups.get(update.group_id)))
 
 
@@ -61,7 +64,7 @@ SUGGESTED = PromptKind(
 
 
 def _render_deleted(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     update = tx.updates.get(prompt.subject_id)
     if update is None:
@@ -72,8 +75,8 @@ def _render_deleted(
     return speech.card(
         speech.words("Your update in {group} is withdrawn", group=group),
         speech.text("You have deleted the message that it came from."),
-        speech.button("Write an update", "update", group.slug),
+        offer_update(tx, member, group, speech),
     )
 
 
-DELETED = PromptKind("update-deleted", _render_deleted)
+DELETED = PromptKind("update-deleted", _render_deleted, topic=name_update_topic)

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from bot.domain.community import PromptRule
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
 from bot.domain.groups.lifecycle import find_review_date
 from bot.domain.groups.mandates import find_mandate_end
@@ -39,7 +40,14 @@ from bot.groups.cards import (
     standing,
     updates,
 )
-from bot.groups.cards.roles import render_new_role, render_unrepresented, render_vacancy, render_vacancy_over
+from bot.groups.cards.roles import (
+    render_new_role,
+    render_represented,
+    render_role_sheet,
+    render_unrepresented,
+    render_vacancy,
+    render_vacancy_over,
+)
 from bot.groups.news_requests import REQUEST_KIND
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -171,8 +179,20 @@ NEWS_ASKED = PromptKind(
     waits=True,
     waits_for_return=True,
 )
+
+
+def _name_reporting_group(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    report = expect(tx.updates.get(prompt.subject_id))
+    return speech.words("{group}’s report", group=tx.groups.get(report.group_id))
+
+
 REPORT_TROUBLE = PromptKind(
-    "report-trouble", report_messages.render_trouble, waits=True, waits_for_return=True
+    "report-trouble",
+    report_messages.render_trouble,
+    afterwards=report_messages.render_report,
+    topic=_name_reporting_group,
+    waits=True,
+    waits_for_return=True,
 )
 UPDATE_COPIED = PromptKind(
     "update-copied",
@@ -180,7 +200,7 @@ UPDATE_COPIED = PromptKind(
     afterwards=report_messages.render_copy_gone,
     waits_for_return=True,
 )
-UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden)
+UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden, topic=updates.name_update_topic)
 
 
 def _list_active_groups(tx: Transaction) -> list[Group]:
@@ -262,6 +282,7 @@ COME_TO: Mapping[GroupState, PromptKind] = {
     state: PromptKind(
         f"group-{state.value}",
         partial(lifecycle.render_new_state, state),
+        afterwards=lifecycle.render_state,
         waits=True,
         right=Action.ADMINISTER if state is GroupState.PROPOSED else Action.SEE,
     )
@@ -269,24 +290,43 @@ COME_TO: Mapping[GroupState, PromptKind] = {
 }
 """the notice to a group's people for each new state"""
 REST = PromptKind(
-    "group-rest", lifecycle.render_rest_proposal, waits=True, waits_for_return=True, right=Action.REST_GROUP
+    "group-rest",
+    lifecycle.render_rest_proposal,
+    afterwards=lifecycle.render_state,
+    waits=True,
+    waits_for_return=True,
+    right=Action.REST_GROUP,
 )
-MANDATE_ADOPTED = PromptKind("mandate-adopted", mandates.render_adopted, waits=True)
-
-STANDING_RISK = PromptKind("standing-risk", standing.render_warning, waits=True)
-STANDING_INACTIVE = PromptKind("standing-inactive", standing.render_inactive, waits=True)
-STANDING_SAID = PromptKind("standing-said", standing.render_change)
-JOINED = PromptKind("joined", joining.render_joined)
-ROLE_CHANGED = PromptKind("role-changed", role_changes.render_own_change)
-NOT_REPRESENTED = PromptKind("unrepresented", render_unrepresented)
 
 
-def _name_handover(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return speech.words("To start with: {name}", name=tx.groups.get(prompt.subject_id))
+def _name_group(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+    return tx.groups.get(prompt.subject_id).title_in(speech.language)
 
 
-HANDOVER_GROUP = PromptKind(
-    "handover-group",
-    render_new_role,
-    topic=_name_handover,
+MANDATE_ADOPTED = PromptKind(
+    "mandate-adopted", mandates.render_adopted, is_moment=True, topic=_name_group, waits=True
 )
+
+STANDING_RISK = PromptKind(
+    "standing-risk",
+    standing.render_warning,
+    afterwards=standing.render_current,
+    topic=_name_group,
+    waits=True,
+)
+STANDING_INACTIVE = PromptKind(
+    "standing-inactive",
+    standing.render_inactive,
+    afterwards=standing.render_current,
+    topic=_name_group,
+    waits=True,
+)
+STANDING_SAID = PromptKind(
+    "standing-said", standing.render_said, afterwards=standing.render_current, topic=_name_group
+)
+JOINED = PromptKind("joined", joining.render_joined, afterwards=role_changes.render_own_role)
+ROLE_CHANGED = PromptKind(
+    "role-changed", role_changes.render_own_change, afterwards=role_changes.render_own_role
+)
+NOT_REPRESENTED = PromptKind("unrepresented", render_unrepresented, afterwards=render_represented)
+HANDOVER_GROUP = PromptKind("handover-group", render_new_role, afterwards=render_role_sheet)

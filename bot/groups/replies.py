@@ -28,10 +28,15 @@ REPLIED = PromptKind(
     afterwards=lambda _tx, _prompt, _member, speech, _url: render_gone(speech),
     why=marked("You wrote this update, or replied to it."),
 )
-REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden)
-UNCONFIRMED = PromptKind("reply-unconfirmed", cards.render_unconfirmed, right=Action.HELP)
-CUT = PromptKind("remark-cut", cards.render_cut)
-FILE_LEFT = PromptKind("remark-file", cards.render_file_left)
+REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden, topic=marked("Your reply was hidden"))
+UNCONFIRMED = PromptKind(
+    "reply-unconfirmed",
+    cards.render_unconfirmed,
+    topic=marked("Your reply stays in its thread"),
+    right=Action.HELP,
+)
+CUT = PromptKind("remark-cut", cards.render_cut, is_moment=True)
+FILE_LEFT = PromptKind("remark-file", cards.render_file_left, is_moment=True)
 
 
 def find_who_may_reply(ctx: Context) -> Target:

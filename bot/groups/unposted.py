@@ -13,6 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import find_meeting_at
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.reports import is_silent, list_groups_without_news
+from bot.facts.update_buttons import offer_update
 from bot.groups import prompts
 from bot.groups.cards import updates as cards
 from bot.phrases import Speech, marked
@@ -57,8 +58,8 @@ def _render_unposted(
     return cards.render_preview(draft, groups, speech, note, cards.offer_no_news(groups, speech))
 
 
-def _render_over(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    return speech.card(speech.words("This question is settled"), speech.button("Write an update", "update"))
+def _render_over(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+    return speech.card(speech.words("This question is settled"), offer_update(tx, member, None, speech))
 
 
 UNPOSTED = PromptKind(

@@ -9,6 +9,7 @@ from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
@@ -127,7 +128,15 @@ def _render_session(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
     session = tx.sessions.get(prompt.subject_id)
-    return cards.render_session(tx, session, member, speech) if session else None
+    if session is None:
+        return None
+    return cards.render_session(tx, session, member, speech, has_moved=session.starts_at != prompt.deadline)
+
+
+def render_session_notice(tx: Transaction, session: Session, key: str, speech: Speech) -> Card:
+    """What the channel's message with this key says now."""
+    has_moved = not key.endswith(write_stamp(session.starts_at))
+    return cards.render_session(tx, session, None, speech, has_moved=has_moved)
 
 
 def _build_session_key(_tx: Transaction, deadline: Deadline) -> str:

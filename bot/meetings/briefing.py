@@ -17,6 +17,7 @@ from bot.facts.prompts import is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
 from bot.meetings.cards.calendar_feeds import list_meeting_events
+from bot.meetings.cards.changes import render_current
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
@@ -69,14 +70,19 @@ def _render_due_briefing(
         return None
     if _has_briefing(tx, meeting, member, latest.since, BRIEFING_NOW, BRIEFING_AGAIN):
         return None
-    return render_briefing(tx, meeting, speech)
+    return render_briefing(tx, meeting, speech, prompt.due_at)
 
 
 def _render_briefing(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
     meeting = read_meeting(tx, prompt.subject_id)
-    return None if meeting.dropped_at else render_briefing(tx, meeting, speech)
+    return None if meeting.dropped_at else render_briefing(tx, meeting, speech, prompt.due_at)
+
+
+def _render_old_briefing(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
+    briefing = _render_briefing(tx, prompt, member, speech, url)
+    return briefing or render_current(read_meeting(tx, prompt.subject_id), speech)
 
 
 _TOPIC = marked("Briefing")
@@ -85,7 +91,7 @@ _TOPIC = marked("Briefing")
 BRIEFING = Reminder(
     "briefing",
     _render_due_briefing,
-    afterwards=_render_briefing,
+    afterwards=_render_old_briefing,
     topic=_TOPIC,
     deadlines=_list_briefings,
     readers=_list_unbriefed,
@@ -101,6 +107,7 @@ BRIEFING = Reminder(
 BRIEFING_NOW = PromptKind(
     "briefing-now",
     _render_briefing,
+    afterwards=_render_old_briefing,
     topic=_TOPIC,
     why=explain_coming,
     calendar=list_meeting_events,
@@ -110,6 +117,7 @@ BRIEFING_NOW = PromptKind(
 BRIEFING_AGAIN = PromptKind(
     "briefing-again",
     _render_briefing,
+    afterwards=_render_old_briefing,
     topic=_TOPIC,
     why=explain_coming,
     by_mail=adapt_briefing,

@@ -82,7 +82,12 @@ MEETING_CHANGED = PromptKind(
     why=marked("You get this because you have heard of this meeting or take part in it."),
     calendar=list_meeting_events,
 )
-OPEN_AT_MOVE = PromptKind("open-at-move", render_open_at_move, right=Action.OPEN_PLENARY_VOTE)
+OPEN_AT_MOVE = PromptKind(
+    "open-at-move",
+    render_open_at_move,
+    topic=marked("New date for the meeting"),
+    right=Action.OPEN_PLENARY_VOTE,
+)
 
 # Only earlier versions have planned these four.
 _declare_earlier = partial(

@@ -14,7 +14,9 @@ from bot.facts.to_do import has_owner
 from bot.meetings.cards import minutes, missing
 from bot.meetings.cards.actions import render_action_over, render_due_action, render_taken_action
 from bot.meetings.cards.minutes_steps import render_next_step
+from bot.meetings.cards.routine import render_minutes_over
 from bot.meetings.cards.sign_ups import (
+    render_answered,
     render_invited_request,
     render_registration_over,
     render_registration_request,
@@ -95,8 +97,8 @@ ACTION_DUE = Reminder(
     why=_explain_action,
 )
 
-SIGNED_OFF = PromptKind("signed-off", render_signed_off)
-MINUTES_STEP = PromptKind("note", render_next_step, right=Action.DECIDE)
+SIGNED_OFF = PromptKind("signed-off", render_signed_off, afterwards=render_answered, topic=REGISTRATION.topic)
+MINUTES_STEP = PromptKind("note", render_next_step, afterwards=render_minutes_over, right=Action.DECIDE)
 MINUTES_CORRECTED = PromptKind(
     "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending
 )

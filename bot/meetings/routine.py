@@ -68,7 +68,7 @@ def _list_meeting_starts(tx: Transaction) -> Iterator[datetime]:
 
 
 def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
-    """Edits the notices of steps that are done or left to people, and asks for the latter."""
+    """Drops the notices of steps that are done or left to people, and asks for the latter."""
     coming = {(step.routine, step.subject_id) for step in steps}
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) in coming:

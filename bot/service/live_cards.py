@@ -10,10 +10,10 @@ from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.elections.cards import candidates
 from bot.groups.cards import announcement, call_series, calls, replies, updates
+from bot.meetings.announcements import render_session_notice
 from bot.meetings.cards import agenda, briefing_message, decisions
 from bot.meetings.cards import changes as meeting_changes
 from bot.meetings.cards import minutes as minutes_cards
-from bot.meetings.cards.announcements import render_session
 from bot.meetings.cards.briefing_message import render_briefing
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
@@ -56,7 +56,7 @@ def find_parent_notice(tx: Transaction, key: str) -> str:
 
 def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
     kind, number = split_key(key)
-    meeting = tx.meetings.get(int(number)) if kind in (Key.AGENDA, "briefing") else None
+    meeting = tx.meetings.get(int(number)) if kind in (Key.AGENDA, "briefing", "digest") else None
     if meeting and meeting.dropped_at:
         return meeting_changes.render_current(meeting, speech)
     cards = {
@@ -84,7 +84,7 @@ def _render_card(tx: Transaction, key: str, speech: Speech, url: str) -> Card:
             tx.meetings.get, lambda meeting: briefing_message.render_digest(tx, meeting, speech, url)
         ),
         "briefing": _chain(tx.meetings.get, lambda meeting: render_briefing(tx, meeting, speech)),
-        "session": _chain(tx.sessions.get, lambda session: render_session(tx, session, None, speech)),
+        "session": _chain(tx.sessions.get, lambda session: render_session_notice(tx, session, key, speech)),
     }
     card = cards[kind](int(number)) if kind in cards else None
     if card is None:

@@ -254,6 +254,22 @@ def test_an_update_that_is_gone_is_quoted_nowhere_and_takes_no_replies(
     assert chat.list_thread()[0].title == "This thread is closed"
     assert "no longer posted" in chat.office.chats("dan", "reply update 1").title
     assert chat.list_texts() == ["I can review it."]
+    assert not chat.shows("I can review it.")
+    for asked in ("replies 1", "read-update 1", "updates", "find review", "hide 1 Too early."):
+        assert "I can review it." not in read(chat.office.chats("ana", asked)), asked
+
+
+def test_the_replies_come_back_with_their_update(chat: Chat) -> None:
+    chat.replies("eva", "I can review it.")
+    chat.office.do(lambda tx: tx.updates.withdraw(1, is_deleted=True))
+    chat.waits(minutes=1)
+    assert not chat.shows("I can review it.")
+
+    chat.office.do(lambda tx: tx.updates.restore(1))
+    chat.waits(minutes=1)
+
+    assert chat.shows("I can review it.")
+    assert "I can review it." in read(chat.office.chats("dan", "replies 1"))
 
 
 def test_a_form_keeps_the_reply_to_an_update_that_was_withdrawn_meanwhile(chat: Chat) -> None:

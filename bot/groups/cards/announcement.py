@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.domain.groups.groups import Group, can_be_joined
 from bot.facts.groups import find_lead, list_member_ids
 from bot.facts.people import mention
+from bot.groups.cards.lifecycle import name_with_state
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Card, Style, join_sentences
@@ -13,9 +14,9 @@ from bot.views import Actions, Card, Style, join_sentences
 def render_announcement(tx: Transaction, group: Group, speech: Speech) -> Card:
     """What the group is for, who leads it, and how many have joined. Its button joins it."""
     if not can_be_joined(group):
-        state = speech.name("group state", group.state.value)
-        title = speech.words("{group}: {state}", group=group, state=state)
-        return speech.card(title, speech.button("Show the group", "show", group.slug))
+        return speech.card(
+            name_with_state(group, speech), speech.button("Show the group", "show", group.slug)
+        )
     purpose = group.purpose_in(speech.language)
     ending = "." if purpose[-1:].isalnum() else ""
     lead = find_lead(tx, group)

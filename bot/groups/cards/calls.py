@@ -8,12 +8,13 @@ from urllib.parse import urlsplit
 
 from bot.domain.calendar_events import Event
 from bot.domain.groups.calls import Call
+from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.calendar_buttons import offer_calendar
-from bot.facts.groups import list_member_ids
+from bot.facts.groups import list_lead_ids, list_member_ids
 from bot.facts.people import describe_member
 from bot.groups import apologies
 from bot.groups.cards.news_requests import ask_for_two_lines
@@ -58,7 +59,7 @@ def announce_start(tx: Transaction, call: Call, reader: Member | None, speech: S
     zone = min(zones) if len(zones) == 1 else call.zone
     start = to_local(call.starts_at, zone)
     hour = speech.hour(start, zone)
-    if call.starts_at < tx.now:
+    if call.starts_at <= tx.now:
         return speech.words("{group}’s call began at {hour}", group=group, hour=hour)
     if call.is_live(tx.now):
         return speech.words("{group}’s call begins at {hour}", group=group, hour=hour)
@@ -246,12 +247,17 @@ def render_outcome(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
 def render_follow_up(
     tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
 ) -> Card | None:
-    """Asks a lead for two lines about a call, and offers the next one."""
+    """Asks a lead for two lines about a call, and offers the next one, until both are settled."""
     call = tx.calls.get(prompt.subject_id)
     if call is None or call.cancelled_at or call.ends_at > tx.now:
         return None
     group = tx.groups.get(call.group_id)
+    leads = list_lead_ids(tx, group.id)
+    if member.id not in leads or group.state in ENDED_STATES:
+        return None
     can_repeat = tx.calls.get_next(group.id) is None and call.repeated_at > tx.now
+    if not (can_repeat or leads.isdisjoint(tx.updates.list_writers(group.id, call.starts_at))):
+        return None
     card = speech.card(
         speech.words("What came of the {group} call?", group=group),
         speech.paragraph(*ask_for_two_lines(tx, member, speech)),

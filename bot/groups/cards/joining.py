@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
+from datetime import datetime
 
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
@@ -15,6 +16,7 @@ from bot.domain.prose import quote_plain
 from bot.facts.channels import find_channel_link
 from bot.facts.groups import find_lead, list_group_voters, list_held_roles
 from bot.facts.people import list_confirmers, mention
+from bot.facts.update_buttons import offer_update
 from bot.groups.cards.overview import render_purpose
 from bot.groups.cards.updates import render_latest_line
 from bot.phrases import Speech
@@ -64,10 +66,13 @@ def render_choice(
         yield Actions(others, speech.words("More groups"))
 
 
-def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech) -> Card:
+def render_welcome(
+    tx: Transaction, group: Group, member: Member, speech: Speech, *, has_news: bool = True
+) -> Card:
     """Who leads a group, what comes next, where its channel is, and one thing to do."""
     lead = find_lead(tx, group)
-    call = tx.calls.get_next(group.id)
+    call = tx.calls.get_next(group.id) if has_news else None
+    latest = render_latest_line(tx, group, speech) if has_news else []
     link = find_channel_link(tx, group.id, member.id)
     channel = Link(speech.words("the group’s channel"), link)
     outlook = join_sentences(
@@ -81,8 +86,8 @@ def render_welcome(tx: Transaction, group: Group, member: Member, speech: Speech
     return speech.card(
         speech.words("Welcome to {group}", group=group),
         speech.paragraph(*outlook) if outlook else None,
-        *(render_latest_line(tx, group, speech) or render_purpose(group, speech)),
-        Actions((show, speech.button("Write an update", "update", group.slug))),
+        *(latest or render_purpose(group, speech)),
+        Actions((show, offer_update(tx, member, group, speech))),
         speech.paragraph(*_describe_role(tx, group, member, speech), style=Style.MUTED),
     )
 
@@ -128,11 +133,17 @@ def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     """The answer to a wish that was kept until the member was confirmed."""
     group = tx.groups.get(prompt.subject_id)
     if list_held_roles(tx, group.id, member.id):
-        return render_welcome(tx, group, member, speech)
+        return render_welcome(tx, group, member, speech, has_news=not _has_gone_on(tx, group, prompt.due_at))
     if can_be_joined(group):
         return None
     title = speech.words("You are confirmed, but {group} takes no new members now", group=group)
     return speech.card(title, speech.button("See groups", "groups"))
+
+
+def _has_gone_on(tx: Transaction, group: Group, since: datetime) -> bool:
+    """Whether a group has had an update or a call. A welcome that showed each would be edited for ever."""
+    latest = tx.updates.list_latest(group.id, 1, with_news=True)
+    return any(update.posted_at > since for update in latest) or bool(tx.calls.list_held(group.id, since))
 
 
 def name_wished_groups(tx: Transaction, member_id: int, speech: Speech) -> str:

@@ -111,13 +111,25 @@ def render_new_state(
     group = tx.groups.get(prompt.subject_id)
     if group.state is not state:
         return None
-    state_name = speech.name("group state", state.value)
-    title = speech.words("{group}: {state}", group=group, state=state_name)
     buttons = [speech.button("Show the group", "show", group.slug)]
     if group.state is GroupState.PROPOSED:
         buttons.append(speech.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
     body = render_ending(tx, group, speech) or render_last_step(tx, group, speech)
-    return speech.card(title, *body, *buttons)
+    return speech.card(name_with_state(group, speech), *body, *buttons)
+
+
+def render_state(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    """What an old message about a group's state says."""
+    group = tx.groups.get(prompt.subject_id)
+    return speech.card(
+        name_with_state(group, speech),
+        speech.paragraph(*_explain_state(tx, group, speech)),
+        speech.button("Show the group", "show", group.slug),
+    )
+
+
+def name_with_state(group: Group, speech: Speech) -> str:
+    return speech.words("{group}: {state}", group=group, state=speech.name("group state", group.state.value))
 
 
 def render_last_step(tx: Transaction, group: Group, speech: Speech) -> list[Element]:

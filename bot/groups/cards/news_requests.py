@@ -15,6 +15,7 @@ from bot.facts.addresses import reads_in_chat
 from bot.facts.groups import find_lead
 from bot.facts.meetings import find_meeting_at
 from bot.facts.people import mention
+from bot.facts.update_buttons import offer_update
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Args
@@ -61,13 +62,14 @@ def render_request_over(tx: Transaction, prompt: Prompt, member: Member, speech:
     return speech.card(
         speech.words("Request for news"),
         _explain_end(tx, prompt, member, speech),
-        speech.button("Write an update", "update"),
+        offer_update(tx, member, None, speech),
     )
 
 
 def _explain_end(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
     since = tx.updates.since(prompt.due_at, tx.memberships.list_group_ids(member.id))
-    ours = [update for update in since if update.organisation_id == member.organisation_id]
+    in_time = (update for update in since if update.posted_at <= prompt.deadline)
+    ours = [update for update in in_time if update.organisation_id == member.organisation_id]
     answer = next((update for update in ours if update.member_id == member.id), ours[0] if ours else None)
     if answer is None and tx.now < prompt.deadline:
         return speech.text("You need not answer any more.")

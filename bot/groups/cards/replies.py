@@ -175,18 +175,20 @@ def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     reply = tx.remarks.get(int(prompt.unit))
     if reply is None or not reply.hidden:
         return None
+    update = expect(tx.updates.get(prompt.subject_id))
     return speech.card(
         speech.words("Your reply was hidden"),
-        name_subject(tx, expect(tx.updates.get(prompt.subject_id)), speech),
+        name_subject(tx, update, speech),
         speech.text("Reason: {reason}", reason=reply.hidden),
-        speech.button("Edit", "reword", str(reply.id), form=True),
+        None if update.withdrawn_at else speech.button("Edit", "reword", str(reply.id), form=True),
     )
 
 
-def render_unconfirmed(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_unconfirmed(_tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+    why = speech.text("I only pass on the replies of confirmed members, and you are not one yet.")
     return speech.card(
         speech.words("Your reply stays in its thread"),
-        speech.text("I only pass on the replies of confirmed members, and you are not one yet."),
+        None if member.is_in_community else why,
         speech.button("Home", "home"),
     )
 

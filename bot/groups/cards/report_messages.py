@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Group, Role
+from bot.domain.groups.groups import OVER, Group, Role
 from bot.domain.groups.reports import TROUBLED
 from bot.domain.groups.updates import UpdateDraft
 from bot.domain.instants import to_local
@@ -77,9 +77,11 @@ def _explain_escalation(
     tx: Transaction, prompt: Prompt, member: Member, held: frozenset[str], speech: Speech
 ) -> tuple[Text, ...]:
     """Explains why somebody is asked who does not lead the group."""
+    if Role.LEAD in held:
+        return ()
     asked = tx.messages.sending_times((prompt.kind,), prompt.subject_id, prompt.deadline)
     others = (len(sent) for reader, sent in asked.items() if reader != member.id)
-    if Role.LEAD in held or max(others, default=0) < MOST_UNANSWERED:
+    if max(others, default=0) < MOST_UNANSWERED:
         return ()
     return (speech.text("I ask you because nobody has answered so far.", Style.NOTICE),)
 
@@ -127,16 +129,18 @@ def _find_asked_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:
     return min(found, key=lambda one: one.dropped_at is not None, default=None)
 
 
-def render_trouble(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
-) -> Card | None:
+def render_trouble(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
     """Tells the focal point that a group needs help or has stalled."""
     report = tx.updates.get(prompt.subject_id)
-    is_troubled = report and report.state in TROUBLED and report.withdrawn_at is None
-    return render_report_notice(tx, report, speech) if report and is_troubled else None
+    return render_report(tx, prompt, member, speech, url) if report and report.state in TROUBLED else None
 
 
-def render_copied(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_report(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+    report = tx.updates.get(prompt.subject_id)
+    return render_report_notice(tx, report, speech) if report and report.withdrawn_at is None else None
+
+
+def render_copied(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     """Tells a lead that a stored text repeats an update that is gone. It does not repeat the words itself."""
     update = tx.updates.get(prompt.subject_id)
     if update is None or update.withdrawn_at is None:
@@ -158,7 +162,8 @@ def render_copied(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     )
     if can_change:
         change = speech.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        return speech.card(title, why, change)
+        may_change = list_roles(tx, group, member) and group.state not in OVER
+        return speech.card(title, why, change if may_change else None)
     too_late = speech.text(
         "The meeting has begun, so you can only take down the whole report. Visitors do not read its text."
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from bot.domain.groups.groups import IN_CHARGE, JOINABLE, WITHOUT_VOTE, Group, Role
 from bot.domain.groups.roles import BY_RANK, OUTSIDE, RoleChange, Roles, collect_roles, find_main_role
@@ -117,17 +118,25 @@ def _explain_open_votes(tx: Transaction, group: Group, speech: Speech) -> Iterat
 
 
 def render_own_change(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
 ) -> Card | None:
     """Tells somebody what another person has made them; None if that has changed again."""
     group = tx.groups.get(prompt.subject_id)
-    held = frozenset(list_held_roles(tx, group.id, member.id))
-    role = find_main_role(held)
+    role = find_main_role(frozenset(list_held_roles(tx, group.id, member.id)))
     if (role or OUTSIDE) != prompt.unit:
         return None
+    card = render_own_role(tx, prompt, member, speech, url)
+    return card if role else replace(card, title=speech.words("You were removed from {group}", group=group))
+
+
+def render_own_role(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+    """What the reader is in a group now."""
+    group = tx.groups.get(prompt.subject_id)
+    held = frozenset(list_held_roles(tx, group.id, member.id))
+    role = find_main_role(held)
     show = speech.button("Show the group", "show", group.slug)
     if role is None:
-        return speech.card(speech.words("You were removed from {group}", group=group), show)
+        return speech.card(speech.words("You are no longer in {community}", community=group), show)
     title = speech.words("Your role in {group}: {role}", group=group, role=name_role(role, speech))
     if held.isdisjoint(WITHOUT_VOTE) or group.kind not in JOINABLE:
         return speech.card(title, show)

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import timedelta
 
-from bot.domain.groups.groups import IN_CHARGE, Group, Role
+from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, Group, Role, can_be_joined
 from bot.domain.groups.memberships import find_represented
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import list_held_roles, list_last_representatives, list_vacant_roles
+from bot.groups.cards.lifecycle import render_state
+from bot.groups.cards.role_changes import render_own_role
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Strong, Style, Text
@@ -21,7 +23,7 @@ def render_vacancy(
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     vacant = list_vacant_roles(tx, group)
-    if not vacant:
+    if not vacant or group.state in ENDED_STATES:
         return None
     title = speech.words("A role is vacant: {group}", group=group)
     labels = {
@@ -34,8 +36,10 @@ def render_vacancy(
     return speech.card(title, *missing, Actions((*buttons, show)))
 
 
-def render_vacancy_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_vacancy_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
     group = tx.groups.get(prompt.subject_id)
+    if group.state in ENDED_STATES:
+        return render_state(tx, prompt, member, speech, url)
     title = speech.words("No role is vacant in {group} any more", group=group)
     return speech.card(title, speech.button("Show the group", "show", group.slug))
 
@@ -50,7 +54,7 @@ def render_unrepresented(
     lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
     names = {"organisation": organisation.name, "group": group.name_in(speech.language)}
     buttons = [speech.button("Show {group}", "show", group.slug, group=group)]
-    if member.organisation_id == organisation.id:
+    if member.organisation_id == organisation.id and can_be_joined(group):
         buttons.insert(0, speech.button("Represent it", "join", group.slug, style=Style.PRIMARY))
     until = next((lapse.unrepresented_until for lapse in lapsed if lapse.unrepresented_until), None)
     if until is None:
@@ -60,18 +64,33 @@ def render_unrepresented(
     return speech.card(title, speech.text("It leaves the group {at}.", at=until), *buttons)
 
 
+def render_represented(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    group = tx.groups.get(prompt.subject_id)
+    name = tx.organisations.get(read_unit_id(prompt.unit)).name
+    title = speech.words(
+        "Somebody represents {organisation} in {group} again", organisation=name, group=group
+    )
+    return speech.card(title, speech.button("Show {group}", "show", group.slug, group=group))
+
+
 FRESH = timedelta(weeks=4)
 """Somebody is new in a role for this long. After that, the sheet is only sent on request."""
 
 
-def render_new_role(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
-) -> Card | None:
-    """Tells somebody their new role, with the sheet behind a button; None if they no longer have it."""
+def render_new_role(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
+    """Tells somebody their new role; None if it is old news, or if they no longer have it."""
+    held = list_held_roles(tx, prompt.subject_id, member.id)
+    if tx.now > prompt.deadline + FRESH or IN_CHARGE.isdisjoint(held):
+        return None
+    return render_role_sheet(tx, prompt, member, speech, url)
+
+
+def render_role_sheet(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
+    """The reader's role, with the sheet behind a button while they are in charge."""
     group = tx.groups.get(prompt.subject_id)
     roles = render_roles_in_charge(tx, group, member, speech)
-    if tx.now > prompt.deadline + FRESH or not roles:
-        return None
+    if not roles:
+        return render_own_role(tx, prompt, member, speech, url)
     return offer_sheet(group.name_in(speech.language), group.slug, roles, speech)
 
 

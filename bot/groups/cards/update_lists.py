@@ -65,6 +65,7 @@ def render_list(
     group: Group | None = None,
     is_dated: bool = True,
     is_numbered: bool = False,
+    counts_replies: bool = True,
     offer: Offer = lambda _: (),
 ) -> tuple[list[Element], Sequence[Update]]:
     """The first updates that fit whole, and the rest. The first one is cut if it does not fit alone.
@@ -85,6 +86,8 @@ def render_list(
         if update.withdrawn_at is None:
             more = [offer_all(update, speech)] if shown != content or update.is_report else []
             answers = offer_discussion(update, replies[update.id], speech)
+            if not counts_replies:
+                answers[1:] = [replace(one, label=speech.words("Read replies")) for one in answers[1:]]
             body.append(Actions((*answers, *more, *offer(update))))
     return body, updates[PAGE:]
 
@@ -96,8 +99,14 @@ def offer_discussion(update: Update, replies: int, speech: Speech) -> list[Butto
 def render_news_of(
     tx: Transaction, updates: Sequence[Update], speech: Speech, room: int, group: Group | None = None
 ) -> list[Element]:
-    """The updates of a period, or of one group's week. Those that do not fit are behind *Read all*."""
-    body, rest = render_list(tx, updates, speech, room, group=group, is_dated=group is None)
+    """The updates of a period, or of one group's week. Those that do not fit are behind *Read all*.
+
+    The week's news goes to many people, so it has no number that would change with every reply.
+    """
+    is_week = group is not None
+    body, rest = render_list(
+        tx, updates, speech, room, group=group, is_dated=not is_week, counts_replies=not is_week
+    )
     if rest:
         read = speech.button("Read all", "updates", *point_at(rest[0], group))
         body += [*speech.count_more(len(rest)), Actions((read,))]

@@ -117,9 +117,10 @@ def hide(ctx: Context) -> Reply:
     subject_id = update.id if update else expect(remark.vote_id)
     author = {remark.member_id} - {ctx.member.id}
     tell(ctx.tx, key, REPLY_HIDDEN if update else HIDDEN, subject_id, author, str(remark.id))
+    is_gone = remark.withdrawn_at or (update and update.withdrawn_at)
     ctx.confirm(
         ctx.speech.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
-        ctx.speech.prose(remark.markdown) if remark.withdrawn_at is None else None,
+        None if is_gone else ctx.speech.prose(remark.markdown),
         ctx.speech.text("Reason: {reason}", reason=remark.hidden),
         yes=ctx.speech.words("Hide it"),
         erases=True,

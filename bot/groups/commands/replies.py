@@ -18,7 +18,7 @@ from bot.groups import replies
 from bot.groups.cards import replies as cards
 from bot.requests import Reply
 from bot.views import Form
-from bot.votes.cards.remarks import render_buttons, render_text
+from bot.votes.cards.remarks import render_buttons, render_gone, render_text
 from bot.votes.commands.remarks import TEXT
 
 router = Router()
@@ -82,7 +82,14 @@ def reply_to_update(ctx: Context) -> Reply:
     return show_reply(ctx, speech.words("Your reply is posted"), update, replies.add_reply(ctx, update, text))
 
 
+def _show_gone(ctx: Context) -> Reply:
+    gone = render_gone(ctx.speech)
+    return ctx.show(gone.title, *gone.body, ctx.button("Read updates", "updates"))
+
+
 def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply:
+    if update.withdrawn_at is not None:
+        return _show_gone(ctx)
     rows = render_buttons(reply, ctx.speech, ctx.actor, update.group_id) if reply.stands else ()
     return ctx.show(
         title,
@@ -108,8 +115,10 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
     title="Read replies",
 )
 def list_replies(ctx: Context) -> Reply:
-    """The latest replies in their order. Those of a withdrawn update stay, so that people can remove them."""
+    """The latest replies in their order. They go with their update."""
     update = _find_update(ctx)
+    if update.withdrawn_at is not None:
+        return _show_gone(ctx)
     before = ctx.number("before")
     earlier = [reply for reply in ctx.tx.remarks.of_update(update.id) if not before or reply.id < before]
     page = earlier[-PAGE:]
@@ -120,9 +129,8 @@ def list_replies(ctx: Context) -> Reply:
     return ctx.done(
         "Replies",
         cards.name_subject(ctx.tx, update, ctx.speech),
-        ctx.muted("This is no longer posted, so you cannot reply to it.") if update.withdrawn_at else None,
         *(part for row in rows for part in row),
         None if rows else ctx.speech.text("Nobody has said anything yet."),
-        cards.offer_reply(update, ctx.speech) if update.withdrawn_at is None else None,
+        cards.offer_reply(update, ctx.speech),
         older,
     )

@@ -88,8 +88,9 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
         room = _find_room(tx, meeting, member)
         zone = room.zone if room else meeting.zone
         hour = _name_hour_of_room(meeting, room, zone, speech)
+    begins = _BEGINS.get(_count_days(tx, meeting.starts_at, zone), _BEGINS_LATER)
     title = speech.words(
-        _BEGINS.get(_count_days(tx, meeting.starts_at, zone), _BEGINS_LATER),
+        begins,
         meeting=tx.groups.plenary.title_in(speech.language),
         day=speech.day(_find_day(meeting.starts_at, zone)),
         hour=hour,
@@ -126,21 +127,27 @@ def render_eve_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Sp
     return speech.card(title, describe_start(tx, meeting, title, speech))
 
 
-def render_session(tx: Transaction, session: Session, reader: Member | None, speech: Speech) -> Card:
-    """The call to a session, for one reader who joins online or for a channel."""
+def render_session(
+    tx: Transaction, session: Session, reader: Member | None, speech: Speech, *, has_moved: bool
+) -> Card:
+    """The call to a session, for one reader who joins online or for a channel. A moved one gets another."""
     meeting = read_meeting(tx, session.meeting_id)
     see_agenda = speech.button("Agenda", "agenda", str(meeting.id))
-    if session.dropped_at:
+    if session.dropped_at or meeting.dropped_at:
         return speech.card(speech.words("This session is cancelled"), see_agenda)
     number = find_session_number(tx, session)
     name = name_session(session, number, speech)
     if session.ends_at <= tx.now:
         return speech.card(speech.words("{session} is over", session=name), see_agenda)
+    if has_moved:
+        begins = speech.text("{meeting} begins {at}.", meeting=name, at=session.starts_at)
+        return speech.card(speech.words("A session has a new time"), begins, see_agenda)
     zone = reader.zone if reader else session.sitting.zone
     hour = speech.hour(to_local(session.starts_at, zone), zone)
-    coming = [item for item in list_agenda_items(tx, meeting) if item.begun_at is None][:2]
-    is_known = number == 1 or any(item.begun_at for item in list_agenda_items(tx, meeting))
-    titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming) if is_known else ""
+    items = list_agenda_items(tx, meeting)
+    coming = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
+    is_known = number == 1 or len(coming) < len(items)
+    titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
     ways = {"online": speech.words("I am here")}
     if reader is None:
         ways = {"in": speech.words("I am in the room"), "online": speech.words("I am online")}

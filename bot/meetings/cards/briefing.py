@@ -31,7 +31,7 @@ from bot.meetings.cards.sessions import say_clock
 from bot.meetings.cards.whereabouts import name_place
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Link, Spans, Strong, Style, Text, plain
+from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_sentences, plain
 from bot.votes.cards import endorsements
 from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.ballots import name_option
@@ -295,8 +295,13 @@ def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Ite
         yield from topic.notes
 
 
-def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Text]:
-    """What the meeting decides, and which groups need its attention."""
+def summarise(
+    tx: Transaction, meeting: Meeting, speech: Speech, sent_at: datetime | None = None
+) -> Iterator[Text]:
+    """What the meeting decides, and which groups need its attention.
+
+    A private message stops counting reports once a later one arrives, or each would edit it for everybody.
+    """
     questions = [
         *(name_question(vote.rule, speech) for vote in list_votes_to_hold(tx, meeting)),
         *(choose_name(election.question, speech.language) for election in list_nominating(tx, meeting)),
@@ -307,9 +312,14 @@ def summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Tex
             "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
         )
     reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
-    spans = speech.count("{count} report.", "{count} reports.", len(reports))
+    sentences: list[Spans] = []
+    if not reports:
+        sentences.append(speech.say("No reports yet."))
+    elif sent_at is None or all(report.posted_at <= sent_at for report in reports):
+        sentences.append(speech.count("{count} report.", "{count} reports.", len(reports)))
     for state in TROUBLED:
         if names := [tx.groups.get(r.group_id).name_in(speech.language) for r in reports if r.state is state]:
             groups = speech.join_some(names[:MOST_NAMED], len(names))
-            spans += (" ", Strong(name_state(state, speech)), speech.words(": "), groups, ".")
-    yield speech.paragraph(*spans) if reports else speech.text("No reports yet.")
+            sentences.append((Strong(name_state(state, speech)), speech.words(": "), groups, "."))
+    if sentences:
+        yield speech.paragraph(*join_sentences(*sentences))

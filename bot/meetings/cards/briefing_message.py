@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Group
@@ -44,11 +45,13 @@ OPENING = 160
 """Characters of each report that a mail shows."""
 
 
-def _render_summary(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
+def _render_summary(
+    tx: Transaction, meeting: Meeting, speech: Speech, sent_at: datetime | None = None
+) -> Iterator[Element]:
     """The briefing in a few lines. It always fits, because the texts are on the page."""
     if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
         yield speech.prose(words).cut(lines=3, characters=300)
-    yield from summarise(tx, meeting, speech)
+    yield from summarise(tx, meeting, speech, sent_at)
 
 
 def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
@@ -136,10 +139,12 @@ def render_invited_notice(
     )
 
 
-def render_briefing(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
+def render_briefing(
+    tx: Transaction, meeting: Meeting, speech: Speech, sent_at: datetime | None = None
+) -> Card:
     return speech.card(
         _write_title(tx, meeting, speech),
-        *_render_summary(tx, meeting, speech),
+        *_render_summary(tx, meeting, speech, sent_at),
         build_briefing_button(meeting, speech, Style.PRIMARY),
         offer_calendar(meeting, tx.now, speech),
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 
+from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, shift_instant
 from bot.domain.meetings.sessions import Session, is_named_in, list_places
@@ -104,11 +105,18 @@ def _render_cancellation(
     if may_read_reason and (reason := tx.log.find_reason("meeting-dropped", Key.MEETING.of(meeting.id))):
         body.append(speech.text("Reason: {reason}", reason=reason))
     title = speech.words("The meeting is cancelled")
-    following = tx.meetings.next()
+    following = _find_following(tx, meeting)
     if following is None:
         return speech.card(title, *body)
     body += [speech.text("The next one:"), render_line(following, speech)]
     return speech.card(title, *body, speech.button("See the next meeting", "meeting", str(following.id)))
+
+
+def _find_following(tx: Transaction, cancelled: Meeting) -> Meeting | None:
+    """The next meeting at the time of the cancellation, so that later ones do not change its message."""
+    since = expect(cancelled.dropped_at)
+    later = (one for one in tx.meetings.all() if one.dropped_at is None and one.ends_at > since)
+    return min(later, key=lambda one: one.starts_at, default=None)
 
 
 def _build_button(meeting: Meeting, speech: Speech) -> Button:

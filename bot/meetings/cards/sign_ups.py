@@ -140,13 +140,15 @@ def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) 
 
 
 def render_registration_over(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
 ) -> Card:
     """Shows the answers to an old request, or why it needs none any more."""
-    return _render_answered(tx, prompt, member, speech) or _render_unanswered(tx, prompt, member, speech)
+    return render_answered(tx, prompt, member, speech, url) or _render_unanswered(tx, prompt, member, speech)
 
 
-def _render_answered(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card | None:
+def render_answered(
+    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+) -> Card | None:
     """The card keeps its buttons if only a colleague has answered."""
     meeting = tx.meetings.get(prompt.subject_id)
     if meeting is None or meeting.dropped_at or member.organisation_id is None:
