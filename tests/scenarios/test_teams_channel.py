@@ -160,7 +160,7 @@ def test_a_lead_finds_a_date_and_plans_the_call_from_the_channel(
     lead, member = teams_voters
     lead.says_in(teams_channel, "poll Next call? tomorrow 11:00 UTC, tomorrow 16:00 UTC")
     shown = notice(stage, teams_channel, "Next call?")
-    assert "(UTC" in text_of(shown)
+    assert "12:00 (Rome)" in text_of(shown)
     assert "In my time zone" in buttons(shown.card)
 
     member.presses("B", "Next call?")
