@@ -120,6 +120,14 @@ def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(led_group: Offic
     assert led_group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
 
 
+def test_somebody_outside_a_group_is_not_offered_to_ask_it_in_a_quick_poll(led_group: Office) -> None:
+    led_group.member("Eva")
+
+    refusal = led_group.chats("Eva", "motion training Adopt the plan?")
+
+    assert [button.command for button in refusal.buttons] == ["suggest"]
+
+
 def test_the_form_in_a_chat_asks_only_what_most_votes_need(led_group: Office) -> None:
     form = as_form(led_group.chats_form("Ana", "motion"))
     shown = [field.name for field in form.inputs if field.name not in form.folded]
