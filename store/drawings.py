@@ -222,7 +222,12 @@ def _find_wake(checked: Redrawn, now: datetime) -> datetime | None:
     if CLOCK not in checked.sources or drawing.recent_until - RECENT + FRESH <= now:
         return None
     prompts = drawing.of.prompts if isinstance(drawing.of, Message) else ()
-    return min([now + DAILY, *(prompt.deadline for prompt in prompts if prompt.deadline > now)])
+    deadline = next((prompt.deadline for prompt in prompts if prompt.deadline > now), None)
+    if deadline is None:
+        return now + DAILY
+    next_hour = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
+    on_last_day = max(next_hour, deadline - DAILY)  # “tomorrow” becomes “today” at some place's midnight
+    return min(now + DAILY, on_last_day, deadline)
 
 
 def _read_drawing(row: Any, now: datetime) -> Drawing:  # noqa: ANN401 - a row

@@ -532,6 +532,14 @@ def test_what_a_kind_says_can_be_read_in_every_language(idle_office: Office, nam
         assert list_faults(remove_from_card(card, URL, WORDS(card.language)), card.body) == []
 
 
+def test_no_sent_message_ends_as_a_nameless_notice() -> None:
+    """Declare `is_moment`, `afterwards` or a `topic`."""
+    edited = (kind for kind in KINDS.values() if not kind.has_secret and kind is not REWRITTEN)
+    nameless = (kind for kind in edited if kind.topic == REWRITTEN.topic)
+
+    assert [kind.name for kind in nameless if not (kind.is_moment or kind.afterwards)] == []
+
+
 def test_every_request_can_say_what_became_of_it() -> None:
     assert [name for name in QUESTIONS if not KINDS[name].afterwards] == []
 

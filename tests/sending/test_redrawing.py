@@ -20,7 +20,7 @@ from bot.views import Card
 from store.drawings import forget_digests
 from store.schema.outgoing import drawings
 from tests.crowd.screens import read_view
-from tests.prompts.prompted import Coming
+from tests.prompts.prompted import BEGINS, Coming
 from tests.rigs.office import find_group
 from tests.rigs.recorder import Sent
 
@@ -283,3 +283,37 @@ def test_one_transaction_may_concern_more_things_than_a_statement_has_parameters
     office.redraw()
 
     assert office.drawn
+
+
+def _read_latest(office: Watched, user: str, words: str) -> str:
+    return next(text for one in reversed(office.list_shown(user)) if words in (text := read_view(one.card)))
+
+
+def test_a_moment_keeps_its_words_but_no_erased_name(office: Watched) -> None:
+    office.does("lea", "call training in 2d https://meet.test/j/1")
+    office.rest()
+    office.does("Mo Diallo", "miss call 1")
+    office.rest(hours=6)
+    sent = _read_latest(office, "lea", "cannot come")
+    assert "Mo Diallo" in sent
+
+    office.does("lea", "cancel call 1")
+    office.rest(days=3)
+    assert _read_latest(office, "lea", "cannot come").splitlines()[0] == sent.splitlines()[0]
+
+    office.does("Mo Diallo", "forget me")
+    office.later(days=8)
+    office.forget()
+    office.rest(seconds=1)
+    assert "Diallo" not in _read_latest(office, "lea", "cannot come")
+
+
+def test_tomorrow_becomes_today_at_midnight(office: Watched) -> None:
+    midnight = BEGINS - timedelta(hours=14)
+    office.outage(seconds=(midnight - office.now).total_seconds() - 86400)
+    office.until(midnight - timedelta(minutes=1))
+    assert "begins tomorrow" in office.read("ana")
+
+    office.rest(minutes=2)
+
+    assert "begins tomorrow" not in office.read("ana")
