@@ -20,7 +20,7 @@ from tests.rights.web_world import WebWorld
 
 PROBES = {"GET /healthz", "GET /readyz"}
 """The server answers them before it asks the web for a route."""
-BOOKKEEPING = frozenset({"identities", "questions"})
+BOOKKEEPING = frozenset({"identities", "questions", "writes"})
 """Even a refused request notes when an account was last used, and what the answer asks."""
 
 

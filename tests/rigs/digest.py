@@ -12,6 +12,9 @@ from psycopg import sql
 
 from tests.rigs.databases import libpq_url
 
+ECHOES = ("drawings", "writes")
+"""These tables only change after others have changed."""
+
 
 def digest(url: str, leave_out: Collection[str] = ()) -> str:
     """A hash of the names, columns and rows of all tables except `leave_out`, in any order."""
@@ -22,7 +25,7 @@ def digests(url: str, leave_out: Collection[str] = ()) -> dict[str, str]:
     """The hash of each table, so that a failing test names the changed table."""
     read = _sqlite if url.startswith("sqlite:") else _postgres
     with read(url) as tables:
-        return {table: _hash(sorted(lines)) for table, lines in tables if table not in leave_out}
+        return {table: _hash(sorted(lines)) for table, lines in tables if table not in {*leave_out, *ECHOES}}
 
 
 Tables = Iterator[tuple[str, Iterator[str]]]

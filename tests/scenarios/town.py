@@ -260,8 +260,7 @@ class Town:
             return find_in(page.read().decode(), rf"\n{LAST_ROUND} (.+)")
 
     def _tables(self) -> dict[str, str]:
-        """Without the answers that wait for their readers, and the redrawing that follows them."""
-        return digests(self.server.database_url, {"codes", "drawings", "writes"})
+        return digests(self.server.database_url, {"codes"})  # this table contains answers for their readers
 
     def admit(self) -> None:
         """Lets people write from the other workspace and the tenant, and the secretary admit these."""

@@ -290,7 +290,7 @@ def _read_latest(office: Watched, user: str, words: str) -> str:
 
 
 def test_a_moment_keeps_its_words_but_no_erased_name(office: Watched) -> None:
-    office.does("lea", "call training in 2d https://meet.test/j/1")
+    office.does("lea", "call training Thursday 15:00 https://meet.test/j/1")
     office.rest()
     office.does("Mo Diallo", "miss call 1")
     office.rest(hours=6)
