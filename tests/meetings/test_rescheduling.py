@@ -51,7 +51,7 @@ def test_wherever_it_has_been_each_prompt_comes_once_and_for_the_date_it_has(
         office.do(lambda tx, prompts=prompts: tx.deliveries.plan(prompts))
         asked += due(office).count(("update", "delegate"))
 
-    assert asked == 4  # 8, 4, 2 and 1 weeks before
+    assert asked == 3  # two that are ignored, and the last
 
 
 def test_the_meeting_cannot_move_to_where_it_is(office: Office) -> None:

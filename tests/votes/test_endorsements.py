@@ -333,7 +333,7 @@ def test_the_same_title_in_another_group_is_another_output(world: Endorsing) -> 
 # Earlier messages
 
 
-def test_what_was_sent_is_renewed_when_an_endorsement_is_given_and_when_it_ends(world: Endorsing) -> None:
+def test_the_message_of_a_vote_is_edited_when_its_endorsement_ends(world: Endorsing) -> None:
     duties = Duties(
         world.store, world.seals, Sender(PatientStore(world.store), {}, monotonic), WORDS,
         list_occurrences, "http://x.test", set,
@@ -345,23 +345,24 @@ def test_what_was_sent_is_renewed_when_an_endorsement_is_given_and_when_it_ends(
         def sent(tx: Transaction) -> list[str]:
             slots = tx.slots.claim((Platform.WEB, "web"), 10, timedelta(minutes=1))
             for slot in slots:
-                tx.slots.mark_sent(slot, "reference", tx.now)
+                tx.slots.mark_sent(slot, slot.key, tx.now)
+            tx.drawings.adopt(besides=())
             return sorted(slot.key for slot in slots)
 
+        world.loop.run_until_complete(duties.redrawer.finish())
         return world.run(sent)
 
-    world.says("lead", "follow training")
-    world.says("person", "update training Nothing to report")
-    assert sends() == ["update:1"]
     number = world.decides("on training until 2028-12-31")
-    assert sends() == ["update:1"]
+    world.run(lambda tx: tx.slots.show(f"vote:{number}", 1))
+    assert sends() == [f"vote:{number}"]
+    assert sends() == []
     world.decides("on 1")
     assert sends() == []
 
     world.now = datetime(2028, 12, 31, 23, tzinfo=UTC)
     world.loop.run_until_complete(duties.fire())
 
-    assert sends() == ["update:1"]
+    assert sends() == [f"vote:{number}"]
     assert state(world, "mandate:training:1") is EndorsementState.EXPIRED
     assert f"Endorsement ended on 31 Dec 2028: vote {number}" in read_words(
         world.says("person", "show training")
