@@ -34,6 +34,7 @@ from store.people import (
     read_member,
     select_members,
 )
+from store.schema.outgoing import deliveries
 from store.schema.people import conversations, identities, members, tenants
 from store.statements.queries import among, insert_or, via_connection, via_parameters
 from store.statements.sql import Sql
@@ -135,7 +136,10 @@ class Accounts(Subject):
         self._sql.update(identities, identity.id, name=name)
 
     def move(self, identity_id: int, member_id: int) -> None:
-        """Moves an identity to another member. Ballots stay with the member who cast them."""
+        """Moves an identity to another member, with the messages in its chat. Ballots stay where they are."""
+        account = self._sql.execute(select(identities).where(identities.c.id == identity_id)).one()
+        there = {"sent_to": account.member_id, "platform": account.platform, "tenant": account.tenant}
+        self._sql.execute(update(deliveries).filter_by(**there).values(sent_to=member_id))
         self._sql.update(identities, identity_id, member_id=member_id)
 
     def set_tenant(self, identity: Identity, tenant: str) -> None:

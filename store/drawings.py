@@ -54,9 +54,13 @@ LEASE = timedelta(minutes=1)
 # Drawings are checked in the order of their due times. A head start lets some pass those that already wait.
 FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
 
-TAKING_BACK = frozenset({"edited", "ended", "final", "forgotten", "hidden", "left", "restored", "withdrawn"})
+TAKING_BACK = frozenset(
+    {"edited", "ended", "final", "forgotten", "hidden", "left", "restored", "unlinked", "withdrawn"}
+)
 """An event with one of these words in its kind reaches messages of any age."""
 ANY_AGE = "any-age"
+INBOX = "inbox"
+"""Stands for `deliveries` once a prompt is sent, which can change its reader's other messages."""
 UNKNOWN, SUSPECT = "", "?"
 """The digests of a message that an earlier version has sent, before and after a change that concerns it."""
 
@@ -101,6 +105,8 @@ class Drawings(Subject):
     def note_prompt(self, prompt: Prompt, shown: Shown) -> None:
         until = max(prompt.deadline, self._sql.now) + RECENT
         self._note(_note_prompt, shown, key=prompt.key, subject=prompt.subject_id, until=until)
+        self.note_actor(prompt.member_id or 0)
+        self._sql.written.add(INBOX)
 
     def _note(self, build: Callable[[], Insert], shown: Shown, **values: object) -> None:
         now = self._sql.now
@@ -205,7 +211,11 @@ def _mark(sources: Collection[str], now: datetime, *, any_age: bool) -> Update:
         (is_taken_back | is_theirs, literal(now, Instant)),
         else_=literal(now + LATE, Instant),
     )
-    is_concerned = or_(_reads({*sources} - {CLOCK}), _reads({*sources} & {CLOCK}) & (is_about | is_shared))
+    is_concerned = or_(
+        _reads({*sources} - {CLOCK, INBOX}),
+        _reads({*sources} & {CLOCK}) & (is_about | is_shared),
+        _reads([deliveries.name] if INBOX in sources else []) & is_theirs,
+    )
     is_watched = () if any_age else (is_about | (row.recent_until > now),)
     is_suspect = (row.digest == UNKNOWN) & (is_about | is_taken_back)
     sooner = or_(row.due_at.is_(None), row.due_at > due_at)
@@ -226,8 +236,8 @@ def _find_wake(checked: Redrawn, now: datetime) -> datetime | None:
     if deadline is None:
         return now + DAILY
     next_hour = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
-    on_last_day = max(next_hour, deadline - DAILY)  # “tomorrow” becomes “today” at some place's midnight
-    return min(now + DAILY, on_last_day, deadline)
+    when_near = max(next_hour, deadline - 2 * DAILY)  # “tomorrow” begins and ends at some place's midnight
+    return min(now + DAILY, when_near, deadline)
 
 
 def _read_drawing(row: Any, now: datetime) -> Drawing:  # noqa: ANN401 - a row

@@ -155,6 +155,8 @@ def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
 
 def may_hand_in(ctx: Context, vote: Vote) -> bool:
     """Whether the reader can put a draft on the agenda now. The secretariat can also change a closed one."""
+    if ctx.tx.elections.of_vote(vote.id):
+        return False
     is_for_agenda = vote.meeting_id is not None and vote.rule.body == Body.PLENARY
     if is_for_agenda and ctx.is_allowed(Action.ADMINISTER):
         return not was_on_agenda(ctx.tx, vote)

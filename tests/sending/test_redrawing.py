@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 from sqlalchemy import delete
 
-from bot.domain.people.people import Platform
+from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address, Transaction
 from bot.ports.outgoing import Drawing, Redrawn
 from bot.prompts import kinds
+from bot.requests import Hints
 from bot.service import redrawing
 from bot.service.redrawing import Redrawer
 from bot.views import Card
@@ -317,3 +318,15 @@ def test_tomorrow_becomes_today_at_midnight(office: Watched) -> None:
     office.rest(minutes=2)
 
     assert "begins tomorrow" not in office.read("ana")
+
+
+def test_an_unlinked_account_loses_what_it_has_read_as_a_member(office: Watched) -> None:
+    (mo,) = office.do(lambda tx: tx.people.find_by_name("Mo Diallo"))
+    office.do(lambda tx: tx.accounts.introduce(IdentityKey(Platform.SLACK, "T9", "UMO"), mo.id, Hints()))
+    assert "Are you coming" in office.read("Mo Diallo")
+
+    office.does("Mo Diallo", "unlink")
+    office.rest(seconds=1)
+
+    assert "Are you coming" not in office.read("Mo Diallo")
+    assert "only for members" in office.read("Mo Diallo")
