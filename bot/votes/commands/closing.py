@@ -29,7 +29,7 @@ from bot.votes.choosers import choose_vote
 from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
-from bot.votes.lookup import is_private, lock_as_opener
+from bot.votes.lookup import is_private, lock_as_opener, offer_vote
 from bot.votes.opening import read_profile
 
 router = Router()
@@ -152,9 +152,8 @@ def rerun(ctx: Context) -> Reply:
     vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
     before = ctx.tx.vote_history.rerun_as(vote.id)
     if before is not None:
-        raise Refusal(
-            "Vote {number} is run again as vote {other} already.", number=vote.id, other=before
-        ).offer("See the vote", "vote", str(before))
+        refusal = Refusal("Vote {number} is run again as vote {other} already.", number=vote.id, other=before)
+        raise offer_vote(ctx, refusal, read_vote(ctx.tx, before))
     if not may_run_again(vote, is_rerun=ctx.tx.vote_history.rerun_of(vote.id) is not None):
         raise Refusal(
             "This vote cannot be run again. Only a cancelled vote can, or one with too few votes, once.",
