@@ -46,13 +46,11 @@ async def _measure_size(bench: Bench, each: int, minutes: int) -> list[Figure]:
     seeded = await seed_slack(url, folder, bench.voters, VOTES, HALL)
     store, platform, scheduler = opened(url), Recorder(lambda: datetime.now(UTC)), Scheduler()
     sender = Sender(PatientStore(store), {SLACK: platform}, time.monotonic)
-    duties = Duties(store, KeyFolder(folder / "keys"), sender, load_speeches(), list_occurrences, "", set)
+    duties = Duties(
+        store, KeyFolder(folder / "keys"), sender, load_speeches(), list_occurrences, "", lambda: None
+    )
     try:
-        await duties.redrawer.finish()
-        await store.run(lambda tx: _plan_requests(tx, seeded.votes, each))
-        _query(url, _SEND)
-        await store.run(lambda tx: tx.drawings.adopt(besides=()))
-        await duties.redrawer.finish()
+        await _send_requests(duties, url, seeded.votes, each)
         scheduler.repeat(duties.round)
         scheduler.start()
         await duties.couriers.start()
@@ -83,6 +81,15 @@ async def _measure_size(bench: Bench, each: int, minutes: int) -> list[Figure]:
 _SEND = f"""
     UPDATE deliveries SET state = 'sent', sent_to = member_id, sent_at = due_at, reference = key,
         platform = 'slack', tenant = '{TEAM}' WHERE kind = '{OPENING.name}' RETURNING 1"""
+
+
+async def _send_requests(duties: Duties, url: str, votes: Sequence[OpenVote], each: int) -> None:
+    """Stores them as sent, because Slack would take hours."""
+    await duties.redrawer.finish()
+    await duties.store.run(lambda tx: _plan_requests(tx, votes, each))
+    _query(url, _SEND)
+    await duties.store.run(lambda tx: tx.drawings.adopt(besides=()))
+    await duties.redrawer.finish()
 
 
 def _plan_requests(tx: Transaction, votes: Sequence[OpenVote], each: int) -> None:

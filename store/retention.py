@@ -15,10 +15,11 @@ from store.requests import KEEP_ANSWERS
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
 from store.schema.inventory import HOLDINGS
 from store.schema.meetings import minute_versions
-from store.schema.outgoing import deliveries, enquiries, questions, timers
+from store.schema.outgoing import deliveries, enquiries, questions, slots, timers
 from store.schema.people import calendar_entries, identities, members, reads
 from store.schema.record import requests
 from store.schema.votes import clicks, remarks, votes
+from store.slots import IS_ANSWER
 from store.statements.sql import Sql
 from store.statements.subject import Subject
 
@@ -65,6 +66,7 @@ def _expired_rows(periods: Periods, at: datetime) -> Iterator[tuple[Table, Colum
         (deliveries.c.state != "new") & (deliveries.c.due_at < sent) & (deliveries.c.deadline < sent),
     )
     yield calendar_entries, calendar_entries.c.ends_at < sent
+    yield slots, IS_ANSWER & (slots.c.next_at < sent)
     yield questions, questions.c.at < sent
     yield enquiries, enquiries.c.at < sent
     yield timers, timers.c.fired_at < sent

@@ -32,6 +32,8 @@ class Key(StrEnum):
     ENQUIRY = "enquiry"
     GROUP = "group"
     ITEM = "item"
+    LISTED = "listed"
+    """the updates in a list that somebody has asked for"""
     MEETING = "meeting"
     MEMBER = "member"
     MINUTES = "note"

@@ -5,21 +5,27 @@ Such an answer keeps its own words until the card that is built here would chang
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
+from itertools import chain
 
 from bot.commands.access import find_actor
 from bot.commands.context import Context
 from bot.domain.community import choose_name
+from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action, is_allowed
 from bot.domain.refusal import Refusal
-from bot.groups.cards import replies, updates
-from bot.phrases import Speeches
+from bot.groups.cards import replies, update_lists, updates
+from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.reply_json import decode_reply, encode_reply
 from bot.requests import AnswerSlot, Reply
 from bot.service.sent_cards import digest_card
-from bot.views import Card
+from bot.views import Actions, Card
+from bot.votes.cards import remarks
+from bot.votes.cards.questions import name_question
+from bot.votes.commands.remarks import LATEST
 
 
 def add_slot(ctx: Context, reply: Reply) -> Reply:
@@ -27,12 +33,21 @@ def add_slot(ctx: Context, reply: Reply) -> Reply:
 
     Its digest is taken together with the answer, because the text may be hidden before the answer arrives.
     """
-    if not (reply.quotes and ctx.in_chat and isinstance(reply.view, Card)):
+    if not (ctx.in_chat and isinstance(reply.view, Card)):
         return reply
-    kind, number = split_key(reply.quotes)
+    quotes = reply.quotes or _name_listed(reply.view)
+    if not quotes:
+        return reply
+    kind, number = split_key(quotes)
     key = Key.ANSWER.of(number, kind, "to", ctx.identity.id)
     card = render_answer(ctx.tx, key, ctx.speeches, ctx.url)
     return replace(reply, slot=AnswerSlot(key, digest_card(card)))
+
+
+def _name_listed(card: Card) -> str:
+    """The key of the updates that a card lists. Each of them has a *Reply* button."""
+    numbers = [button.args[0] for button in card.buttons if button.command == replies.REPLY]
+    return Key.LISTED.of(",".join(numbers)) if numbers else ""
 
 
 def render_answer(tx: Transaction, key: str, speeches: Speeches, url: str) -> Card:
@@ -52,7 +67,33 @@ def render_answer(tx: Transaction, key: str, speeches: Speeches, url: str) -> Ca
         return updates.render_posted(tx, update, speech, *updates.offer_changes(tx, update, actor, speech))
     if kind == Key.OPENED and (update := tx.updates.get(int(number))):
         return updates.render_opened(tx, update, actor, speech, url)
+    if kind == Key.LISTED:
+        return _render_listed(tx, map(int, number.split(",")), speech)
+    if kind == Key.THREAD and (update := tx.updates.get(int(number))):
+        return _render_thread(tx, update, speech)
+    if kind == Key.VOTE and (vote := tx.votes.get(int(number))):
+        lines = remarks.render_discussion(tx, vote, speech, actor, LATEST)
+        return speech.card(name_question(vote.rule, speech), *chain.from_iterable(lines))
     raise Refusal("There is nothing to show here any more.")
+
+
+def _render_listed(tx: Transaction, numbers: Iterable[int], speech: Speech) -> Card:
+    """Without the buttons of each update, which would change with its replies."""
+    listed = [update for update in map(tx.updates.get, numbers) if update]
+    body = [part for update in listed for part in update_lists.render_list(tx, [update], speech)[0]]
+    texts = (part for part in body if not isinstance(part, Actions))
+    return speech.card(speech.words("Updates"), *texts, speech.button("Read updates", "updates"))
+
+
+def _render_thread(tx: Transaction, update: Update, speech: Speech) -> Card:
+    if update.withdrawn_at:
+        return remarks.render_gone(speech)
+    latest = tx.remarks.of_update(update.id)[-update_lists.PAGE :]
+    rows = replies.render_replies(tx, update, latest, speech)
+    about = replies.name_subject(tx, update, speech)
+    return speech.card(
+        speech.words("Replies"), about, *chain.from_iterable(rows), replies.offer_reply(update, speech)
+    )
 
 
 def store_reply(tx: Transaction, request_key: str, reply: Reply) -> None:

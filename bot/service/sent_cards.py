@@ -46,7 +46,7 @@ def render_message(
             shown[prompt] = Shown(digest_card(_render_over(tx, [prompt], reader, speech)))
             continue
         shown[prompt] = describe_part(prompt, card)
-        if is_current:
+        if is_current or prompt.kind not in kinds.ASKING:  # news keeps its place when it is no longer new
             current.append((prompt, card))
         else:
             settled.append(card)

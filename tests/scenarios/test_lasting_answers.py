@@ -128,3 +128,23 @@ def test_a_deleted_answer_is_not_posted_again_and_not_reported(stage: Town, auth
     with pytest.raises(AssertionError, match="there is no https address") as diagnosis:
         stage.server.cli("doctor")
     assert "deleted" not in str(diagnosis.value)
+
+
+@on_both
+def test_hiding_reaches_the_lists_that_somebody_has_asked_for(
+    stage: Town, authors: Authors, platform: str
+) -> None:
+    reader = getattr(authors, platform)
+    stage.secretary.says("join training")
+    stage.secretary.says("update training: The convoy rests at Depot Nine.")
+    stage.secretary.says("update training: The convoy leaves from Depot Ten.")
+    number = find_last(authors)
+    stage.secretary.says(f"reply update {number} “Is Depot Ten safe”")
+    assert "Depot Ten" in reader.writes("updates training")
+    assert "Depot Ten" in reader.writes(f"replies {number}")
+    stage.lets_bot_look()
+
+    hide_last(authors)
+
+    await_loss(reader, "Depot Ten")
+    told(reader, "Depot Nine")

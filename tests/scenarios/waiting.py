@@ -19,7 +19,7 @@ LAG = timedelta(seconds=5)
 
 
 def until_done(database_url: str, now: Callable[[], datetime]) -> None:
-    """Waits until a bot with the time `now` has fired, planned, redrawn, sent and recorded everything that is due."""
+    """Waits until a bot with the time `now` has fired, planned, drawn and sent everything that is due."""
     engine = create_engine(database_url, poolclass=NullPool, isolation_level="AUTOCOMMIT")
     with engine.connect() as connection:
         until(lambda: connection.execute(_due(now())).first() is None)

@@ -126,11 +126,12 @@ def list_replies(ctx: Context) -> Reply:
     older = None
     if len(earlier) > PAGE:
         older = ctx.button("Earlier replies", "replies", str(update.id), "before", str(page[0].id))
-    return ctx.done(
-        "Replies",
+    return ctx.show(
+        ctx.speech.words("Replies"),
         cards.name_subject(ctx.tx, update, ctx.speech),
         *(part for row in rows for part in row),
         None if rows else ctx.speech.text("Nobody has said anything yet."),
         cards.offer_reply(update, ctx.speech),
         older,
+        quotes=Key.THREAD.of(update.id),
     )

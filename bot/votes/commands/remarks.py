@@ -136,6 +136,7 @@ def comments(ctx: Context) -> Reply:
         questions.name_vote_with_group(ctx.tx, vote, ctx.speech),
         *body,
         *(cards.build_comment_buttons(vote, ctx.speech) if remark_steps.may_comment(ctx, vote) else ()),
+        quotes=Key.VOTE.of(vote.id) if discussion else "",
     )
 
 
