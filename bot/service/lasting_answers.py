@@ -46,7 +46,8 @@ def add_slot(ctx: Context, reply: Reply) -> Reply:
 
 def _name_listed(card: Card) -> str:
     """The key of the updates that a card lists. Each of them has a *Reply* button."""
-    numbers = [button.args[0] for button in card.buttons if button.command == replies.REPLY]
+    values = (button.args[0] for button in card.buttons if button.command == replies.REPLY and button.args)
+    numbers = [value for value in values if value.isdecimal()]
     return Key.LISTED.of(",".join(numbers)) if numbers else ""
 
 

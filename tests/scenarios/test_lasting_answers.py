@@ -135,11 +135,11 @@ def test_hiding_reaches_the_lists_that_somebody_has_asked_for(
     stage: Town, authors: Authors, platform: str
 ) -> None:
     reader = getattr(authors, platform)
-    stage.secretary.says("join training")
-    stage.secretary.says("update training: The convoy rests at Depot Nine.")
-    stage.secretary.says("update training: The convoy leaves from Depot Ten.")
+    author = authors.teams if platform == "slack" else authors.slack
+    author.writes("update training: The convoy rests at Depot Nine.")
+    author.writes("update training: The convoy leaves from Depot Ten.")
     number = find_last(authors)
-    stage.secretary.says(f"reply update {number} “Is Depot Ten safe”")
+    author.writes(f"reply update {number} “Is Depot Ten safe”")
     assert "Depot Ten" in reader.writes("updates training")
     assert "Depot Ten" in reader.writes(f"replies {number}")
     stage.lets_bot_look()
