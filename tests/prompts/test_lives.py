@@ -36,7 +36,7 @@ def test_a_former_delegate_has_no_ballot_and_no_turnout(with_ana: Prompted, has_
     assert with_ana.list_current("ana", "Buy tents?") == [request]
 
 
-def test_the_news_of_the_alternates_vote_becomes_the_delegates_own(with_ana: Prompted) -> None:
+def test_the_news_of_the_alternates_vote_loses_its_ballot_once_the_delegate_votes(with_ana: Prompted) -> None:
     with_ana.person("alt", "A", "alternate")
     with_ana.opens("Buy tents?")
     with_ana.does("alt", "vote 1 no")
@@ -45,7 +45,7 @@ def test_the_news_of_the_alternates_vote_becomes_the_delegates_own(with_ana: Pro
     with_ana.does("ana", "vote 1 yes")
 
     (news,) = with_ana.list_current("ana", "Your alternate has voted")
-    assert "You voted Yes for A." in news.text
+    assert "Your own vote counts." in news.text
     assert list_commands(news) == ["change"]
 
 

@@ -9,6 +9,7 @@ from bot.domain.people.people import Platform
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
 from bot.sending.rate_limits import CONVERSATION, EDITS, ROSTERS, TENANT
+from bot.service import redrawing
 from tests.rigs import clocked, patient
 
 QUICK = Rate(per_second=100, burst=100)
@@ -29,6 +30,8 @@ def _send_quickly() -> None:
     for rates in (TENANT, EDITS, CONVERSATION, ROSTERS):
         rates.update(dict.fromkeys((Platform.SLACK, Platform.TEAMS), QUICK))
     rate_limits.BY_MAIL = (QUICK, QUICK)
+    redrawing.WORK = 5.0
+    redrawing.REST_PER_WORK = 0
 
 
 if __name__ == "__main__":

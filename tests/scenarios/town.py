@@ -94,7 +94,7 @@ class Town:
 
         Otherwise a prompt could be recorded with the later time, which would delay the next one.
         """
-        self.rests()
+        until_done(self.server.database_url, lambda: self.now, is_drawn=False)
         self._goes_on(self.days + days + hours / 24 + seconds / 86400)
 
     @contextmanager

@@ -6,7 +6,18 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import CompoundSelect, NullPool, and_, create_engine, exists, func, or_, select, union_all
+from sqlalchemy import (
+    CompoundSelect,
+    NullPool,
+    Select,
+    and_,
+    create_engine,
+    exists,
+    func,
+    or_,
+    select,
+    union_all,
+)
 
 from bot.ports.timers import TimerKind
 from bot.service.duties import RETRY
@@ -18,11 +29,11 @@ LAG = timedelta(seconds=5)
 """The bot may begin to plan between our look at the clock and our query."""
 
 
-def until_done(database_url: str, now: Callable[[], datetime]) -> None:
-    """Waits until a bot with the time `now` has fired, planned, drawn and sent everything that is due."""
+def until_done(database_url: str, now: Callable[[], datetime], *, is_drawn: bool = True) -> None:
+    """Waits until a bot with the time `now` has fired, planned, sent and perhaps redrawn all that is due."""
     engine = create_engine(database_url, poolclass=NullPool, isolation_level="AUTOCOMMIT")
     with engine.connect() as connection:
-        until(lambda: connection.execute(_due(now())).first() is None)
+        until(lambda: connection.execute(_due(now(), is_drawn=is_drawn)).first() is None)
 
 
 def outgoing(database_url: str) -> Iterator[str]:
@@ -34,7 +45,7 @@ def outgoing(database_url: str) -> Iterator[str]:
             yield from (str(dict(row)) for row in connection.execute(query).mappings())
 
 
-def _due(now: datetime) -> CompoundSelect[Any]:
+def _due(now: datetime, *, is_drawn: bool) -> CompoundSelect[Any]:
     """While prompts are being planned, their timer is `RETRY` ahead, and afterwards at its next use.
 
     Messages that wait because of a platform's problem are not due.
@@ -45,21 +56,24 @@ def _due(now: datetime) -> CompoundSelect[Any]:
     is_asked = or_(
         rosters.c.due_at.is_(None), rosters.c.due_at <= now, is_hastened, rosters.c.lease_until > now
     )
-    is_checked = and_(drawings.c.sources == "", drawings.c.wake_at.is_not(None))
     return union_all(
         select(timers.c.key).where(timers.c.fired_at.is_(None), or_(timers.c.due_at <= now, planning)),
         select(deliveries.c.key)
         .where(deliveries.c.state == "new", func.coalesce(deliveries.c.next_at, deliveries.c.due_at) <= now)
         .where(~exists().where(through, senders.c.paused_until > now)),
         select(slots.c.key).where(slots.c.lease_until > now),
-        select(writes.c.sources),
-        select(drawings.c.digest).where(
-            or_(drawings.c.due_at.is_not(None), drawings.c.wake_at <= now, is_checked)
-        ),
+        *(_select_undrawn(now) if is_drawn else ()),
         select(conversations.c.external)
         .outerjoin(rosters)
         .where(conversations.c.follows.is_not(None), conversations.c.parked == "", is_asked),
     )
+
+
+def _select_undrawn(now: datetime) -> tuple[Select[Any], ...]:
+    row = drawings.c
+    is_being_checked = and_(row.sources == "", row.wake_at.is_not(None))
+    is_due = or_(row.due_at.is_not(None), row.wake_at <= now, is_being_checked)
+    return select(writes.c.sources), select(row.digest).where(is_due)
 
 
 def at_once(*acts: Callable[[], str]) -> list[str]:

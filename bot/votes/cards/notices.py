@@ -24,26 +24,31 @@ from bot.votes.cards.withdrawals import render_withdrawn
 
 
 def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
-    """Tells a delegate that the alternate has voted, until the delegate votes too."""
+    """Tells a delegate that the alternate has voted, and whose vote counts."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
     acting = tx.voters.find_unit_of(vote, member.id) if vote else None
     if vote is None or acting is None:
         return None
-    own = facts.find_own_ballot(tx, vote, *acting)
-    if (own and own.member_id == member.id) or facts.stays_out(tx, vote, acting[0]):
+    if facts.stays_out(tx, vote, acting[0]):
         return None
-    return questions.render_news(
-        vote,
-        speech.words("Your alternate has voted: vote {number}", number=vote.id),
-        speech,
-        *questions.render_question(tx, vote, speech, url)[1:],
-        speech.text(
+    organisation = Strong(acting[0].name)
+    own = facts.find_own_ballot(tx, vote, *acting)
+    body: tuple[Element | Button, ...]
+    if own and own.member_id == member.id:
+        counts = speech.text(
+            "The alternate of {organisation} has voted. Your own vote counts.", organisation=organisation
+        )
+        body = (counts, speech.button("Change", "change", stamp_number(vote)))
+    else:
+        replaces = speech.text(
             "The alternate of {organisation} has voted. Your vote replaces that one if you vote until {at}.",
-            organisation=Strong(acting[0].name),
+            organisation=organisation,
             at=vote.closes_at,
-        ),
-        build_ballot_buttons(tx, vote, speech),
-    )
+        )
+        body = (replaces, build_ballot_buttons(tx, vote, speech))
+    title = speech.words("Your alternate has voted: vote {number}", number=vote.id)
+    question = questions.render_question(tx, vote, speech, url)[1:]
+    return questions.render_news(vote, title, speech, *question, *body)
 
 
 def render_extension(
