@@ -84,8 +84,9 @@ def plan_call(ctx: Context) -> Reply:
 
 
 def _guess_group(ctx: Context) -> Group | None:
-    """The group of this channel, or the only one that the reader leads."""
-    if followed := ctx.followed_group():
+    """The group of this channel, or the only one that the reader leads. The global meeting has no calls."""
+    followed = ctx.followed_group()
+    if followed and followed.kind is not GroupKind.PLENARY:
         return followed
     return ctx.tx.groups.get(*ctx.actor.leads) if len(ctx.actor.leads) == 1 else None
 
