@@ -63,7 +63,8 @@ def format_instant(at: datetime, zone: str) -> str:
     try:
         local = at.astimezone(ZoneInfo(zone))
     except (KeyError, ValueError, OSError, OverflowError):
-        local, zone = at.astimezone(UTC), "UTC"
+        local = at.astimezone(UTC)
+        zone = "UTC"
     return f"{local:%Y-%m-%d %H:%M} {name_zone(zone)}"
 
 

@@ -76,7 +76,8 @@ class Redrawer:
             return None
 
     def _draw(self, tx: Transaction, drawing: Drawing) -> Shown:
-        builder, sent = self.builder, drawing.of
+        builder = self.builder
+        sent = drawing.of
         if isinstance(sent, Notice):
             return Shown(
                 digest_card(render_posted(tx, sent.key, sent.languages, builder.speeches, builder.url))
@@ -91,7 +92,8 @@ def _settle(tx: Transaction, checked: Sequence[Redrawn]) -> None:
     """A message of an earlier version is taken as it is, so that an upgrade edits nothing."""
     tx.drawings.settle(checked)
     for one in checked:
-        drawing, shown = one.drawing, one.shown
+        drawing = one.drawing
+        shown = one.shown
         if (
             shown
             and shown.digest != drawing.digest

@@ -94,7 +94,9 @@ def build_page(
     page = build_live_parts(tx, number, visit, mails=mails)
     if page is None:
         return None
-    meeting, speech, sees = read_meeting(tx, number), visit.speech, visit.sees
+    meeting = read_meeting(tx, number)
+    speech = visit.speech
+    sees = visit.sees
     editor = (
         render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if page["is_edited"] else None
     )
@@ -119,7 +121,9 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
     if meeting is None:
         return None
     common = share(tx, _describe_meeting, meeting, visit.anonymous)
-    member, sees, is_held = visit.member, visit.sees, meeting.dropped_at is None
+    member = visit.member
+    sees = visit.sees
+    is_held = meeting.dropped_at is None
     may_edit = visit.leads and can_edit_agenda(tx, visit.find_asker(tx), meeting.id)
     is_edited = may_edit and can_be_edited(meeting, tx.now)
     hall = build_hall(tx, meeting, visit) if sees and not is_edited else None
@@ -153,7 +157,9 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
 
 def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     """The part that is the same for all readers."""
-    speech, sees, is_held = visit.speech, visit.sees, meeting.dropped_at is None
+    speech = visit.speech
+    sees = visit.sees
+    is_held = meeting.dropped_at is None
     is_coming = meeting.starts_at > tx.now and is_held
     papers_at = find_phases(tx, meeting)[Phase.PAPERS]
     days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, speech.language, has_year=True)

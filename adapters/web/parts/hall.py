@@ -73,7 +73,8 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
 
 def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     """The part that is the same for all readers. It has votes in place of their panels."""
-    speech, progress = visit.speech, find_progress(share(tx, list_agenda_items, meeting))
+    speech = visit.speech
+    progress = find_progress(share(tx, list_agenda_items, meeting))
     running = [
         (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
     ]

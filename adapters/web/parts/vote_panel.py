@@ -80,7 +80,8 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """The part of a panel that is the same for all readers."""
-    speech, ends = visit.speech, facts.find_call(tx, vote).ends_at
+    speech = visit.speech
+    ends = facts.find_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
     turnout = tx.ballots.turnout(vote.id)
     counts = describe_turnout(tx, vote, speech)
