@@ -59,7 +59,7 @@ lint: .venv/.development
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-# Speed and size, compared with the stock SDKs: some minutes. One family: make bench ARGS=slack
+# Speed and size, compared with the stock SDKs: half an hour. One family: make bench ARGS=slack
 bench: .venv/.development
 	$(BIN)/python -m bench $(ARGS)
 

@@ -72,8 +72,8 @@ async def _measure_size(bench: Bench, times: int) -> list[Figure]:
         Figure(heading, "requests that had to be repeated", [hall.repeated]),
         Figure(heading, "processor time per briefing, alone, ms", [alone[0]]),
         Figure(heading, "processor time per briefing, in the hall, ms", [together[0]]),
-        Figure(heading, "processor time per draft minutes, alone, ms", [alone[1]]),
-        Figure(heading, "processor time per draft minutes, in the hall, ms", [together[1]]),
+        Figure(heading, "processor time per minutes, alone, ms", [alone[1]]),
+        Figure(heading, "processor time per minutes, in the hall, ms", [together[1]]),
         Figure(heading, "processor time per public preview, alone, ms", [preview]),
         *followed,
     ]

@@ -1,4 +1,4 @@
-"""Creates a meeting that has just begun, with a long briefing, draft minutes and signed-in readers."""
+"""Creates a meeting that has just begun, with a long briefing, minutes and signed-in readers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import IdentityKey, Platform
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.requests import ConversationKey
 from store.schema.meetings import meetings
@@ -68,11 +68,19 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
             connection.execute(meetings.update().values(starts_at=await store.read(lambda tx: tx.now)))
         engine.dispose()
         await store.run(lambda tx: draft_minutes(tx, expect(tx.meetings.get(MEETING)), load_speeches(), None))
+        await store.run(lambda tx: _send_round(tx, vote.id))
         readers = await store.run(lambda tx: [_sign_in(tx, number) for number in range(people)])
         chair = await store.run(lambda tx: session.begin(tx, session.Session.web(SECRETARY)))
         return vote, People(readers, chair)
     finally:
         await store.close()
+
+
+def _send_round(tx: Transaction, like: int) -> None:
+    """The call is not opened, so that its messages do not disturb the measurement."""
+    vote = expect(tx.votes.get(like))
+    call = tx.votes.add_draft(vote.group_id, FIRST, vote.rule, vote.closes_at, None, None, chose_close=False)
+    tx.minutes.add_call(MEETING, call.id)
 
 
 def _sign_up(tx: Transaction, numbers: range) -> None:

@@ -85,7 +85,7 @@ class Room:
 
     async def begin_item(self) -> str:
         """Begins the first item, and returns its number."""
-        item = _find_button(await self.chair.browser.opens(PAGE), "item")[1]
+        item = _find_button(await self.chair.browser.opens(PAGE), "item-step")[1]
         await self.chair.send(press=item, back=PAGE)
         return str(json.loads(item)[1])
 

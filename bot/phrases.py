@@ -48,6 +48,15 @@ class Catalogue(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
+class Label:
+    """The English text of a button, with its command and the values that it always has."""
+
+    text: str
+    command: str
+    values: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
 class Speech:
     language: views.Language
     catalogue: Catalogue
@@ -65,6 +74,7 @@ class Speech:
     read_markdown: Callable[[str], Lines] = read_plain
     place: Callable[[str], str] = name_zone
     """names the place of an IANA zone: “Rome”"""
+    list_labels: Callable[[], Sequence[Label]] = tuple
     for_people: Speech | None = None
     """the same language for a community of people, in which no sentence speaks of organisations"""
 

@@ -1,5 +1,5 @@
 # What a community's file means where it leaves one of these keys out.
-# A key that the file writes replaces the one here as a whole.
+# A key that the file writes replaces the one here as a whole. A club also has those of club-defaults.yaml.
 
 # Classes of organisations.
 organisations:
@@ -23,6 +23,15 @@ profiles:
     name: {en: Choice of the group, fr: Choix du groupe, es: Decisión del grupo entre opciones}
     body: group
     kind: plurality
+  group-secret-decision:
+    name: {en: Secret group decision, fr: Décision secrète du groupe, es: Decisión secreta del grupo}
+    body: group
+    secrecy: sealed
+  group-secret-choice:
+    name: {en: Secret choice of the group, fr: Choix secret du groupe, es: Decisión secreta del grupo entre opciones}
+    body: group
+    kind: plurality
+    secrecy: sealed
   seats-decision:
     name: {en: Decision of the seats, fr: Décision des sièges, es: Decisión de los puestos}
     body: seats
@@ -30,6 +39,15 @@ profiles:
     name: {en: Choice of the seats, fr: Choix des sièges, es: Decisión de los puestos entre opciones}
     body: seats
     kind: plurality
+  seats-secret-decision:
+    name: {en: Secret decision of the seats, fr: Décision secrète des sièges, es: Decisión secreta de los puestos}
+    body: seats
+    secrecy: sealed
+  seats-secret-choice:
+    name: {en: Secret choice of the seats, fr: Choix secret des sièges, es: Decisión secreta de los puestos entre opciones}
+    body: seats
+    kind: plurality
+    secrecy: sealed
   plenary-motion:
     name: {en: Motion at the meeting, fr: Motion à la réunion, es: Moción en la reunión}
     body: plenary
@@ -37,6 +55,15 @@ profiles:
     name: {en: Choice of the meeting, fr: Choix de la réunion, es: Decisión de la reunión entre opciones}
     body: plenary
     kind: plurality
+  plenary-secret-motion:
+    name: {en: Secret motion at the meeting, fr: Motion secrète à la réunion, es: Moción con voto secreto}
+    body: plenary
+    secrecy: sealed
+  plenary-secret-choice:
+    name: {en: Secret choice of the meeting, fr: Choix secret de la réunion, es: Decisión secreta de la reunión entre opciones}
+    body: plenary
+    kind: plurality
+    secrecy: sealed
   show-of-hands:                      # in the hall, by phone; final at its close
     name: {en: Show of hands, fr: Vote à main levée, es: Votación a mano alzada}
     body: plenary

@@ -532,7 +532,7 @@ class Vote:
                 stands[said["unit"], said.get("rank") != "alternate"] = entry
             elif entry["kind"] == "unit-recused":
                 stands = {place: other for place, other in stands.items() if place[0] != said["unit"]}
-            elif entry["kind"] == "vote-extended":
+            elif entry["kind"] in ("vote-extended", "vote-shortened"):
                 closes = said["closes"]
         return {unit: stands[unit, by_delegate] for unit, by_delegate in sorted(stands)}
 

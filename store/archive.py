@@ -19,7 +19,7 @@ _ON_POSTGRES = "to_tsvector('simple', archive.words) @@ to_tsquery('simple', :as
 
 
 class Archive(Subject):
-    """Votes that have opened, decisions of the room, outputs and updates as they read now.
+    """Votes that have opened, decisions of the room, outputs, updates and published minutes as they read now.
 
     Every change of such a text updates the archive in the same transaction.
     """
@@ -42,6 +42,10 @@ class Archive(Subject):
 
     def erase(self, kind: PieceKind, number: int) -> None:
         self._sql.execute(delete(archive).where(*_is(kind, number)))
+
+    def erase_minutes(self) -> None:
+        kinds = (PieceKind.MINUTES.value, PieceKind.PUBLIC_MINUTES.value)
+        self._sql.execute(delete(archive).where(archive.c.kind.in_(kinds)))
 
     def replace_words(self, kind: PieceKind, number: int, content: str) -> None:
         """Gives an entry other words, if it is in the archive. A call that is there without a topic stays."""
@@ -95,7 +99,9 @@ class Archive(Subject):
             yield archive.c.at >= wanted.since
         if wanted.until is not None:
             yield archive.c.at < wanted.until
-        if wanted.only is not None:
+        if wanted.only is None:
+            yield archive.c.kind != PieceKind.PUBLIC_MINUTES.value
+        else:
             yield or_(
                 archive.c.id.in_(()),
                 *(and_(archive.c.kind == k.value, archive.c.number.in_(n)) for k, n in wanted.only.items()),

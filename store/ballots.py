@@ -20,6 +20,11 @@ class Ballots(Subject):
         rows = self._sql.execute(select(ballots).where(ballots.c.vote_id == vote_id))
         return sorted(map(read_ballot, rows), key=lambda ballot: (ballot.unit, ballot.rank))
 
+    def list_cast(self, vote_id: int) -> Sequence[Ballot]:
+        """The current ballots, and those that were changed or withdrawn."""
+        replaced = self._list(read_ballot, select(superseded).filter_by(vote_id=vote_id))
+        return [*replaced, *self.current_ballots(vote_id)]
+
     def count_choices(self, vote_id: int) -> Mapping[str, int]:
         """How many units made each choice. An alternate's ballot counts only without the delegate's."""
         return dict(sorted(self._sql.rows(_choices, vote=vote_id)))

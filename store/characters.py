@@ -10,7 +10,7 @@ from store.statements.sql import Sql
 
 _PRINTED = (
     "members", "organisations", "groups", "mandates", "updates", "outputs", "meetings", "meeting_sites",
-    "sessions", "backgrounds", "agenda_items", "minutes", "actions", "elections", "votes",
+    "sessions", "backgrounds", "agenda_items", "minutes", "minute_texts", "actions", "elections", "votes",
 )  # fmt: skip
 
 

@@ -76,8 +76,11 @@ def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -
             sql.insert(groups, slug=group.slug, state="active", state_since=sql.now, founded_at=sql.now)
         _add_first_mandate(sql, group)
     for seat in file.seats:
+        body = sql.execute(select(groups.c.id).where(groups.c.slug == seat.body)).scalar_one()
+        # The file takes over an office with the same short name, and its holder stays.
+        is_office = seats.c.slug == seat.slug, seats.c.office.is_not(None)
+        sql.execute(update(seats).where(*is_office).values(group_id=body, office=None))
         if sql.execute(select(seats.c.id).where(seats.c.slug == seat.slug)).first() is None:
-            body = sql.execute(select(groups.c.id).where(groups.c.slug == seat.body)).scalar_one()
             sql.insert(seats, slug=seat.slug, group_id=body)
 
 
@@ -99,7 +102,9 @@ def _compare_community(sql: Sql, before: Community | None, file: Community) -> t
     taken = [
         KnownEntry(row.slug, names.get(row.slug, ()), used=row.used)
         for row in sql.execute(
-            select(seats.c.slug, or_(_MADE_BY_PEOPLE["seats"], _is_used(seats)).label("used"))
+            select(seats.c.slug, or_(_MADE_BY_PEOPLE["seats"], _is_used(seats)).label("used")).where(
+                or_(seats.c.office.is_(None), seats.c.slug.in_([seat.slug for seat in file.seats]))
+            )
         )
     ]
     return compare_entries(own, file.groups), compare_entries(taken, file.seats)

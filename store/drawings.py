@@ -28,7 +28,7 @@ from sqlalchemy import (
     update,
 )
 
-from bot.domain.keys import Key, split_key
+from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import MAIL
@@ -50,6 +50,7 @@ FRESH = timedelta(days=14)
 """For this part of that time, a card that reads the clock is also drawn once a day."""
 DAILY = timedelta(days=1)
 LEASE = timedelta(minutes=1)
+JUST_BEFORE = timedelta(minutes=10)
 
 # Drawings are checked in the order of their due times. A head start lets some pass those that already wait.
 FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
@@ -60,7 +61,7 @@ TAKING_BACK = frozenset(
 """An event with one of these words in its kind reaches messages of any age."""
 ANY_AGE = "any-age"
 INBOX = "inbox"
-"""Stands for `deliveries` once a prompt is sent, which can change its reader's other messages."""
+"""A prompt was planned or sent. This can change other messages about its subject, or to its reader."""
 UNKNOWN, SUSPECT = "", "?"
 """The digests of a message that an earlier version has sent, before and after a change that concerns it."""
 
@@ -92,25 +93,30 @@ class Drawings(Subject):
     def note_actor(self, member_id: int) -> None:
         self._sql.subjects.add(Key.MEMBER.of(member_id))
 
+    def note_told(self, subject_id: int) -> None:
+        """Notes that people get a message about something, which other messages about it may show."""
+        self._sql.subjects.add(join_key(INBOX, subject_id))
+        self._sql.written.add(INBOX)
+
     def note_timer(self, subject_id: int) -> None:
         """Notes that something begins or ends, although perhaps no table changes."""
         self._sql.subjects.add(Key.TIMER.of(subject_id))
         self._sql.written.add(CLOCK)
 
-    # What was sent. It is checked once at once, because the facts may have changed on its way.
+    # What was sent. A new message is checked at once, because the facts may have changed on its way.
 
-    def note_slot(self, slot_id: int, key: str, shown: Shown) -> None:
-        self._note(_note_slot, shown, slot=slot_id, subject=_read_number(key))
+    def note_slot(self, slot_id: int, key: str, shown: Shown, drawn_at: datetime) -> None:
+        self._note(_note_slot, shown, drawn_at, slot=slot_id, subject=_read_number(key))
 
-    def note_prompt(self, prompt: Prompt, shown: Shown) -> None:
+    def note_prompt(self, prompt: Prompt, shown: Shown, drawn_at: datetime) -> None:
         until = max(prompt.deadline, self._sql.now) + RECENT
-        self._note(_note_prompt, shown, key=prompt.key, subject=prompt.subject_id, until=until)
+        self._note(_note_prompt, shown, drawn_at, key=prompt.key, subject=prompt.subject_id, until=until)
         self.note_actor(prompt.member_id or 0)
         self._sql.written.add(INBOX)
 
-    def _note(self, build: Callable[[], Insert], shown: Shown, **values: object) -> None:
+    def _note(self, build: Callable[[], Insert], shown: Shown, drawn_at: datetime, **values: object) -> None:
         now = self._sql.now
-        values = {"until": now + RECENT, **values}
+        values = {"until": now + RECENT, "drawn": drawn_at, "since": drawn_at - JUST_BEFORE, **values}
         self._sql.run(build, shows=shown.digest, says=shown.words, now=now, **values)
 
     def adopt(self, besides: Collection[str]) -> None:
@@ -164,7 +170,8 @@ class Drawings(Subject):
         self._mark_outdated()
         rows = self._sql.rows(_due, limit=limit)
         if rows:
-            self._sql.run(_lease, claimed=[row.drawing for row in rows], until=self._sql.now + LEASE)
+            now = self._sql.now
+            self._sql.run(_lease, claimed=[row.drawing for row in rows], now=now, until=now + LEASE)
         return [_read_drawing(row, self._sql.now) for row in rows]
 
     def trace(self, draw: Callable[[], T]) -> tuple[T, frozenset[str]]:
@@ -214,7 +221,7 @@ def _mark(sources: Collection[str], now: datetime, *, any_age: bool) -> Update:
     is_concerned = or_(
         _reads({*sources} - {CLOCK, INBOX}),
         _reads({*sources} & {CLOCK}) & (is_about | is_shared),
-        _reads([deliveries.name] if INBOX in sources else []) & is_theirs,
+        _reads([deliveries.name] if INBOX in sources else []) & (is_theirs | is_about),
     )
     is_watched = () if any_age else (is_about | (row.recent_until > now),)
     is_suspect = (row.digest == UNKNOWN) & (is_about | is_taken_back)
@@ -264,7 +271,11 @@ def _note_prompt() -> Insert:
 
 
 def _insert_sent(name: str, row_id: ColumnElement[int], *which: ColumnElement[bool]) -> Insert:
-    """Adds nothing if the message was deleted on its way. The first words of a message stay."""
+    """Adds nothing if the message was deleted on its way. The first words of a message stay.
+
+    An edit is not checked again if its last check came just before it was drawn. Otherwise two replicas that
+    draw it differently would correct each other for ever.
+    """
     given = {
         "subject_id": "subject",
         "digest": "shows",
@@ -275,8 +286,11 @@ def _insert_sent(name: str, row_id: ColumnElement[int], *which: ColumnElement[bo
     values = (bindparam(parameter, type_=drawings.c[column].type) for column, parameter in given.items())
     sent = select(row_id, literal(""), *values).where(*which)
     added = insert_or(drawings).from_select([name, "sources", *given], sent)
-    again = {column: added.excluded[column] for column in ("digest", "recent_until", "due_at")}
-    return added.on_conflict_do_update(index_elements=[name], set_=again)
+    again = {column: added.excluded[column] for column in ("digest", "recent_until")}
+    drawn_at = bindparam("drawn", type_=Instant)
+    is_checked = drawings.c.checked_at.between(bindparam("since", type_=Instant), drawn_at)
+    due_at = case((is_checked, drawings.c.due_at), else_=added.excluded.due_at)
+    return added.on_conflict_do_update(index_elements=[name], set_={**again, "due_at": due_at})
 
 
 def _words() -> Select[Any]:
@@ -307,7 +321,7 @@ def _due() -> Select[Any]:
 
 def _lease() -> Update:
     claimed = update(drawings).where(among(drawings.c.id, "claimed"))
-    return claimed.values(due_at=null(), sources="", wake_at=bindparam("until"))
+    return claimed.values(due_at=null(), sources="", wake_at=bindparam("until"), checked_at=bindparam("now"))
 
 
 def _settle() -> Update:

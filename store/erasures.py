@@ -72,12 +72,14 @@ class Erasures(Subject):
         )
         return Spellings(filter(None, names), filter(None, addresses), others)
 
-    def list_names(self) -> Sequence[str]:
-        """The names of all members who are not erased, also those of their accounts."""
+    def list_names(self) -> Sequence[tuple[int, str]]:
+        """The ids and names of all members who are not erased, also the names of their accounts."""
         erased = select(erasures.c.member_id).where(erasures.c.done_at.is_not(None))
-        own = select(members.c.name).where(members.c.id.not_in(erased))
-        of_accounts = select(identities.c.name).where(identities.c.member_id.not_in(erased))
-        return [name for name in self._sql.execute(own.union(of_accounts)).scalars() if name]
+        own = select(members.c.id, members.c.name).where(members.c.id.not_in(erased))
+        of_accounts = select(identities.c.member_id, identities.c.name).where(
+            identities.c.member_id.not_in(erased), identities.c.name != ""
+        )
+        return self._list(tuple, own.union(of_accounts))
 
     def find_mentions(self, member_id: int, limit: int) -> Sequence[Mention]:
         """The first texts in which others mention a member's name or address."""
@@ -110,6 +112,7 @@ class Erasures(Subject):
         _clear_names(self._sql, member_id, label)
         _clear_rolls(self._sql, member_id, label)
         note_erased_person(self._sql, member_id)
+        Archive(self._sql).erase_minutes()  # any of them may have the name
         Archive(self._sql).drop_old_words()
         self._sql.execute(
             update(erasures).where(erasures.c.member_id == member_id).values(done_at=self._sql.now)

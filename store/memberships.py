@@ -35,6 +35,10 @@ class Memberships(Subject):
             _read_membership(row) for row in self._sql.rows(_officers_of, group_id=group_id, roles=_OFFICES)
         ]
 
+    def is_held(self, role: Role) -> bool:
+        """Whether anybody has this role in any group."""
+        return self._has(select(memberships.c.id).filter_by(role=role.value, until=None))
+
     def list_ids_without_vote(self, group_id: int, since: datetime | None = None) -> frozenset[int]:
         """The ids of a group's observers and guests, also of those who have left it `since` an instant."""
         rows = self._sql.rows(_without_vote, group_id=group_id, roles=_WITHOUT_VOTE, since=since)

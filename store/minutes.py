@@ -7,10 +7,14 @@ from collections.abc import Sequence
 from sqlalchemy import ColumnElement, exists, func, or_, select, update
 
 from bot.domain.meetings.minutes import Erased, Minutes, Number, Version
+from bot.domain.meetings.search import PieceKind
+from store.schema.archive import archive
 from store.schema.groups import community
 from store.schema.meetings import meetings, note_calls, note_versions, notes
 from store.statements.sql import Sql
 from store.statements.subject import Subject
+
+_PUBLISHED = select(notes.c.meeting_id).where(notes.c.published_at.is_not(None))
 
 
 class MinuteBook(Subject):
@@ -37,6 +41,15 @@ class MinuteBook(Subject):
         latest = select(notes.c.meeting_id).join(meetings).order_by(meetings.c.starts_at.desc())
         meeting_ids = self._sql.execute(latest.order_by(meetings.c.id.desc()).limit(limit)).scalars().all()
         return [self._require(meeting_id) for meeting_id in meeting_ids]
+
+    def list_published(self) -> Sequence[int]:
+        """The meetings whose minutes are published."""
+        return self._sql.execute(_PUBLISHED).scalars().all()
+
+    def list_unindexed(self) -> Sequence[int]:
+        """The meetings whose published minutes are not in the search index."""
+        indexed = select(archive.c.number).where(archive.c.kind == PieceKind.MINUTES.value)
+        return self._sql.execute(_PUBLISHED.where(notes.c.meeting_id.not_in(indexed))).scalars().all()
 
     def add(self, meeting_id: int, content: str, member_id: int | None) -> Minutes:
         """Adds a version of the minutes, or the first, and locks them until the transaction ends."""

@@ -21,6 +21,9 @@ class Sites(Subject):
         query = select(meeting_sites).where(meeting_sites.c.meeting_id == meeting_id)
         return self._list(partial(read_row, Site), query.order_by(meeting_sites.c.id))
 
+    def has_any(self) -> bool:
+        return self._has(select(meeting_sites.c.id))
+
     def set(self, meeting_id: int, name: str, zone: str) -> Site:
         """Adds a site, or changes the time zone of the one with this name."""
         statement = upsert(

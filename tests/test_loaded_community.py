@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -33,6 +34,23 @@ def test_a_community_that_an_operator_loads_stays_until_the_settings_name_anothe
 
     assert office.do(lambda tx: start(tx, settings)) == "logistics", "the next start leaves it"
     assert office.do(lambda tx: start(tx, Settings(community="manifest/communities/logistics.yaml"))) == ""
+
+
+def test_a_file_from_before_who_votes_starts_until_it_is_edited(tmp_path: Path) -> None:
+    old = "community: club\nname: Club\nmembers: people\ngroups: {all: {kind: plenary, name: the meeting}}\n"
+    file = tmp_path / "community.yaml"
+    file.write_text(old, "utf-8")
+    settings = Settings(community=str(file))
+    with Office(tmp_path, str(file)) as office:
+        old += "seats: {councillor: {body: all, name: Councillor, count: 7}}\n"
+        file.write_text(old, "utf-8")
+        office.do(lambda tx: founding.load_community(tx, community.read_stored(old), old))
+
+        office.do(lambda tx: load_named_community(tx, settings))
+
+        file.write_text(f"{old}zone: Europe/Dublin\n", "utf-8")
+        with pytest.raises(community.CommunityErrors, match="who_votes"):
+            office.do(lambda tx: load_named_community(tx, settings))
 
 
 def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Office) -> None:

@@ -1,15 +1,48 @@
-"""Recognises a line that somebody begins with our slash command, although it arrives as plain words."""
+"""Reads how a message addresses Plenary: with a mention, or with a slash command that arrives as words."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from bot.domain.prose import Lines, ProseLine, join_lines
-from bot.requests import Request, split_command
+from bot.domain.prose import Lines, ProseLine, Run, join_lines
+from bot.requests import Request, Written, split_command
 
 COMMAND = "/wg"
+NAME = "Plenary"
+US = "\ufdd0"
+"""Takes the place of a mention of Plenary while a platform reads a message. No text has this character."""
+_AROUND = f"{US}*_~"
+"""With blanks, the characters that may come before a mention at the beginning, or after one at the end."""
+_MENTION = re.compile(rf"([*_~]?){US}\1")
+
+
+def begins_with_mention(line: str) -> bool:
+    """Whether a mention marks the line as a command."""
+    return US in line[: _measure_edge(line)]
+
+
+def replace_mentions(written: Written) -> Written:
+    """Takes off a mention at the beginning or the end. One elsewhere becomes our name."""
+    line = written.line
+    start = _measure_edge(line)
+    end = len(line) - _measure_edge(line[::-1])
+    words = [NAME if start <= mention.start() < end else "" for mention in re.finditer(US, line)]
+    for_line = iter(words)
+    for_runs = iter(words)
+    lines = (replace(one, runs=tuple(_write_run(run, for_runs) for run in one.runs)) for one in written.lines)
+    plain = _MENTION.sub(lambda _: next(for_line), line).strip()
+    return replace(written, line=plain, lines=join_lines(lines))
+
+
+def _measure_edge(line: str) -> int:
+    """How many characters come before the first word."""
+    return next((at for at, sign in enumerate(line) if not (sign.isspace() or sign in _AROUND)), len(line))
+
+
+def _write_run(run: Run, words: Iterator[str]) -> Run:
+    return replace(run, text=re.sub(US, lambda _: next(words, NAME), run.text))
 
 
 def drop_slash_command(request: Request, configured: Iterable[str] = ()) -> Request:

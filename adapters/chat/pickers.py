@@ -11,7 +11,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Literal
 
+from bot.commands.seen_values import write_seen
 from bot.phrases import Speech
+from bot.requests import DIFFERS
 from bot.views import Holds, Line
 
 PICKED = ".picked"
@@ -22,6 +24,8 @@ _FROM = f"{PICKED}.from"
 _TO = f"{PICKED}.to"
 _SHOWN = f"{PICKED}.shown"
 """Ends the name of the hidden value with which the pickers began."""
+_WORDS = f"{PICKED}.words"
+"""Ends the name of a hidden digest: of the value with which the input for words began."""
 MOST_PICKED = 3
 
 _USER = re.compile(r"<@([\w-]{1,64})>", re.ASCII)
@@ -65,24 +69,40 @@ def list_pickers(field: Line, speech: Speech) -> list[Picker]:
 
 def build_words_line(field: Line, speech: Speech) -> Line:
     """The input below the pickers. It has the value if they cannot show it."""
-    value = "" if _split_value(field) else field.value
+    value = field.value.partition(DIFFERS)[2] if _split_value(field) else field.value
     return replace(field, label=speech.words("Or in words"), value=value, optional=True, holds="")
 
 
 def note_shown(field: Line) -> dict[str, str]:
-    """The hidden value by which `merge_picked` knows pickers that nobody has touched."""
-    return {f"{field.name}{_SHOWN}": field.value} if _split_value(field) else {}
+    """The hidden value by which `merge_picked` knows pickers or words that nobody has touched."""
+    if not (field.holds and field.value) or DIFFERS in field.value:
+        return {}
+    if _split_value(field):
+        return {f"{field.name}{_SHOWN}": field.value}
+    return {f"{field.name}{_WORDS}": _digest(field.value)}
 
 
 def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
-    """The fields with one value for each input: what was picked, or the words if nothing new was."""
+    """The fields with one value for each input, whether it was picked or written in words."""
     merged = {name: text for name, text in fields.items() if PICKED not in name}
     for name in dict.fromkeys(name.partition(PICKED)[0] for name in fields if PICKED in name):
-        picked = _join_parts(fields, name)
-        words = merged.get(name, "")
-        is_untouched = picked in ("", fields.get(f"{name}{_SHOWN}"))
-        merged[name] = words if is_untouched and words.strip() else picked
+        merged[name] = _choose_value(fields, name)
     return merged
+
+
+def _choose_value(fields: Mapping[str, str], name: str) -> str:
+    """The value that is new. If both are, it returns both, which the core refuses."""
+    picked = _join_parts(fields, name)
+    words = fields.get(name, "")
+    if words.strip() and picked in ("", fields.get(f"{name}{_SHOWN}")):
+        return words
+    if words.strip() in ("", picked) or _digest(words) == fields.get(f"{name}{_WORDS}"):
+        return picked
+    return f"{picked}{DIFFERS}{words}"
+
+
+def _digest(words: str) -> str:
+    return write_seen({"": words})
 
 
 def list_picked_users(fields: Mapping[str, str]) -> list[str]:
@@ -101,7 +121,8 @@ def _join_parts(fields: Mapping[str, str], name: str) -> str:
 
 
 def _split_value(field: Line) -> dict[str, str]:
-    match = _FORMATS[field.holds].fullmatch(field.value) if field.holds in _FORMATS else None
+    picked = field.value.partition(DIFFERS)[0]
+    match = _FORMATS[field.holds].fullmatch(picked) if field.holds in _FORMATS else None
     parts = match.groupdict("") if match else {}
     try:
         date.fromisoformat(parts.get("day") or str(date.min))

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from importlib import resources
 from pathlib import Path
 
 from pydantic import ValidationError
 
 from adapters.community.build import build_community
-from adapters.community.checks import check_entries
+from adapters.community.checks import check_clear_voters, check_entries
 from adapters.community.defaults import fill_in_defaults, find_languages
 from adapters.community.document import LARGEST, CommunityErrors, parse_document
 from adapters.community.errors import explain_errors
@@ -25,11 +26,16 @@ from manifest import list_communities
 __all__ = ["CommunityErrors", "find", "read_community", "read_stored", "require_spoken", "write_community"]
 
 
-def read_community(source: str, name: str) -> Community:
-    """Reads a community from the text of file `name`; raises CommunityErrors with all errors."""
+def read_community(source: str, name: str, *, may_be_unclear: bool = False) -> Community:
+    """Reads a community from the text of file `name`; raises CommunityErrors with all errors.
+
+    A file that `may_be_unclear` need not say `who_votes`, because a club of an earlier version may run on it.
+    """
     document = parse_document(source, name)
     tree, lacking = fill_in_defaults(document)
-    problems = [*document.problems, *lacking, *check_entries(document)]
+    problems = [*document.problems, *lacking, *check_entries(document, replace(document, tree=tree))]
+    if not may_be_unclear:
+        problems += check_clear_voters(document)
     try:
         shape = CommunityShape.model_validate(tree, context=find_languages(tree))
     except ValidationError as error:
@@ -41,7 +47,7 @@ def read_community(source: str, name: str) -> Community:
 
 def read_stored(source: str) -> Community:
     """Reads the text that the database keeps."""
-    return read_community(source, "stored")
+    return read_community(source, "stored", may_be_unclear=True)
 
 
 def require_spoken(source: str, name: str) -> None:

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from datetime import timedelta
 
 from adapters.community import values
-from adapters.community.defaults import list_later_prompts
+from adapters.community.defaults import list_later_prompts, read_usual_phases
 from adapters.community.profile_schema import SHORTEST_CALL, ProfileShape, QuorumShape
 from adapters.community.schema import (
     CalendarShape,
     CommunityShape,
     GroupShape,
     MandateShape,
+    PhasesShape,
     PromptShape,
     RecordShape,
     SeatShape,
@@ -53,6 +54,7 @@ def build_community(shape: CommunityShape) -> Community:
     name = _build_names(shape.name)
     groups = tuple(_build_group(slug, group) for slug, group in shape.groups.items())
     meeting = next(group.names for group in groups if group.kind is GroupKind.PLENARY)
+    profiles = shape.profiles | shape.more_profiles
     return Community(
         slug=shape.community,
         names=name,
@@ -65,11 +67,9 @@ def build_community(shape: CommunityShape) -> Community:
         ),
         groups=groups,
         seats=tuple(seat for slug, entry in shape.seats.items() for seat in _build_seats(slug, entry)),
-        profiles=tuple(_build_profile(slug, entry, shape) for slug, entry in shape.profiles.items()),
+        profiles=tuple(_build_profile(slug, entry, shape) for slug, entry in profiles.items()),
         calendar=_build_calendar(shape.calendar, shape.zone, meeting) if shape.calendar else None,
-        prompts=tuple(
-            _build_prompts(slug, entry) for slug, entry in _add_later_prompts(shape.prompts) if entry.sent
-        ),
+        prompts=tuple(_build_prompts(slug, entry) for slug, entry in _add_later_prompts(shape) if entry.sent),
         pillar=_build_names(shape.strategy),
         standing=StandingRule(**dict(shape.standing)),
         record=_build_record(shape.record) if shape.record else None,
@@ -77,6 +77,7 @@ def build_community(shape: CommunityShape) -> Community:
         members=shape.members,
         runs_itself=shape.runs_itself,
         logo=shape.logo,
+        phases=_build_phases(shape),
     )
 
 
@@ -138,13 +139,23 @@ def _build_calendar(calendar: CalendarShape, zone: str, meeting: Names) -> Calen
         days=calendar.days,
         names=_build_names(calendar.name) or meeting,
         lasts=calendar.lasts,
-        phases=PhasePlan(**dict(calendar.phases)),
     )
 
 
-def _add_later_prompts(own: Mapping[str, PromptShape]) -> Iterator[tuple[str, PromptShape]]:
+def _build_phases(shape: CommunityShape) -> PhasePlan:
+    """The file's own times, and the defaults for the others."""
+    usual = PhasesShape.model_validate(read_usual_phases(shape.members))
+    written = shape.calendar.phases if shape.calendar else PhasesShape()
+    own = {name: getattr(written, name) for name in written.model_fields_set}
+    if "freeze" in own and "papers" in usual.model_fields_set:  # reports keep their distance to the briefing
+        own.setdefault("papers", own["freeze"] + usual.papers - usual.freeze)
+    return PhasePlan(**dict(usual) | own)
+
+
+def _add_later_prompts(shape: CommunityShape) -> Iterator[tuple[str, PromptShape]]:
+    own = shape.prompts
     yield from own.items()
-    for slug, rule in list_later_prompts({slug: entry.about for slug, entry in own.items()}):
+    for slug, rule in list_later_prompts({slug: entry.about for slug, entry in own.items()}, shape.members):
         yield slug, PromptShape.model_validate(rule)
 
 
@@ -186,6 +197,8 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         recusal=entry.recusal,
         election=ElectionRules(**dict(entry.election)) if entry.election else None,
         people=shape.members is Members.PEOPLE and entry.body is not Body.SEATS,
+        roll=entry.roll,
+        closes_when_all_voted=entry.closes_when_all_voted,
     )
 
 

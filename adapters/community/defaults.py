@@ -1,20 +1,23 @@
-"""Adds the defaults from `manifest/community-defaults.yaml` to a community's file."""
+"""Adds the defaults in `manifest/` to a community's file."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import cache
 from importlib.resources import files
 from itertools import chain, count
 from typing import Any
 
 from adapters.community.document import Document, list_mappings, parse_document
+from adapters.community.profile_schema import Voters
 from adapters.file_problems import Problem
-from bot.domain.community import GroupKind
+from bot.domain.community import GroupKind, Members
 from bot.domain.profiles import Body
 from bot.domain.spelling import LANGUAGE
 
-_DEFAULTS = "community-defaults.yaml"
+_VOTING_KINDS = frozenset(GroupKind) - {GroupKind.INFORMATION}
+_PHASES = "phases"
+"""A file has them in its `calendar`, but the defaults also apply without one."""
 _FIRST_PROMPTS = frozenset({
     "vote", "update", "registration", "missing", "forecast", "action-due", "review-due", "mandate-expiring",
     "role-vacant",
@@ -33,39 +36,98 @@ def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]
     """Adds defaults for missing sections. Also returns errors for those that lack the file's languages."""
     tree = dict(document.tree)
     problems = []
-    defaults = _read_defaults()
+    is_club = tree.get("members") == Members.PEOPLE
+    defaults = _read_defaults(is_club=is_club)
     languages = find_languages(tree)
     spoken = frozenset(defaults["organisations"]["member"]["name"])
     foreign = [language for language in languages if language not in spoken]
     for key, default in defaults.items():
-        if key in tree:
+        if key == _PHASES:
             continue
-        if foreign and _has_names(default):
+        if key not in tree and foreign and _has_names(default):
             what = f"nothing built in for `{key}` in {', '.join(foreign)}"
             problems.append(document.problem(("languages",), what, f"write `{key}:` into the file"))
             continue
-        tree[key] = _pick_languages(languages, default, spoken)
+        # A file may have copied texts from the defaults, in more languages than its own.
+        tree[key] = _pick_languages(languages, tree.get(key, default), spoken)
     if "profiles" not in document.tree and "profiles" in tree:
-        bodies = set(_list_bodies(tree))
-        tree["profiles"] = {
-            slug: profile
-            for slug, profile in tree["profiles"].items()
-            if profile["body"] in bodies and ("election" not in profile or tree.get("seats"))
-        }
+        tree["profiles"] = dict(_select_profiles(tree, is_club=is_club))
+    if isinstance(more := tree.get("more_profiles"), dict):
+        more = more | dict(_complete_profiles(tree, defaults["profiles"]))
+        tree["more_profiles"] = _pick_languages(languages, more, spoken)
     return tree, problems
 
 
-def list_later_prompts(known: Mapping[str, str]) -> Iterator[tuple[str, dict[str, Any]]]:
+def _select_profiles(tree: dict[str, Any], *, is_club: bool) -> Iterator[tuple[str, dict[str, Any]]]:
+    """The default profiles for the bodies that a community has."""
+    groups = list_mappings(tree.get("groups"))
+    kinds = {slug: str(group.get("kind", GroupKind.WORKING)) for slug, group in groups.items()}
+    seated = [str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()]
+    if find_voters(tree) is Voters.MEMBERS:
+        seated = [slug for slug in seated if kinds.get(slug) != GroupKind.PLENARY]
+    bodies = set(_list_bodies(kinds, seated))
+    with_seats = list(dict.fromkeys(kinds[slug] for slug in seated if kinds.get(slug) in _VOTING_KINDS))
+    for slug, profile in tree["profiles"].items():
+        if profile["body"] in bodies and ("election" not in profile or is_club or tree.get("seats")):
+            yield slug, profile | {"for": with_seats} if profile["body"] == Body.SEATS else profile
+
+
+def _complete_profiles(
+    tree: dict[str, Any], defaults: dict[str, Any]
+) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Each of `more_profiles` over the profile that it changes, or else over the usual rules of its body."""
+    known = list_mappings(tree.get("profiles"))
+    for slug, entry in list_mappings(tree["more_profiles"]).items():
+        usual: dict[str, Any] = next(
+            (one for one in defaults.values() if one["body"] == entry.get("body")), {}
+        )
+        rules = {key: value for key, value in usual.items() if key != "name"}
+        yield slug, known.get(slug, rules) | entry
+
+
+def list_plenary_seats(tree: dict[str, Any]) -> list[dict[str, Any]]:
+    groups = list_mappings(tree.get("groups"))
+    plenaries = [slug for slug, group in groups.items() if group.get("kind") == GroupKind.PLENARY]
+    return [seat for seat in list_mappings(tree.get("seats")).values() if seat.get("body") in plenaries]
+
+
+def find_voters(tree: dict[str, Any]) -> Voters | None:
+    """Who votes in the plenary by default. None if a club's seats could be offices or a council.
+
+    Offices are a chair alone, or single seats without one. A council is a chair and rows of equal seats.
+    """
+    seats = list_plenary_seats(tree)
+    if tree.get("who_votes") in list(Voters):
+        return Voters(tree["who_votes"])
+    if tree.get("members") != Members.PEOPLE:
+        return Voters.SEATS
+    rows = [str(seat.get("count", "1")) != "1" for seat in seats if seat.get("chair") is not True]
+    has_chair = len(rows) < len(seats)
+    if not any(rows) and not (has_chair and rows):
+        return Voters.MEMBERS
+    return Voters.SEATS if has_chair and all(rows) else None
+
+
+def list_later_prompts(known: Mapping[str, str], members: Members) -> Iterator[tuple[str, dict[str, Any]]]:
     """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
-    for slug, rule in _read_defaults()["prompts"].items():
+    for slug, rule in _read_defaults(is_club=members is Members.PEOPLE)["prompts"].items():
         if rule["about"] not in {*_FIRST_PROMPTS, *known.values()}:
             names = chain([slug], (f"{slug}-{number}" for number in count(2)))
             yield next(name for name in names if name not in known), rule
 
 
+def read_usual_phases(members: Members) -> dict[str, Any]:
+    return dict(_read_defaults(is_club=members is Members.PEOPLE).get(_PHASES, {}))
+
+
+def _read_defaults(*, is_club: bool = False) -> dict[str, Any]:
+    usual = _read_file("community-defaults.yaml")
+    return usual | _read_file("club-defaults.yaml") if is_club else usual
+
+
 @cache
-def _read_defaults() -> dict[str, Any]:
-    return parse_document((files("manifest") / _DEFAULTS).read_text("utf-8"), _DEFAULTS).tree
+def _read_file(name: str) -> dict[str, Any]:
+    return parse_document((files("manifest") / name).read_text("utf-8"), name).tree
 
 
 def _has_names(section: object) -> bool:
@@ -79,15 +141,12 @@ def _pick_languages(languages: Iterable[str], value: Any, spoken: frozenset[str]
         return [_pick_languages(languages, item, spoken) for item in value]
     if not isinstance(value, dict):
         return value
-    if value.keys() == spoken:
+    if value.keys() == spoken and not list_mappings(value):  # three seats may be called en, fr and es
         return {language: value[language] for language in languages if language in value}
     return {key: _pick_languages(languages, item, spoken) for key, item in value.items()}
 
 
-def _list_bodies(tree: dict[str, Any]) -> Iterator[str]:
-    seated = {str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()}
-    groups = list_mappings(tree.get("groups"))
-    kinds = {slug: group.get("kind", GroupKind.WORKING) for slug, group in groups.items()}
+def _list_bodies(kinds: Mapping[str, str], seated: Container[str]) -> Iterator[str]:
     for slug, kind in kinds.items():
         if slug in seated:
             yield Body.SEATS

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import timedelta
+from enum import StrEnum
 from typing import Annotated
 
 from pydantic import Field, PlainValidator
@@ -11,13 +12,31 @@ from pydantic import Field, PlainValidator
 from adapters.community import values
 from adapters.community.values import Duration, Entry, Fault, Name
 from bot.domain.community import GroupKind
-from bot.domain.profiles import BallotForm, Base, Body, Electorate, Kind, QuorumOf, Secrecy, Share, Unopposed
+from bot.domain.profiles import (
+    BallotForm,
+    Base,
+    Body,
+    Electorate,
+    Kind,
+    QuorumOf,
+    Roll,
+    Secrecy,
+    Share,
+    Unopposed,
+)
 
 SHORTEST_CALL = timedelta(days=5)
 """The shortest time for a consensus call."""
 
 _AShare = Annotated[Share, PlainValidator(values.parse_share)]
 _Limit = Annotated[Share, PlainValidator(values.parse_limit)]
+
+
+class Voters(StrEnum):
+    """Who gets the default profiles of a plenary that has seats."""
+
+    MEMBERS = "members"
+    SEATS = "seats"
 
 
 class QuorumShape(Entry):
@@ -62,6 +81,7 @@ class ProfileShape(Entry):
     name: Name
     body: Body
     kinds: tuple[GroupKind, ...] = Field(default=(), alias="for")
+    roll: Roll = Roll.SIGNED_UP
     kind: Kind = Kind.MOTION
     quorum: QuorumShape = QuorumShape()
     threshold: ThresholdShape = ThresholdShape()
@@ -73,6 +93,7 @@ class ProfileShape(Entry):
     certified: bool | None = None
     tie_break: bool | None = None
     early_close: bool = False
+    closes_when_all_voted: bool = False
     recorded: bool = False
     endorses: bool = False
     joined_for: Duration | None = None
@@ -160,6 +181,8 @@ class ProfileShape(Entry):
             yield Fault("only the plenary counts who is present", remedy, ("quorum", "of"))
         if self.threshold.base is Base.PRESENT:
             yield Fault("only the plenary counts who is present", remedy, ("threshold", "base"))
+        if self.roll is not Roll.SIGNED_UP:
+            yield Fault("only the plenary has a choice of rolls", remedy, ("roll",))
         of_group = self.body in (Body.GROUP, Body.PERSONS)
         if of_group and self.from_meeting:
             yield Fault("a group's vote does not wait for the meeting", remedy, ("from_meeting",))

@@ -10,7 +10,7 @@ from pydantic import AfterValidator, Field, PlainValidator, WithJsonSchema
 
 from adapters.community import values
 from adapters.community.logo import parse_logo
-from adapters.community.profile_schema import ProfileShape
+from adapters.community.profile_schema import ProfileShape, Voters
 from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from adapters.file_problems import suggest_word
 from bot.domain.community import GroupKind, Logo, Members, Milestone, PhasePlan
@@ -261,7 +261,9 @@ class CommunityShape(Entry):
     organisations: dict[Slug, OrganisationsShape] = Field(default={})
     groups: dict[Slug, GroupShape]
     seats: dict[Slug, SeatShape] = Field(default={})
+    who_votes: Voters | None = None
     profiles: dict[Slug, ProfileShape] = Field(default={})
+    more_profiles: dict[Slug, ProfileShape] = Field(default={})
     calendar: CalendarShape | None = None
     record: RecordShape | None = None
     prompts: dict[Slug, PromptShape] = Field(default={})

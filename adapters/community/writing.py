@@ -18,12 +18,13 @@ from bot.domain.community import (
     Community,
     GroupEntry,
     Names,
+    PhasePlan,
     PromptRule,
     RecordRule,
     SeatEntry,
     Source,
 )
-from bot.domain.profiles import Profile
+from bot.domain.profiles import Body, Profile
 
 
 class _Dumper(yaml.SafeDumper):
@@ -35,8 +36,15 @@ class _Dumper(yaml.SafeDumper):
 
 def write_community(community: Community) -> str:
     """Writes a file from which `read_community` gets the same community. Durations must be whole minutes."""
+    return yaml.dump(build_tree(community), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
+
+
+def build_tree(community: Community) -> dict[str, Any]:
+    """Every key of a community's file with its value."""
     record = community.record
-    unsent = list_later_prompts({prompt.slug: prompt.about for prompt in community.prompts})
+    unsent = list_later_prompts(
+        {prompt.slug: prompt.about for prompt in community.prompts}, community.members
+    )
     tree = {
         "community": community.slug,
         "name": _write_text(community.names),
@@ -50,7 +58,7 @@ def write_community(community: Community) -> str:
         "groups": {group.slug: _write_group(group) for group in community.groups},
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
-        "calendar": _write_calendar(community.calendar) if community.calendar else None,
+        "calendar": _write_calendar(community.calendar, community.phases) if community.calendar else None,
         "record": _write_record(record) if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
@@ -58,7 +66,7 @@ def write_community(community: Community) -> str:
         "keep": {kept.value: period for kept, period in community.keep.items()},
         "logo": write_logo(community.logo) if community.logo else None,
     }
-    return yaml.dump(_simplify_values(tree), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
+    return dict(_simplify_values(tree))
 
 
 def _simplify_values(value: Any) -> Any:  # noqa: ANN401 - a tree of values
@@ -140,6 +148,7 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
         "name": _write_text(profile.names),
         "body": profile.body,
         "for": profile.group_kinds,
+        "roll": profile.roll if profile.body is Body.PLENARY else None,
         "kind": profile.kind,
         "threshold": asdict(threshold)
         | {
@@ -159,6 +168,7 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
         "certified": profile.certified,
         "tie_break": profile.tie_break,
         "early_close": profile.early_close,
+        "closes_when_all_voted": profile.closes_when_all_voted,
         "recorded": profile.recorded,
         "endorses": profile.endorses,
         "joined_for": profile.joined_for,
@@ -169,7 +179,7 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
     }
 
 
-def _write_calendar(calendar: CalendarRule) -> dict[str, Any]:
+def _write_calendar(calendar: CalendarRule, phases: PhasePlan) -> dict[str, Any]:
     return {
         "rule": calendar.rule,
         "first": calendar.first,
@@ -178,7 +188,7 @@ def _write_calendar(calendar: CalendarRule) -> dict[str, Any]:
         "days": calendar.days,
         "lasts": calendar.lasts,
         "name": _write_text(calendar.names),
-        "phases": asdict(calendar.phases),
+        "phases": asdict(phases),
     }
 
 

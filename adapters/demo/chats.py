@@ -124,7 +124,11 @@ class Chats:
         """Types a line to the bot, with or without `/wg` or `@Plenary` before it."""
         self._add(chat.conversation.id, own={chat.reader: {}}, typed=text)
         words = _PREFIX.sub("", text) or "home"
-        answer, self.forms[chat] = await self._make_person(chat).say(self._act(chat), words)
+        is_addressed = bool(_PREFIX.match(text)) or not chat.conversation.personal
+        act = self._act(chat)
+        answer, self.forms[chat] = await self._make_person(chat).say(
+            lambda request: act(replace(request, is_addressed=is_addressed)), words
+        )
         if answer:
             self._add(chat.conversation.id, own={chat.reader: answer})
 

@@ -10,7 +10,7 @@ from types import MappingProxyType
 
 from adapters.text.times import format_moment
 from bot.domain.community import Logo
-from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Style, Text, plain
+from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Strong, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.
 _UNPRINTABLE = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
@@ -77,6 +77,11 @@ class Document:
                 return make_printable(url)
             case _:
                 return make_printable(plain((span,)))
+
+
+def is_lead_in(text: Text) -> bool:
+    """Whether it is one bold line, such as the name of a day, which stays on the page of what follows."""
+    return [type(span) for span in text.spans] == [Strong]
 
 
 def fit_logo(logo: Logo) -> float:

@@ -16,12 +16,13 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_TAB_ALIGNMENT
 from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.oxml.text.font import CT_RPr
 from docx.oxml.text.paragraph import CT_P
 from docx.shared import Cm, Emu, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
-from adapters.documents import Document, find_web_address, fit_logo, make_printable
+from adapters.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
 from adapters.documents.tables import Column, fit_table, share_width
 from adapters.files import write_zip
 from adapters.text.blocks import Block, Item, nest_blocks
@@ -78,6 +79,7 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
     match element:
         case views.Text(spans=spans, style=style):
             paragraph = _add_paragraph(word, _HEADINGS.get(style))
+            paragraph.paragraph_format.keep_with_next = is_lead_in(element) or None
             _fill(paragraph, spans, document, muted=style is views.Style.MUTED)
         case views.Prose(lines=lines):
             _add_blocks(word, nest_blocks(lines))
@@ -156,7 +158,16 @@ def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
     for run in runs:
         text = make_printable(run.text)
         added = _add_link(paragraph, text, make_printable(run.url)) if run.url else paragraph.add_run(text)
-        added.bold, added.italic, added.font.rtl = run.bold or None, run.italic or None, leftwards or None
+        added.bold, added.italic = run.bold or None, run.italic or None
+        _set_script(added, is_leftwards=leftwards)
+
+
+def _set_script(run: Run, *, is_leftwards: bool) -> None:
+    """Word has a second bold and italic for words that run from right to left."""
+    if is_leftwards or is_right_to_left(run.text):
+        run.font.rtl = True
+        run.font.cs_bold = run.bold
+        run.font.cs_italic = run.italic
 
 
 def _set_direction(paragraph: Paragraph, words: str) -> bool:
@@ -195,7 +206,7 @@ def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted
     leftwards = _set_direction(paragraph, document.join_words(spans))
     for span in spans:
         run = _add_run(paragraph, span, document)
-        run.font.rtl = leftwards or None
+        _set_script(run, is_leftwards=leftwards)
         if muted:
             run.font.color.rgb = MUTED
             run.font.size = run.font.size or Pt(9.5)
@@ -235,6 +246,7 @@ def _add_line(paragraph: Paragraph) -> None:
         bottom.set(qn(f"w:{name}"), value)
     borders.append(bottom)
     paragraph._p.get_or_add_pPr().append(borders)  # noqa: SLF001
+    paragraph.paragraph_format.keep_with_next = True
 
 
 def _set_up(word: Word, document: Document) -> None:
@@ -246,7 +258,7 @@ def _set_up(word: Word, document: Document) -> None:
     for stops in word.styles["Footer"].element.xpath(".//w:tabs"):
         stops.getparent().remove(stops)
     for lang in word.styles.element.iter(qn("w:lang")):
-        for attribute in ("val", "eastAsia", "bidi"):
+        for attribute in ("val", "eastAsia"):
             lang.set(qn(f"w:{attribute}"), document.language)
     foot = section.footer.paragraphs[0]
     foot.text = f"{make_printable(document.footer)}\t"
@@ -267,10 +279,11 @@ def _set_styles(word: Word) -> None:
     cell.space_before = cell.space_after = Pt(3)
     for name, (size, colour) in _LOOKS.items():
         style = word.styles[name]
-        for themed in style.element.xpath(".//w:rFonts | .//w:pBdr | .//w:rPr/w:spacing"):
+        for themed in style.element.xpath(".//w:rFonts | .//w:pBdr | .//w:rPr/w:spacing | .//w:szCs"):
             themed.getparent().remove(themed)
         style.font.name = "Arial"
         style.font.size = Pt(size)
+        _copy_to_other_scripts(style.element.rPr)
         style.font.color.rgb = colour
         style.font.italic = False
     word.styles["Normal"].paragraph_format.space_after = Pt(5)
@@ -284,6 +297,12 @@ def _set_styles(word: Word) -> None:
             line.set(qn("w:color"), "C9D2CE")
         else:
             line.getparent().remove(line)
+
+
+def _copy_to_other_scripts(look: CT_RPr) -> None:
+    """Word has a second font and size for scripts such as Arabic, and python-docx sets neither."""
+    look.get_or_add_rFonts().set(qn("w:cs"), "Arial")
+    look.xpath("w:sz")[0].addnext(OxmlElement("w:szCs", {qn("w:val"): look.xpath("w:sz/@w:val")[0]}))
 
 
 def _add_page_numbers(foot: Paragraph) -> None:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from importlib.resources import files
 from typing import assert_never
 
-from adapters.documents import Document, find_web_address, fit_logo, make_printable
+from adapters.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
 from adapters.documents.tables import Column, fit_table, share_width
 from adapters.documents.typesetter import meets_standard, typeset
 from adapters.text.blocks import WIDE_SPACE, Block, Item, nest_blocks
@@ -18,6 +18,7 @@ from bot import views
 from bot.domain.prose import Run
 
 _STYLES = (files("adapters.documents") / "styles.typ").read_text("utf-8")
+_LEVELS = {views.Style.HEADING: 1, views.Style.SUBHEADING: 2}
 
 
 def write(document: Document) -> bytes:
@@ -59,16 +60,10 @@ def _write_logo(document: Document) -> str:
 
 def _write_element(element: views.Element, document: Document) -> str:
     match element:
-        case views.Text(spans=spans, style=views.Style.HEADING):
-            return f"heading({_join_spans(spans, document)})"
-        case views.Text(spans=spans, style=views.Style.SUBHEADING):
-            return f"heading(level: 2, {_join_spans(spans, document)})"
-        case views.Text(spans=spans, style=style):
-            paragraph = f"paragraph({_quote(style.value)}, {_join_spans(spans, document)})"
-            return _set_direction(spans, paragraph, document)
+        case views.Text(spans=spans):
+            return _set_direction(spans, _write_text(element, document), document)
         case views.Prose(lines=lines):
-            source = _write_blocks(nest_blocks(lines))
-            return _set_direction((element.words,), source, document)
+            return _write_blocks(nest_blocks(lines))
         case views.Fields(pairs=pairs):
             facts = _write_list(
                 f"({_quote(label)}, {_join_spans(value, document)})" for label, value in pairs
@@ -91,8 +86,19 @@ def _write_element(element: views.Element, document: Document) -> str:
             assert_never(element)
 
 
+def _write_text(text: views.Text, document: Document) -> str:
+    source = _join_spans(text.spans, document)
+    if text.style in _LEVELS:
+        return f"heading(level: {_LEVELS[text.style]}, {source})"
+    return f"lead-in({source})" if is_lead_in(text) else f"paragraph({_quote(text.style.value)}, {source})"
+
+
 def _write_blocks(blocks: Iterable[Block]) -> str:
-    return "{ " + "; ".join(map(_write_block, blocks)) + " }"
+    sources = (
+        f"{'leftwards' if block.is_leftwards else 'rightwards'}({{ {_write_block(block)} }})"
+        for block in blocks
+    )
+    return "{ " + "; ".join(sources) + " }"
 
 
 def _write_block(block: Block) -> str:
@@ -140,7 +146,12 @@ def _join_spans(spans: views.Spans, document: Document) -> str:
 
 
 def _write_span(span: views.Span, document: Document) -> str:
-    text = _quote(document.words(span))
+    words = document.words(span)
+    text = (
+        f"text(dir: rtl, {_quote(words)})"
+        if isinstance(span, str) and is_right_to_left(words)
+        else _quote(words)
+    )
     match span:
         case views.Strong():
             return f"strong({text})"

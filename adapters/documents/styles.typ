@@ -38,14 +38,15 @@
   body
 }
 
-// A paragraph or cell that is written from right to left.
-#let leftwards(body) = align(right, text(dir: rtl, body))
+// A paragraph, list or cell in its own direction of writing.
+#let leftwards(body) = { set text(dir: rtl); body }
+#let rightwards(body) = { set text(dir: ltr); body }
 
 #let paragraph(style, body) = {
   if style == "muted" { par(text(size: 9.5pt, fill: rail, body)) } else { par(body) }
 }
 
-// A member's heading stays with its text, and out of the document's outline.
+// A bold line stays with its text, and out of the document's outline.
 #let lead-in(body) = block(sticky: true, above: 1.2em, below: 0.8em, strong(body))
 
 // Typst includes this font, so the boxes look the same on every machine.
@@ -86,4 +87,4 @@
   )
 }
 
-#let rule = line(length: 100%, stroke: 0.4pt + rail)
+#let rule = block(sticky: true, above: 2em, below: 0pt, line(length: 100%, stroke: 0.4pt + rail))

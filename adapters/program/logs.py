@@ -1,4 +1,4 @@
-"""Writes the log as lines of JSON, without secrets."""
+"""Writes the log as lines of JSON, or as plain lines for a terminal, without secrets."""
 
 from __future__ import annotations
 
@@ -15,6 +15,8 @@ _SECRET = re.compile(
     re.IGNORECASE,
 )
 """Tokens of the platforms, and passwords in addresses, forms and connection strings."""
+_CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
+"""With these characters, somebody's text could imitate a line or control the terminal."""
 
 
 class JsonLines(logging.Formatter):
@@ -32,6 +34,18 @@ class JsonLines(logging.Formatter):
         if record.exc_info:
             line["traceback"] = self.formatException(record.exc_info)
         return _SECRET.sub("[redacted]", json.dumps(line, default=str))
+
+
+class PlainLines(logging.Formatter):
+    """Formats each log record for a person. Warnings and errors have their level and local time."""
+
+    def format(self, record: logging.LogRecord) -> str:
+        line = record.getMessage()
+        if record.levelno >= logging.WARNING:
+            line = f"{self.formatTime(record, '%H:%M:%S')} {record.levelname.capitalize()}: {line}"
+        line += "".join(f" ({name}: {getattr(record, name)})" for name in FIELDS if hasattr(record, name))
+        lines = [line, *(self.formatException(record.exc_info).splitlines() if record.exc_info else ())]
+        return _SECRET.sub("[redacted]", "\n".join(_CONTROL.sub(" ", line) for line in lines))
 
 
 class DiskTrouble(logging.Filter):
@@ -69,10 +83,12 @@ def _find_disk_error(error: object) -> BaseException | None:
     return None
 
 
-def configure_logging(level: int = logging.INFO) -> None:
-    """Writes all logs to standard output as JSON lines."""
+def configure_logging(level: int = logging.INFO, *, is_plain: bool = False) -> None:
+    """Writes all logs to standard output. Plain lines are only warnings, errors and the program's own."""
     handler = logging.StreamHandler(sys.stdout)
-    handler.setFormatter(JsonLines())
+    handler.setFormatter(PlainLines() if is_plain else JsonLines())
+    if is_plain:
+        handler.addFilter(lambda record: record.levelno >= logging.WARNING or record.name == "plenary")
     handler.addFilter(DiskTrouble())
     logging.basicConfig(level=level, handlers=[handler], force=True)
     # At level INFO these libraries log the content of requests.

@@ -2,26 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
 
 from adapters import community
-from adapters.clock import Clock
+from adapters.clock import Clock, list_occurrences
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
+from adapters.program.file_changes import describe_changes
 from adapters.program.organisation_lists import ListOptions, describe_plan, list_warnings, plan_list
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.record.files import Files, find_scope, sign_files, write_record
 from adapters.text_files import read_table_text
-from bot.domain.community import Succession
 from bot.domain.people.list_plans import Plan
 from bot.domain.people.list_tables import LARGEST, TOO_LARGE
 from bot.domain.people.organisation_import import OrganisationList
 from bot.domain.tables import ListRefused
+from bot.meetings.calendar import plan_calendar
 from bot.people import founding, organisation_import
 from bot.people.erasure import ErasureForecast, forecast_erasures
 from bot.people.signing_in import make_code
@@ -43,7 +43,12 @@ class Maintenance:
         loaded = community.read_community(source, label)
         settings = read_settings()
         instead_of = find_replaced_setting(settings, source)
-        run(run_in_store(settings, lambda tx: founding.load_community(tx, loaded, source, instead_of)))
+
+        def load(tx: Transaction) -> None:
+            founding.load_community(tx, loaded, source, instead_of)
+            plan_calendar(tx, list_occurrences)
+
+        run(run_in_store(settings, load))
         summary = f"Loaded {label}: {len(loaded.groups)} groups, {len(loaded.profiles)} vote profiles."
         if instead_of:
             summary += (
@@ -55,10 +60,11 @@ class Maintenance:
         """What loading a file would change, one line each. Empty if there is no database yet."""
         loaded = community.read_community(source, label)
         try:
-            groups, seats = run(read_from_store(read_settings(), lambda tx: tx.successions(loaded)))
-        except (DatabaseUnusable, DatabaseIsOlder, LookupError, SettingsErrors):
+            return run(read_from_store(read_settings(), lambda tx: describe_changes(tx, loaded)))
+        except DatabaseIsOlder as older:
+            return [f"It was not compared with the stored community. {older}"]
+        except (DatabaseUnusable, LookupError, SettingsErrors):
             return []
-        return [*_describe_changes("Groups", groups), *_describe_changes("Seats", seats)]
 
     def load_organisations(self, file: Path, options: ListOptions) -> tuple[str, list[str]]:
         """Returns what was loaded, and warnings."""
@@ -159,18 +165,6 @@ def find_replaced_setting(settings: Settings, source: str) -> str:
     except community.CommunityErrors:
         return settings.community
     return "" if named == source else settings.community
-
-
-def _describe_changes(what: str, changes: Succession) -> Iterator[str]:
-    renamed = [f"{old} becomes {new}" for old, new in changes.renamed.items()]
-    for change, slugs in (
-        ("new", changes.added),
-        ("renamed", renamed),
-        ("dropped, for nobody has used them", changes.dropped),
-        ("over, and kept in the record", changes.recorded),
-    ):
-        if slugs:
-            yield f"{what} {change}: {', '.join(slugs)}."
 
 
 async def _load_list(settings: Settings, text: str, options: ListOptions) -> tuple[OrganisationList, Plan]:

@@ -28,6 +28,8 @@ from adapters.program.settings import (
     write_settings_file,
 )
 from adapters.program.setup_checks import check_answer, find_default
+from adapters.program.setup_community import FILE
+from adapters.program.setup_description import read_description
 from adapters.program.setup_dialogue import Dialogue
 from adapters.program.setup_founding import StartCode
 from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Answers, has_any
@@ -42,19 +44,27 @@ _NO_PLACE = (
 )
 
 
-def set_up(options: Mapping[str, str | None], file: Path, *, yes: bool) -> bool:
+def set_up(
+    options: Mapping[str, str | None], description: Mapping[str, str | None], file: Path, *, yes: bool
+) -> bool:
     """Asks what options and environment do not answer, writes the files and creates the database.
 
-    Returns whether everything works.
+    `description` has the options for a new community. Returns whether everything works.
     """
     asks = sys.stdin.isatty() and not yes
-    _confirm_overwriting(file, asks=asks, yes=yes)
-    dialogue = Dialogue(file.parent, _read_given(options))
+    _confirm_overwriting(file, "--file", asks=asks, yes=yes)
+    given = _read_given(options)
+    described = read_description(description, has_file="PLENARY_COMMUNITY" in given, asks=asks)
+    if "name" in described:
+        _confirm_overwriting(file.parent / FILE, "--name", asks=asks, yes=yes)
+    dialogue = Dialogue(file.parent, given, described)
     if asks:
         _check_given(dialogue.answers)
         dialogue.hold()
     else:
-        _fill_in_defaults(dialogue.answers, yes=yes)
+        if described:
+            dialogue.add_community_file()
+        _fill_in_defaults(dialogue.answers, yes=yes, has_new_file=bool(described))
     answers = _complete(dialogue.answers, file)
     with _write_files(dialogue.files, file, answers):
         settings = read_settings({"PLENARY_SETTINGS": str(file)})
@@ -95,11 +105,11 @@ def renew_start_code() -> str:
 # The answers
 
 
-def _confirm_overwriting(file: Path, *, asks: bool, yes: bool) -> None:
+def _confirm_overwriting(file: Path, option: str, *, asks: bool, yes: bool) -> None:
     if yes or not file.exists():
         return
     if not asks:
-        raise SettingsErrors([f"--file: {file} already exists; --yes overwrites it"])
+        raise SettingsErrors([f"{option}: {file} already exists; --yes overwrites it"])
     say(f"{file} already exists:\n\n{hide_secrets(file.read_text('utf-8', 'replace'))}")
     confirm_or_stop("Overwrite it?")
 
@@ -122,12 +132,14 @@ def _check_given(given: Answers) -> None:
         raise SettingsErrors(problems)
 
 
-def _fill_in_defaults(answers: Answers, *, yes: bool) -> None:
+def _fill_in_defaults(answers: Answers, *, yes: bool, has_new_file: bool) -> None:
     """Answers every question that applies; raises SettingsErrors with all that are wrong or missing."""
     problems: list[str] = []
     for option, question in QUESTIONS.items():
         name = question.variable
         if question.after and not has_any(answers, question.after):
+            continue
+        if has_new_file and option == "community":  # it is not written yet
             continue
         default = "" if has_any(answers, question.unless) else find_default(question, answers)
         if name in answers or default == "" or (yes and default):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import calendar
 import json
 import os
 import re
@@ -10,23 +11,24 @@ from datetime import date, timedelta
 
 from adapters.community.values import find_first_day
 from bot.domain import zones
+from bot.domain.rhythms import LAST
 from bot.domain.spelling import fold_text
 
 FILE = "community.yaml"
 RHYTHMS = {
-    "monthly": ("FREQ=MONTHLY;BYDAY=2TH", "every month"),
-    "quarterly": ("FREQ=YEARLY;BYMONTH=3,6,9,12;BYDAY=2TH", "March, June, September and December"),
-    "twice a year": ("FREQ=YEARLY;BYMONTH=4,10;BYDAY=2TH", "April and October"),
+    "monthly": ("FREQ=MONTHLY", "every month"),
+    "quarterly": ("FREQ=YEARLY;BYMONTH=3,6,9,12", "March, June, September and December"),
+    "twice a year": ("FREQ=YEARLY;BYMONTH=4,10", "April and October"),
 }
-"""The rule of each rhythm, and its months in words."""
+"""The rule of each rhythm without its day, and its months in words."""
 IRREGULAR = "not regularly"
 NOTICE = timedelta(weeks=3)
-"""The first meeting is at least this far away, because reports are due two weeks before it."""
+"""The first meeting is at least this far away, so that people have time to join and to prepare it."""
 LONGEST_SLUG = 30
 
 _COMMUNITY = """\
 # Your community. Edit this file, check it with “plenary community check {file}”, and restart Plenary.
-# docs/community-file.md describes all keys: more languages, seats, and rules for votes, such as secret ones.
+# docs/community-file.md describes all keys: more languages, reminders, and kinds of vote of your own.
 community: "{slug}"
 name: {name}
 zone: {zone}
@@ -43,7 +45,7 @@ groups:
     name: {plenary}
 """
 _CALENDAR = """
-# You meet on the second Thursday (2TH) of {months}. “first” must be such a day.
+# You meet on the {day_name} ({day}) of {months}. “first” must be such a day.
 calendar:
   name: {title}
   rule: {rule}
@@ -51,8 +53,10 @@ calendar:
   at: "{at}"
   lasts: 2h
 """
-_MEETINGS = {"people": ("members’ meeting", "18:00"), "organisations": ("general meeting", "14:00")}
+MEETINGS = {"people": ("members’ meeting", "18:00"), "organisations": ("general meeting", "14:00")}
 """The name and the hour of the meeting of all, by who votes."""
+_PLACES = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
+_WEEKDAYS = {name[:2].upper(): name for name in calendar.day_name}
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,12 +65,27 @@ class NewCommunity:
     members: str = "people"
     rhythm: str = IRREGULAR
     zone: str = "UTC"
+    day: str = "2TH"
+    """the day of the month, as a rule has it"""
+    hour: str = ""
+    """empty for the usual one"""
+
+    @property
+    def at(self) -> str:
+        return self.hour or MEETINGS[self.members][1]
+
+    @property
+    def day_name(self) -> str:
+        return f"{_PLACES[self.day[:-2]]} {_WEEKDAYS[self.day[-2:]]}"
+
+    def _write_rule(self) -> str:
+        return f"{RHYTHMS[self.rhythm][0]};BYDAY={self.day}"
 
     def find_first_meeting(self, today: date) -> date | None:
-        return find_first_day(RHYTHMS[self.rhythm][0], today + NOTICE) if self.rhythm in RHYTHMS else None
+        return find_first_day(self._write_rule(), today + NOTICE) if self.rhythm in RHYTHMS else None
 
     def write(self, today: date) -> str:
-        meeting, hour = _MEETINGS[self.members]
+        meeting, _ = MEETINGS[self.members]
         text = _COMMUNITY.format(
             file=FILE,
             slug=_make_slug(self.name),
@@ -76,11 +95,21 @@ class NewCommunity:
             plenary=f"the {meeting}",
         )
         if first := self.find_first_meeting(today):
-            rule, months = RHYTHMS[self.rhythm]
             text += _CALENDAR.format(
-                months=months, title=meeting.capitalize(), rule=rule, first=first, at=hour
+                day_name=self.day_name,
+                day=self.day,
+                months=RHYTHMS[self.rhythm][1],
+                title=meeting.capitalize(),
+                rule=self._write_rule(),
+                first=first,
+                at=self.at,
             )
         return text
+
+
+def write_day(place: int, weekday: int) -> str:
+    """A weekday (0 for Monday) with its place in the month, as a rule has it."""
+    return f"{-1 if place == LAST else place}{[*_WEEKDAYS][weekday]}"
 
 
 def _make_slug(name: str) -> str:

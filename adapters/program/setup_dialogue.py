@@ -11,18 +11,17 @@ from uuid import UUID
 
 from adapters.chat.platform import real_now
 from adapters.clock import Clock
-from adapters.community import CommunityErrors, read_community
 from adapters.program import setup_checks as checks
 from adapters.program import setup_community
 from adapters.program.settings import SettingsErrors
-from adapters.program.setup_community import IRREGULAR, RHYTHMS, NewCommunity
+from adapters.program.setup_community import RHYTHMS, NewCommunity
+from adapters.program.setup_description import READERS
 from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Answers, has_any
 from adapters.program.setup_terminal import WrongAnswer, ask, choose, may_write, say
 from adapters.slack import API_URL
 from adapters.slack.manifest import write_creation_link
 from adapters.teams import NAME
 from adapters.teams.manifest import write_package
-from bot.domain import zones
 from bot.domain.spelling import find_nearest
 from manifest import list_communities
 
@@ -38,6 +37,8 @@ class Dialogue:
 
     folder: Path
     answers: Answers
+    described: dict[str, str]
+    """the known fields of a new community"""
     files: dict[Path, bytes] = field(default_factory=dict)
     """what to write besides the settings"""
     notes: list[str] = field(default_factory=list)
@@ -66,14 +67,14 @@ class Dialogue:
     def _ask_community(self) -> None:
         file = self.folder / setup_community.FILE
         default = str(file if self.folder != Path.cwd() else file.name) if file.exists() else None
-        while True:
+        while "name" not in self.described:
             name = ask("Name of your community (or a community file)", self._read_community, default)
             if _is_file(name):
                 self.answers["PLENARY_COMMUNITY"] = name
                 return
             if may_write(file):
-                self._describe_community(name, file)
-                return
+                self.described["name"] = name
+        self._describe_community()
 
     def _read_community(self, typed: str) -> str:
         if _is_file(typed):
@@ -81,26 +82,34 @@ class Dialogue:
             return self._read_setting("PLENARY_COMMUNITY", path)
         if typed.islower() and (near := find_nearest(typed, list_communities())):
             raise WrongAnswer(f"Did you mean the built-in “{near}”? Begin your own name with a capital.")
-        try:
-            read_community(NewCommunity(typed).write(Clock().now().date()), setup_community.FILE)
-        except CommunityErrors:
-            raise WrongAnswer("Write a name of at most 100 characters.") from None
-        return typed
+        return READERS["name"](typed)
 
-    def _describe_community(self, name: str, file: Path) -> None:
-        members = choose("Who votes, [people] or organisations?", ("people", "organisations"), "people")
-        rhythm = choose(
-            "How often do you all meet: monthly, [quarterly], twice a year, or not regularly?",
-            (*RHYTHMS, IRREGULAR),
-            "quarterly",
+    def _describe_community(self) -> None:
+        self._ask_field("members", "Who votes, [people] or organisations?", "")
+        self._ask_field(
+            "rhythm", "How often do you all meet: monthly, [quarterly], twice a year, or not regularly?", ""
         )
-        zone = ask("Time zone", _read_zone, setup_community.find_local_zone())
-        community = NewCommunity(name, members, rhythm, zone)
+        if self.described["rhythm"] in RHYTHMS:
+            usual = NewCommunity(**self.described)
+            self._ask_field("day", "On which day of the month", usual.day_name)
+            self._ask_field("hour", "At what hour", usual.at)
+        self._ask_field("zone", "Time zone", setup_community.find_local_zone())
+        self.add_community_file()
+
+    def _ask_field(self, name: str, question: str, default: str) -> None:
+        if name not in self.described:
+            self.described[name] = ask(question, READERS[name], default)
+
+    def add_community_file(self) -> None:
+        """Plans the file of the community that is `described`."""
+        community = NewCommunity(**{"zone": setup_community.find_local_zone(), **self.described})
+        file = self.folder / setup_community.FILE
         today = Clock().now().date()
         self.files[file] = community.write(today).encode()
         self.answers["PLENARY_COMMUNITY"] = str(file)
         if first := community.find_first_meeting(today):
-            self.notes.append(f"Your first meeting is on {first:%A %-d %B %Y}. The secretary can move it.")
+            when = f"{first:%A %-d %B %Y} at {community.at}"
+            self.notes.append(f"Your first meeting is on {when}. The secretary can move it.")
 
     # Where people talk
 
@@ -237,14 +246,6 @@ def _is_file(typed: str) -> bool:
         return typed in list_communities() or bool(_PATH.fullmatch(typed)) or Path(typed).is_file()
     except OSError:  # too long for the name of a file
         return False
-
-
-def _read_zone(typed: str) -> str:
-    meant = zones.find_zones(typed, Clock().now())
-    if len(meant) != 1:
-        examples = ", ".join(meant[:5]) or "Europe/Rome or Nairobi"
-        raise WrongAnswer(f"Write a time zone or a large city in it, such as {examples}.")
-    return meant[0]
 
 
 def _read_signing_secret(typed: str) -> str:

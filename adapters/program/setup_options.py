@@ -36,6 +36,18 @@ def add_commands(app: typer.Typer) -> None:
         teams_app_id: Annotated[str | None, _option("teams-app-id")] = None,
         teams_password: Annotated[str | None, _option("teams-password")] = None,
         teams_tenant: Annotated[str | None, _option("teams-tenant")] = None,
+        name: Annotated[
+            str | None, typer.Option(help="Write the file of a new community with this name.")
+        ] = None,
+        members: Annotated[str | None, typer.Option(help="Who votes in it: people or organisations.")] = None,
+        rhythm: Annotated[
+            str | None, typer.Option(help="How often it meets: monthly, quarterly or “twice a year”.")
+        ] = None,
+        day: Annotated[
+            str | None, typer.Option(help="On which day it meets, such as “first Tuesday”.")
+        ] = None,
+        hour: Annotated[str | None, typer.Option(help="At what hour it meets, such as 7pm.")] = None,
+        zone: Annotated[str | None, typer.Option(help="Its time zone; by default this machine's.")] = None,
         file: FileOption = Path("plenary.toml"),
         yes: YesOption = False,
     ) -> None:
@@ -51,7 +63,15 @@ def add_commands(app: typer.Typer) -> None:
 
         variables = (question.variable for question in QUESTIONS.values())
         options = dict(zip(variables, given, strict=True))
-        is_healthy = setup_command.set_up(options, file.absolute(), yes=yes)
+        description = {
+            "name": name,
+            "members": members,
+            "rhythm": rhythm,
+            "day": day,
+            "hour": hour,
+            "zone": zone,
+        }
+        is_healthy = setup_command.set_up(options, description, file.absolute(), yes=yes)
         raise typer.Exit(0 if is_healthy else 1)
 
     @app.command("start-code")

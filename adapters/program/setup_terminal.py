@@ -33,17 +33,17 @@ def ask(
 
 
 def choose(question: str, choices: Sequence[str], default: str) -> str:
+    return ask(question, lambda typed: read_choice(typed, choices, default), "")
+
+
+def read_choice(typed: str, choices: Sequence[str], default: str) -> str:
     """Returns the choice that the answer begins, or one word of which it begins: “org”, “mail”."""
-
-    def read(typed: str) -> str:
-        words = typed.casefold().replace("organiz", "organis").strip("[]. ") or default
-        meant = [choice for choice in choices if choice.startswith(words)]
-        meant = meant or [choice for choice in choices if words in choice.split()]
-        if len(meant) != 1:
-            raise WrongAnswer(f"Write one of these: {', '.join(choices)}.")
-        return meant[0]
-
-    return ask(question, read, "")
+    words = typed.casefold().replace("organiz", "organis").strip("[]. ") or default
+    meant = [choice for choice in choices if choice.startswith(words)]
+    meant = meant or [choice for choice in choices if words in choice.split()]
+    if len(meant) != 1:
+        raise WrongAnswer(f"Write one of these: {', '.join(choices)}.")
+    return meant[0]
 
 
 def may_write(file: Path) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import sys
 import time
 from contextlib import AsyncExitStack
 from functools import partial
@@ -17,6 +18,7 @@ from adapters.encryption.vault import Vault
 from adapters.program import client_secrets, metrics
 from adapters.program.connections import Platforms, open_platforms
 from adapters.program.database import NotRestored, open_checked_store
+from adapters.program.greeting import greet
 from adapters.program.logs import configure_logging
 from adapters.program.maintenance import Maintenance
 from adapters.program.page_readers import list_platforms_without_pages
@@ -30,6 +32,7 @@ from adapters.web.app import WebApp
 from adapters.webhooks import Webhooks
 from bot.domain.community import FileRefused
 from bot.facts.client_secrets import plan_secret_warnings
+from bot.facts.minutes import plan_indexing
 from bot.facts.prompts import replan_prompts
 from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
@@ -78,7 +81,8 @@ class Program(Maintenance):
     """Everything that the command line can ask for. It adds the commands that run the bot."""
 
     def serve(self, host: str, port: int) -> None:
-        configure_logging()
+        has_terminal = sys.stdout.isatty()
+        configure_logging(is_plain=has_terminal)
         settings = read_settings()
         if not count_inherited():
             require_free("--port", host, port)
@@ -86,7 +90,7 @@ class Program(Maintenance):
             address, _, number = settings.metrics.rpartition(":")
             require_free("PLENARY_METRICS", address, int(number))
             metrics.serve_metrics(settings.metrics)
-        run(serve(settings, Clock(), host, port))
+        run(serve(settings, Clock(), host, port, greets=has_terminal))
 
     def demo(self, port: int) -> None:
         """Runs `serve` on this machine only, with an invented community and a clock that can be moved."""
@@ -104,8 +108,13 @@ class Program(Maintenance):
         run(tick(read_settings(), Clock()))
 
 
-async def serve(settings: Settings, clock: Clock, host: str, port: int, *, staged: bool = False) -> None:
-    """Connects all parts and serves until a signal to stop. `staged` runs the demonstration."""
+async def serve(
+    settings: Settings, clock: Clock, host: str, port: int, *, staged: bool = False, greets: bool = False
+) -> None:
+    """Connects all parts and serves until a signal to stop.
+
+    `staged` runs the demonstration. If it `greets`, it says what is connected and what to do next.
+    """
     url = settings.url or f"http://{host}:{port}"
     seals, speeches, scheduler = KeyFolder(settings.keys_folder), load_speeches(), Scheduler()
     async with AsyncExitStack() as stack:
@@ -141,18 +150,26 @@ async def serve(settings: Settings, clock: Clock, host: str, port: int, *, stage
             await stack.enter_async_context(stage.perform(duties.tick))
 
         async def start() -> None:
-            """Starts what the first request does not have to wait for."""
-            scheduler.start()
-            if stage:  # its ticks deliver the messages, between the steps of its clock
-                print(f"The demonstration is open at {url}/ — stop it with Ctrl+C.", flush=True)  # noqa: T201
-            else:
-                await duties.couriers.start()
-                await platforms.warm()
+            await _start_work(scheduler, duties, platforms, url, is_staged=bool(stage))
+            if greets:
+                await greet(store, settings, f"http://{host}:{port}")
 
         # These end first, because they need all the rest.
         for running in (webhooks, duties.rosters, duties.couriers, scheduler):
             stack.push_async_callback(running.stop)
         await serve_http(Front(platforms.gates, web.asgi, Readiness(store)), host, port, start, web.close)
+
+
+async def _start_work(
+    scheduler: Scheduler, duties: Duties, platforms: Platforms, url: str, *, is_staged: bool
+) -> None:
+    """Starts what the first request does not have to wait for."""
+    scheduler.start()
+    if is_staged:  # its ticks deliver the messages, between the steps of its clock
+        print(f"The demonstration is open at {url}/ — stop it with Ctrl+C.", flush=True)  # noqa: T201
+    else:
+        await duties.couriers.start()
+        await platforms.warm()
 
 
 def _build_demo(
@@ -213,7 +230,7 @@ def load_named_community(tx: Transaction, settings: Settings) -> None:
         log.info("PLENARY_COMMUNITY names %s; the community that was loaded since stays", settings.community)
         return
     source, label = community.find(settings.community)
-    file = community.read_community(source, label)
+    file = community.read_community(source, label, may_be_unclear=tx.has_loaded(source))
     if "community" in settings.model_fields_set or founding.is_same_community(tx, file):
         founding.load_community(tx, file, source)
 
@@ -224,6 +241,7 @@ def _set_up_community(tx: Transaction, settings: Settings, speeches: Speeches, u
     load_named_community(tx, settings)
     plan_calendar(tx, list_occurrences)
     replan_prompts(tx)
+    plan_indexing(tx)
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
     identities.rename_ids(tx, speeches)
     for group in tx.groups.all():  # earlier versions named leads without their organisations

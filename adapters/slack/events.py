@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from adapters.chat.addressing import drop_slash_command
+from adapters.chat.addressing import US, begins_with_mention, drop_slash_command
 from adapters.chat.fields import value_at
 from adapters.slack import SlackConnection
 from adapters.slack.acts import HomeOpened, Mention
 from adapters.slack.fields import identifier_at, object_at, text_at, token_at
 from adapters.slack.message_text import read_written, write_pasted
 from adapters.slack.payloads import Payload, name_conversation, name_origin, name_user
-from adapters.slack.typed_text import decode_text, drop_mention, list_unnamed
+from adapters.slack.typed_text import decode_text, find_first_mentioned, list_unnamed, mark_mentions
 from bot.domain.people.people import Platform
 from bot.requests import Args, ConversationKey, Request, split_command
 
@@ -36,14 +36,14 @@ def read_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
     event = object_at(payload, "event")
     if event.get("bot_id") is not None:
         return None
-    text = drop_mention(text_at(event, "text"), _find_our_user(payload))
+    text = text_at(event, "text")
     here = name_conversation(identifier_at(event, "channel"), ours)
-    request = replace(_build_message_request(payload, event, ours, here, text), is_addressed=True)
+    request = _build_message_request(payload, event, ours, here, text)
     if event.get("thread_ts") is None:
-        return _build_mention(request, "", event, text)
+        return _build_mention(payload, request, "", event, text)
     thread, message = token_at(event, "thread_ts"), token_at(event, "ts")
     request = replace(request, answers=f"{here.id}:{thread}", message=f"{here.id}:{message}")
-    return _build_mention(request, thread, event, text)
+    return _build_mention(payload, request, thread, event, text)
 
 
 def read_invitation(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -99,13 +99,11 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
         return None
     channel = identifier_at(event, "channel")
     here = ConversationKey(Platform.SLACK, ours.team, channel, personal=True)
-    words = drop_mention(text, bot)
-    request = _build_message_request(payload, message, ours, here, words)
-    request = drop_slash_command(replace(request, is_addressed=words != text), (ours.command,))
+    request = drop_slash_command(_build_message_request(payload, message, ours, here, text), (ours.command,))
     if message.get("thread_ts") is None:
-        return _build_mention(request, "", message, words)
+        return _build_mention(payload, request, "", message, text)
     thread = token_at(message, "thread_ts")
-    return _build_mention(replace(request, answers=f"{channel}:{thread}"), thread, message, words)
+    return _build_mention(payload, replace(request, answers=f"{channel}:{thread}"), thread, message, text)
 
 
 def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -124,7 +122,6 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
     names_us = isinstance(bot, str) and f"<@{bot}" in text
     if kind in _NEW_MESSAGE and (names_us or _is_empty(message, text)):
         return None
-    text = drop_mention(text, bot) if names_us else text
     channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
     here = ConversationKey(Platform.SLACK, ours.team, channel, personal=False)
     request = replace(
@@ -133,9 +130,8 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
         answers=f"{channel}:{thread}" if kind in _NEW_MESSAGE else "",
         message=f"{channel}:{token_at(message, 'ts')}",
         unasked=True,
-        is_addressed=names_us,
     )
-    return _build_mention(request, thread, message, text)
+    return _build_mention(payload, request, thread, message, text)
 
 
 def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
@@ -154,11 +150,12 @@ def _is_empty(message: Payload, text: str) -> bool:
     return not (text.strip() or message.get("files") or message.get("attachments") or write_pasted(message))
 
 
-def _build_mention(request: Request, thread: str, message: Payload, text: str) -> Mention:
+def _build_mention(payload: Payload, request: Request, thread: str, message: Payload, text: str) -> Mention:
     """Outside a thread, a new message without words of its own can only be meant as news."""
+    words = mark_mentions(text, _identify_bot(payload, text)).replace(US, "")
     pasted = write_pasted(message)
-    is_offer = bool(pasted) and not (text.strip() or thread or request.is_edit)
-    return Mention(request, thread, list_unnamed(f"{text} {pasted}"), is_offer)
+    is_offer = bool(pasted) and not (words.strip() or thread or request.is_edit)
+    return Mention(request, thread, list_unnamed(f"{words} {pasted}"), is_offer)
 
 
 def _is_ours(message: Mapping[str, object], bot: object) -> bool:
@@ -171,6 +168,12 @@ def _is_ours(message: Mapping[str, object], bot: object) -> bool:
 
 def _find_our_user(payload: Payload) -> object:
     return value_at(payload, "authorizations", 0, "user_id")
+
+
+def _identify_bot(payload: Payload, text: str) -> str:
+    """The id by which a text mentions us. Slack does not always say it."""
+    bot = _find_our_user(payload)
+    return bot if isinstance(bot, str) else find_first_mentioned(text)
 
 
 def _build_event_request(
@@ -186,13 +189,15 @@ def _build_message_request(
     payload: Payload, message: Payload, ours: SlackConnection, conversation: ConversationKey, text: str
 ) -> Request:
     """The request that somebody makes with a message. Slack sends a mention again when it is `edited`."""
-    written = read_written(message, text, _find_our_user(payload))
+    bot = _identify_bot(payload, text)
+    written = read_written(message, text, bot)
     word, args = split_command(written.line)
     return replace(
         _build_event_request(payload, message, ours, conversation, ""),
         command=word,
         args=args,
         written=written,
+        is_addressed=begins_with_mention(mark_mentions(text, bot)),
         origin=name_origin(conversation, message),
         is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
     )

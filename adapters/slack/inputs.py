@@ -72,7 +72,7 @@ def render_inputs(form: Form, speech: Speech) -> list[Json]:
     rare = [field for field in form.inputs if form_values.is_folded(form, field)]
     first = [block for field in form.inputs if field not in rare for block in render_input(field, speech)]
     last = [block for field in rare for block in render_input(field, speech)]
-    heading = [{"type": "divider"}, render_label(speech.words("More settings"))] if last else []
+    heading = [{"type": "divider"}, render_label(speech.words("More"))] if last else []
     return [*first, *heading, *last]
 
 

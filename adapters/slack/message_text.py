@@ -6,9 +6,10 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from adapters.chat.addressing import US, begins_with_mention, replace_mentions
 from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
-from adapters.slack.typed_text import decode_text, insert_names
+from adapters.slack.typed_text import decode_text, insert_names, mark_mentions
 from adapters.text.prose import is_followable, name_file
 from bot.domain.prose import LONGEST_SHAPE, ProseLine, Run, join_lines
 from bot.requests import Written
@@ -19,20 +20,22 @@ _PREVIEW = ("from_url", "original_url", "app_unfurl_url", "is_app_unfurl", "is_m
 _GAP = ProseLine(())
 
 
-def read_written(message: object, mrkdwn: str, bot: object = None) -> Written:
-    """A message in its shape. `mrkdwn` is its mrkdwn, after the mention of the `bot` if there is one.
+def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
+    """A message in its shape. `mrkdwn` is its mrkdwn, which may mention the `bot`.
 
     Tables and forwarded messages are only in the shape, so that their words are never part of a command.
     They are the plain line too if the message has no other words.
     """
-    line = decode_text(mrkdwn) if mrkdwn.strip() else write_pasted(message)
+    marked = mark_mentions(mrkdwn, bot)
+    line = decode_text(marked) if marked.replace(US, "").strip() else marked + write_pasted(message)
     if len(line) > LONGEST_SHAPE:
-        return Written(line, ())
-    blocks = list_at(message, "blocks")
-    lines = _read_own_lines(blocks, mrkdwn, _find_named(message))
-    if _has_text(blocks) and mrkdwn != optional_text_at(message, "text"):
-        lines = _drop_mention(lines, f"<@{bot}|" if isinstance(bot, str) else "<@")
-    return Written(line, join_lines([*lines, *_read_attachments(message)]), tuple(_list_files(message)))
+        return replace_mentions(Written(line, ()))
+    own = _read_own_lines(list_at(message, "blocks"), mrkdwn, _find_named(message))
+    lines = [one if one.is_row else _mark_line(one, bot) for one in own]
+    if begins_with_mention(line):
+        lines = _put_command_first(lines)
+    shape = join_lines([*lines, *_read_attachments(message)])
+    return replace_mentions(Written(line, shape, tuple(_list_files(message))))
 
 
 def write_pasted(message: object) -> str:
@@ -63,14 +66,14 @@ def _read_own_lines(blocks: list[object], mrkdwn: str, named: Mapping[str, str])
     return [*([] if _has_text(blocks) else read_mrkdwn(mrkdwn)), *read_blocks(blocks, named)]
 
 
-def _drop_mention(lines: list[ProseLine], mention: str) -> list[ProseLine]:
-    """The lines after the mention, followed by the tables before it."""
-    for number, line in enumerate(lines):
-        for at, run in enumerate(line.runs):
-            if run.text.startswith(mention) and not line.is_row:
-                tables = (above if above.is_row else _GAP for above in lines[:number])
-                return [ProseLine(line.runs[at + 1 :]), *lines[number + 1 :], *tables]
-    return lines
+def _mark_line(line: ProseLine, bot: str) -> ProseLine:
+    return replace(line, runs=tuple(replace(run, text=mark_mentions(run.text, bot)) for run in line.runs))
+
+
+def _put_command_first(lines: list[ProseLine]) -> list[ProseLine]:
+    """The lines from the first mention on, followed by the tables before it."""
+    first = next((number for number, line in enumerate(lines) if US in line.words), 0)
+    return [*lines[first:], *lines[:first]]
 
 
 def _list_attachments(message: object) -> Iterator[object]:

@@ -18,7 +18,7 @@ from adapters.slack.acts import Mention, Press
 from adapters.slack.api import call_slack, make_client
 from adapters.slack.channels import DIRECT, Channels
 from adapters.slack.errors import retry_after
-from adapters.slack.modals import build_opener_card, render_home, render_modal
+from adapters.slack.modals import build_opener_card, render_home, render_modal, renew_inputs
 from adapters.slack.openers import Openers
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place
@@ -160,7 +160,7 @@ class Replies:
 
     async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:
         """Shows a reply in an open modal."""
-        modal = self.render_modal(reply.view, request, step)
+        modal = renew_inputs(self.render_modal(reply.view, request, step))
         await call_slack(self._client.views_update(view_id=view, view=modal))
 
     async def open_modal(

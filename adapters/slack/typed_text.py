@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
+from adapters.chat.addressing import US
 from adapters.chat.fields import join_name
 from adapters.text.emoji_names import replace_emoji_names
 
@@ -39,9 +40,11 @@ def insert_names(text: str, names: Mapping[str, str]) -> str:
     return text
 
 
-def drop_mention(text: str, bot: object) -> str:
-    """Returns the text after the mention of the bot. Slack does not always say the bot's id."""
-    match = re.search(
-        rf"<@{re.escape(bot)}(?:\|[^<>]*)?>" if isinstance(bot, str) else r"<@\w+(?:\|[^<>]*)?>", text
-    )
-    return text[match.end() :] if match else text
+def mark_mentions(text: str, bot: str) -> str:
+    """Returns the text with `US` for each mention of the bot."""
+    return re.sub(rf"<@{re.escape(bot)}(?:\|[^<>]*)?>", US, text)
+
+
+def find_first_mentioned(text: str) -> str:
+    mention = re.search(r"<@(\w+)", text)
+    return mention[1] if mention else ""

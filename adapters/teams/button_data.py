@@ -54,12 +54,6 @@ def parse_button(data: object) -> tuple[str, Args]:
     raise Refused(400, "the action's arguments are not texts")
 
 
-def list_written(data: object) -> list[str]:
-    """What somebody wrote into a form."""
-    written = (value for key, value in as_object(data).items() if key.startswith(INPUT))
-    return [value for value in written if isinstance(value, str)]
-
-
 def _read_input(name: str, value: object) -> object:
     """The value of an input. Some clients send numbers instead of text."""
     if is_place(name) and isinstance(value, int | float) and not isinstance(value, bool):

@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
-from adapters.chat.addressing import drop_slash_command
+from adapters.chat.addressing import begins_with_mention, drop_slash_command, replace_mentions
 from adapters.chat.answer_cache import FIRST_PRESSES, Profiles
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.background import is_late, retry_while_busy
@@ -17,16 +17,7 @@ from adapters.chat.changes import Changes
 from adapters.chat.fields import value_at
 from adapters.chat.pickers import list_picked_users
 from adapters.teams import typed_text
-from adapters.teams.button_data import (
-    ONCE,
-    OWN_VIEW,
-    STEP,
-    THIS_MESSAGE,
-    VERB,
-    list_written,
-    loses_answer,
-    parse_button,
-)
+from adapters.teams.button_data import ONCE, OWN_VIEW, STEP, THIS_MESSAGE, VERB, loses_answer, parse_button
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL, Posted
@@ -41,7 +32,7 @@ from bot.ports import Overloaded
 from bot.requests import Args, Hints, Reply, Request, split_command
 from bot.sending.bounded_dict import BoundedDict
 from bot.service.dispatch import Dispatch, NeedsProfile, NotForUs
-from bot.service.refusals import answer_busy, ask_to_wait, quote_written
+from bot.service.refusals import answer_busy, ask_to_wait
 from bot.views import Card, View
 
 MOST_WELCOMES = 10_000  # conversations that have got a welcome message
@@ -106,9 +97,7 @@ class Handlers:
         picked = {user: await self._get_profile(arrival, user) for user in list_picked_users(args.fields)}
         reply = await self._dispatch(replace(request, from_step=STEP in as_object(data), picked=picked))
         self.replies.close_proposal(arrival, reply)
-        if not reply.refused:
-            return reply
-        return quote_written(reply, list_written(data), self.get_speech(arrival))  # it may hide the form
+        return reply
 
     async def offer_update(self, arrival: Arrival, message: Json) -> Reply:
         """Returns the preview of a message as an update, or asks its author."""
@@ -162,7 +151,8 @@ class Handlers:
                 arrival.thread, typed_text.list_unnamed(arrival)
             )
             hints = await self._complete_hints(arrival)
-        written = typed_text.read_written(arrival, known)
+        marked = typed_text.read_written(arrival, known)
+        written = replace_mentions(marked)
         request = arrival.request(*split_command(written.line))
         request = replace(
             request,
@@ -174,7 +164,7 @@ class Handlers:
             written=written,
             origin=request.id,
             is_edit=arrival.is_edit,
-            is_addressed=arrival.is_addressed,
+            is_addressed=arrival.is_slash_command or begins_with_mention(marked.line),
         )
         return request if overheard else drop_slash_command(request)
 

@@ -36,7 +36,7 @@ def render_inputs(form: Form, writer: SpanWriter, speech: Speech) -> list[Block]
         return blocks
     toggle = {
         "type": "Action.ToggleVisibility",
-        "title": speech.words("More settings"),
+        "title": speech.words("More"),
         "targetElements": [FOLDED],
     }
     items = [block for field in rare for block in inputs.render(field)]

@@ -93,14 +93,12 @@ class Arrival:
 
     @property
     def is_for_us(self) -> bool:
-        return self.conversation.personal or self.is_addressed
+        mentions_us = any(mentioned.get("id") == self.thread.bot for mentioned, _ in list_mentions(self.raw))
+        return self.conversation.personal or self.is_slash_command or mentions_us
 
     @property
-    def is_addressed(self) -> bool:
-        """Whether it mentions us or is a slash command."""
-        if value_at(self.raw, "recipient", "isTargeted") is True:
-            return True
-        return any(mentioned.get("id") == self.thread.bot for mentioned, _ in list_mentions(self.raw))
+    def is_slash_command(self) -> bool:
+        return value_at(self.raw, "recipient", "isTargeted") is True
 
     @property
     def is_refresh(self) -> bool:

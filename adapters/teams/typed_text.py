@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
+from adapters.chat.addressing import US
 from adapters.chat.fields import join_name, list_at, value_at
 from adapters.teams.payloads import BOT, Arrival, Json, as_object, as_text, list_mentions
 from adapters.teams.reference import THREAD, Posted
@@ -18,6 +19,7 @@ from bot.domain.prose import LONGEST_SHAPE, Lines, join_lines, mend_paste, write
 from bot.requests import LONGEST_LINE, Written
 
 LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
+_OURSELVES: Json = {"id": US}
 _ENTITY = re.compile(r"&#?\w+;")
 """An entity needs its semicolon: “&region=” in an address must not become “®ion=”."""
 LONGEST_QUOTE = 2_000  # characters; the quote comes first
@@ -52,7 +54,7 @@ def list_unnamed(arrival: Arrival) -> list[str]:
 
 
 def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
-    """The message without the mention of us, and with `<@id|name>` for each mentioned person.
+    """The message with `US` for each mention of us, and with `<@id|name>` for each mentioned person.
 
     `known` contains Entra ids that are missing in the activity.
     """
@@ -73,7 +75,9 @@ def _list_people(arrival: Arrival) -> dict[str, list[Json]]:
     people: dict[str, list[Json]] = {}
     for person, tag in list_mentions(arrival.raw):
         if tag:
-            people.setdefault(tag, []).append(person)
+            people.setdefault(tag, []).append(
+                _OURSELVES if person.get("id") == arrival.thread.bot else person
+            )
     return people
 
 
@@ -98,11 +102,13 @@ def _insert_names(
 
 
 def _is_person(mentioned: Json) -> bool:
-    """Whether somebody mentioned is a person. Mentions of bots, including us, are left out."""
+    """Whether somebody mentioned is a person. Mentions of other bots are left out."""
     return not as_text(mentioned.get("id")).startswith(BOT)
 
 
 def _write_mention(person: Json, known: Mapping[str, str]) -> str:
+    if person.get("id") == US:
+        return US
     if not _is_person(person):
         return " "
     ours = as_text(person.get("id"))

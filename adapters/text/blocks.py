@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
+from adapters.text.directions import is_right_to_left
 from bot.domain.prose import BOX, BULLET, TICKED, Cells, Lines, ProseLine, Run
 
 SHORT_CELL = 16
@@ -60,6 +61,8 @@ class Block:
     rows: tuple[Cells, ...] = ()
     """the cells of a table, with the header first"""
     heading: tuple[Run, ...] = ()
+    is_leftwards: bool = False
+    """whether it runs from right to left"""
 
 
 def nest_blocks(lines: Sequence[ProseLine]) -> tuple[Block, ...]:
@@ -70,16 +73,19 @@ def nest_blocks(lines: Sequence[ProseLine]) -> tuple[Block, ...]:
         end = at + 1
         while end < len(lines) and _continues(lines[at], lines[end]):
             end += 1
-        blocks.append(_make_block(lines[at:end]))
+        blocks.append(replace(_make_block(lines[at:end]), is_leftwards=is_right_to_left(lines[at].words)))
         at = end
     return tuple(blocks)
 
 
 def _continues(first: ProseLine, line: ProseLine) -> bool:
+    """A paragraph or list also ends where the direction of writing changes."""
+    keeps_direction = is_right_to_left(line.words) == is_right_to_left(first.words)
     if first.marker:
-        return bool(line.marker) and (line.depth > first.depth or bool(line.number) == bool(first.number))
+        is_alike = bool(line.number) == bool(first.number) and keeps_direction
+        return bool(line.marker) and (line.depth > first.depth or is_alike)
     is_apart = line.marker or line.gap or line.is_heading or first.is_heading
-    return not is_apart and line.is_row == first.is_row
+    return not is_apart and line.is_row == first.is_row and (line.is_row or keeps_direction)
 
 
 def _make_block(lines: Sequence[ProseLine]) -> Block:

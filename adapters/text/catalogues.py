@@ -9,13 +9,14 @@ from functools import cache, partial
 from gettext import c2py
 from importlib.resources import files
 from importlib.resources.abc import Traversable
+from urllib.parse import parse_qsl
 
 from adapters.text import times
 from adapters.text.po_files import Translation, read_plural_rule, read_translations
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
-from bot.phrases import Speech, Speeches
+from bot.phrases import Label, Speech, Speeches
 from bot.views import Language
 
 SOURCE = "en"
@@ -53,6 +54,7 @@ def load_speeches() -> Speeches:
             partial(times.format_near_day, language=language),
             read_markdown,
             partial(times.name_place, language=language),
+            _read_labels,
         )
         reworded = Texts(plural_rule, translations + _read_people_wording(language))
         for_people = replace(speech, catalogue=reworded)
@@ -78,6 +80,17 @@ def _read_vocabulary(language: Language) -> Vocabulary:
     both = (folder / f"{language}.toml", folder / "examples" / f"{language}.toml")
     words, examples = (tomllib.loads(file.read_text("utf-8")) if file.is_file() else {} for file in both)
     return read_vocabulary(words, examples)
+
+
+@cache
+def _read_labels() -> list[Label]:
+    rows = (
+        row.split("\t") for row in (files("bot") / "locales" / "labels.tsv").read_text("utf-8").splitlines()
+    )
+    return [
+        Label(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
+        for text, command, *values in rows
+    ]
 
 
 def _read_people_wording(language: Language) -> list[Translation]:

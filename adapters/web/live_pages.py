@@ -29,7 +29,7 @@ Count = Mapping[str, int | str]
 
 
 @dataclass(frozen=True, slots=True)
-class Drawing:
+class PageState:
     """What a page shows. It gets news when `shown` changes."""
 
     shown: str
@@ -45,8 +45,8 @@ class Drawing:
     """everything from which the parts were rendered"""
 
 
-Draw = Callable[[Transaction, Visit, Drawing], Drawing | None]
-"""Draws a page again after its last drawing; None if the reader cannot have it."""
+Draw = Callable[[Transaction, Visit, PageState], PageState | None]
+"""Draws a page again after its last state; None if the reader cannot have it."""
 
 
 def choose_page(site: Site, visit: Visit) -> Draw:
@@ -63,24 +63,26 @@ def choose_page(site: Site, visit: Visit) -> Draw:
     return _draw_home
 
 
-def _draw_desk(tx: Transaction, visit: Visit, last: Drawing) -> Drawing | None:
+def _draw_desk(tx: Transaction, visit: Visit, last: PageState) -> PageState | None:
     if not visit.runs:
         return None
     sendings = share(tx, count_recent_sendings)
     keys = [key for key, _ in describe_progress(sendings, visit.speech)]
-    return Drawing(last.shown, keys, is_eager=True, is_sending=any(one.under_way for one in sendings))
+    return PageState(last.shown, keys, is_eager=True, is_sending=any(one.under_way for one in sendings))
 
 
-def _draw_home(tx: Transaction, visit: Visit, _: Drawing) -> Drawing:
+def _draw_home(tx: Transaction, visit: Visit, _: PageState) -> PageState:
     numbers = [vote.id for vote in share(tx, list_open_votes)]
-    return Drawing(fingerprint_home(tx, expect(visit.member), numbers), [str(number) for number in numbers])
+    return PageState(fingerprint_home(tx, expect(visit.member), numbers), [str(number) for number in numbers])
 
 
-def _draw_vote(number: int, _tx: Transaction, _visit: Visit, last: Drawing) -> Drawing:
-    return Drawing(last.shown, (str(number),))
+def _draw_vote(number: int, _tx: Transaction, _visit: Visit, last: PageState) -> PageState:
+    return PageState(last.shown, (str(number),))
 
 
-def _draw_meeting(site: Site, number: int, tx: Transaction, visit: Visit, last: Drawing) -> Drawing | None:
+def _draw_meeting(
+    site: Site, number: int, tx: Transaction, visit: Visit, last: PageState
+) -> PageState | None:
     path = f"/meetings/{number}"
     back = f"{path}?view=agenda" if visit.query.get("view") == "agenda" else path
     visit = replace(visit, path=path, back=back)
@@ -95,19 +97,19 @@ def _draw_meeting(site: Site, number: int, tx: Transaction, visit: Visit, last: 
     return replace(_render(site, "meeting.html", page, visit), source=source)
 
 
-def _draw_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: Drawing) -> Drawing | None:
+def _draw_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: PageState) -> PageState | None:
     return share(tx, _render_screen, site, number, visit.anonymous)
 
 
-def _render_screen(tx: Transaction, site: Site, number: int, visit: Visit) -> Drawing | None:
+def _render_screen(tx: Transaction, site: Site, number: int, visit: Visit) -> PageState | None:
     page = screen.build_page(tx, number, visit)
     return replace(_render(site, "screen.html", page, visit), is_eager=True) if page else None
 
 
-def _render(site: Site, template: str, page: Content, visit: Visit) -> Drawing:
+def _render(site: Site, template: str, page: Content, visit: Visit) -> PageState:
     html = site.make_renderer(visit)
     text = site.render(visit, template, html, {"page": page})
-    return Drawing(html.shown, live_parts.list_counts(text), html.parts)
+    return PageState(html.shown, live_parts.list_counts(text), html.parts)
 
 
 def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole: bool) -> Count | None:

@@ -10,7 +10,7 @@ from functools import partial
 from starlette.requests import Request as HttpRequest
 
 from adapters.web import live_parts, session
-from adapters.web.live_pages import Count, Draw, Drawing, read_count
+from adapters.web.live_pages import Count, Draw, PageState, read_count
 from adapters.web.sharing import share
 from adapters.web.site import Site
 from adapters.web.visits import Visit
@@ -32,7 +32,7 @@ class OpenPage:
     request: HttpRequest
     visit: Visit
     draw: Draw
-    drawing: Drawing
+    state: PageState
     counts: Mapping[str, Count] = field(default_factory=dict)
     is_new: bool = True
 
@@ -66,26 +66,26 @@ def _update(
 ) -> Update | None:
     """A stream can outlast its session and its reader's rights, so both are read again."""
     is_concerned = acting is None or expect(page.visit.member).organisation_id in acting
-    is_drawn = is_concerned or page.is_new or page.drawing.is_eager
+    is_drawn = is_concerned or page.is_new or page.state.is_eager
     visit = site.build_visit(tx, page.request) if is_drawn else page.visit
     if not visit.sees or session.find(tx, visit.token) is None:
         return None
-    drawing = page.draw(tx, visit, page.drawing) if is_drawn else page.drawing
-    if drawing is None:
+    state = page.draw(tx, visit, page.state) if is_drawn else page.state
+    if state is None:
         return None
-    fresh = _read_fresh_counts(tx, site, page, visit, drawing, is_whole=is_heartbeat)
+    fresh = _read_fresh_counts(tx, site, page, visit, state, is_whole=is_heartbeat)
     events = f"event: turnout\ndata: {json.dumps(fresh)}\n\n" if fresh else ""
-    if drawing.shown != page.drawing.shown:
-        parts = live_parts.select_changed(drawing.parts, page.drawing.shown)
-        events += f"id: {drawing.shown}\nevent: news\ndata: {json.dumps(parts)}\n\n"
+    if state.shown != page.state.shown:
+        parts = live_parts.select_changed(state.parts, page.state.shown)
+        events += f"id: {state.shown}\nevent: news\ndata: {json.dumps(parts)}\n\n"
     if events or is_heartbeat or page.is_new:
         events += STILL_CONNECTED
-    return replace(page, visit=visit, drawing=drawing, counts={**page.counts, **fresh}, is_new=False), events
+    return replace(page, visit=visit, state=state, counts={**page.counts, **fresh}, is_new=False), events
 
 
 def _read_fresh_counts(
-    tx: Transaction, site: Site, page: OpenPage, visit: Visit, drawing: Drawing, *, is_whole: bool
+    tx: Transaction, site: Site, page: OpenPage, visit: Visit, state: PageState, *, is_whole: bool
 ) -> dict[str, Count]:
     anybody = replace(visit.anonymous, now=tx.now)
-    counts = {key: share(tx, read_count, site, key, anybody, is_whole=is_whole) for key in drawing.counts}
+    counts = {key: share(tx, read_count, site, key, anybody, is_whole=is_whole) for key in state.counts}
     return {key: count for key, count in counts.items() if count and count != page.counts.get(key)}

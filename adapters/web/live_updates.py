@@ -15,7 +15,7 @@ from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused
-from adapters.web.live_pages import Drawing, choose_page
+from adapters.web.live_pages import PageState, choose_page
 from adapters.web.live_rounds import OpenPage, read_updates
 from adapters.web.site import Site
 from bot.domain.expecting import expect
@@ -115,7 +115,7 @@ class Follower:
             except Exception as error:  # noqa: BLE001 - pages say that they are cut off, until a round succeeds
                 log_failure(log, "open pages were not updated", error)
             await asyncio.sleep(max(PAUSE, time.monotonic() - began))  # ballots get at least half of the time
-            is_sending = any(page.drawing.is_sending for page in self._pages.values())
+            is_sending = any(page.state.is_sending for page in self._pages.values())
             with suppress(TimeoutError):
                 async with asyncio.timeout(SENDING if is_sending else heartbeat_at - time.monotonic()):
                     await self._hub.woken.wait()
@@ -146,7 +146,7 @@ def routes(site: Site, hub: Hub) -> list[Route]:
         if not _SHOWN.fullmatch(shown):
             raise Refused(400, "this page is too old; load it again")
         hub.admit(visit.session.identity)
-        page = OpenPage(request, visit, choose_page(site, visit), Drawing(shown))
+        page = OpenPage(request, visit, choose_page(site, visit), PageState(shown))
         return StreamingResponse(follower.stream(page), 200, _HEADERS, "text/event-stream")
 
     return [Route("/chat/events", events)]

@@ -25,7 +25,13 @@ def is_for_all(tx: Transaction, vote: Vote) -> bool:
 def has_public_page(tx: Transaction, vote: Vote) -> bool:
     """Whether visitors can check a result. Nobody makes a show of hands final, so its close is enough."""
     is_counted_by_hands = vote.state is VoteState.CLOSED and is_final(vote) and is_show_of_hands(tx, vote)
-    return (vote.state is VoteState.CERTIFIED or is_counted_by_hands) and is_for_all(tx, vote)
+    return (is_settled(vote) or is_counted_by_hands) and is_for_all(tx, vote)
+
+
+def is_settled(vote: Vote) -> bool:
+    """Whether a result was made final, or is final because its vote ends by itself, as in a club."""
+    ends_itself = vote.rule.closes_when_all_voted and vote.state is VoteState.CLOSED and is_final(vote)
+    return vote.state is VoteState.CERTIFIED or ends_itself
 
 
 def list_public_pieces(tx: Transaction) -> Numbers:

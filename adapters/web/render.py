@@ -92,6 +92,8 @@ class Renderer:
         """the command and the fields of a form on this page that was refused"""
         self.people: tuple[tuple[str, str], ...] = ()
         """the people whom the forms of this page offer, as (value, label) pairs"""
+        self.unused: frozenset[str] = frozenset()
+        """the commands that get no button"""
         self.parts: dict[str, str] = {}
         """the live parts that are rendered so far, by id"""
         self._is_filled = False
@@ -228,7 +230,7 @@ class Renderer:
 
     def button(self, label: str, command: str, *args: object, style: str = "", described_by: str = "") -> str:
         """Renders one button that sends a command. `style` is primary, quiet, danger or empty."""
-        if self.keys is None:
+        if self.keys is None or command in self.unused:
             return ""
         press = json.dumps((command, *map(str, args)))
         return self._call(

@@ -36,7 +36,7 @@ from bot.phrases import Speech
 from bot.ports import Overloaded, Transaction
 from bot.requests import Args, Reply, Request
 from bot.service.all_commands import all_commands
-from bot.service.refusals import quote_written
+from bot.service.unsaved_texts import list_texts, quote_texts
 from bot.views import Actions, Button, Card, Code, Form, Style, Text
 from bot.votes.cards import ballot_forms, remark_forms
 
@@ -132,8 +132,8 @@ def _build_answer(
         form = _find_form(tx, at, asked.command, visit)
         form = refill_form(form, fields) if form else None
     if reply.refused:
-        texts = (text for name, text in fields.items() if not form and not _BALLOT.fullmatch(name))
-        return Answer(quote_written(reply, texts, visit.speech), form, typed=typed)
+        texts = () if form else list_texts(_COMMANDS.get(asked.command), fields)
+        return Answer(quote_texts(reply, texts, visit.speech), form, typed=typed)
     return Answer(
         reply, form if fields else None, 0 if is_preview else _find_vote_number(asked.command, asked.args)
     )

@@ -69,6 +69,8 @@ class Visit:
     """the name to show next to the member's own"""
     endorses: bool = False
     """whether the community tells endorsed work from shared work"""
+    unused: frozenset[str] = frozenset()
+    """the commands for which no page has a button; see `bot.facts.usage`"""
     now: datetime | None = None
     back: str = ""
     """the address to which the page's buttons lead back"""

@@ -19,7 +19,7 @@ def is_address(words: str) -> bool:
 
 def complete_address(words: str) -> str:
     """An address with its scheme, and without the punctuation around it. Other words stay as they are."""
-    bare = words.strip().strip(_AROUND)
+    bare = words.strip().strip(_AROUND).rstrip(f"{_AROUND}.!?")
     if _WITH_SCHEME.fullmatch(bare):
         return bare
     return f"https://{bare}" if _WITHOUT_SCHEME.fullmatch(bare) else words

@@ -67,6 +67,8 @@ class Param:
     after: str = ""
     hint: str = ""
     options: Options | None = None
+    comes_from: str = ""
+    """the command that people need first: it creates one of the `options`, or else shows such things"""
     day: bool = False
     """whether a date without a time is enough"""
     moves: bool = False
@@ -75,8 +77,12 @@ class Param:
     """whether several of its options may be chosen"""
     key: bool = False
     """whether it says which thing the command changes. A form carries it without an input"""
+    dated: bool = False
+    """whether people may type the day of the thing instead of its number"""
     leads_text: bool = False
     """whether it is a group whose name could also be the first word of the text that follows it"""
+    is_common_word: bool = False
+    """whether its keyword could also be a word of a question or an option, as in “Keep the recipe secret”"""
     rare: bool = False
     """whether few people need it, so that a form folds it away"""
     typed_only: bool = False
@@ -152,6 +158,8 @@ class Command:
     """builds its form with `build_form`, if that needs more than an input for each parameter"""
     lists: str = ""
     """another command that runs if somebody types only this one's name: `vote` alone runs `votes`"""
+    labels: tuple[str, ...] = ()
+    """the labels of other commands' buttons that also lead to this one if people type them"""
 
     def is_open_to(self, actor: Actor) -> bool:
         """Whether somebody may run it in some case."""
@@ -165,6 +173,11 @@ class Command:
     def answers_questions(self) -> bool:
         """Whether it shows something when plain words ask for it, as they give at most a name or a number."""
         return self.reads or self.shows_numbered
+
+    @property
+    def searches(self) -> bool:
+        """Whether it shows something for any words."""
+        return self.reads and any(param.takes is Takes.TEXT for param in self.required)
 
     @property
     def casts(self) -> bool:
@@ -217,3 +230,4 @@ class CommandFields(TypedDict, total=False):
     stored: ReadStored | None
     form: BuildForm | None
     lists: str
+    labels: tuple[str, ...]

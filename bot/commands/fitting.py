@@ -6,12 +6,14 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import chain
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
+from bot.commands.days import find_days, measure_day
 from bot.commands.parsing import NameLengths, place_words
+from bot.commands.periods import split_period
 from bot.commands.registry import Registry
 from bot.commands.rhythms import REPEAT
 from bot.commands.unused_words import split_leftovers
@@ -31,6 +33,8 @@ _LONGEST_WRONG_DATE = 3
 
 FREE = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """Kinds of parameters that can have any words."""
+CHOSEN = (Takes.NUMBER, Takes.MEETING, Takes.FLAG, Takes.GROUP, Takes.PERSON, Takes.ORGANISATION)
+"""Kinds of parameters that people choose and do not write."""
 NUMBERED = ("update",)
 """Parameters that are a number although they take any word."""
 
@@ -96,12 +100,22 @@ class Fitter:
         if command is None:
             return None
         command = self.ctx.commands[command.name]
-        vocabulary = self.ctx.speech.vocabulary
-        values, left = place_words(command, args, self.registry.keywords, self.names, vocabulary=vocabulary)
+        values, left = self.place(command, args)
         given = tuple(param for param in command.params if param.name in values)
         unfit = (param for param in given if not self.accepts(command, param, values[param.name]))
         wrong = tuple(param for param in unfit if not self._is_hour_of_rhythm(param, values))
         return Attempt(command, args, values, left, given, wrong)
+
+    def place(self, command: Command, args: Args) -> tuple[dict[str, str], tuple[str, ...]]:
+        """The words of each parameter, and those that belong to none."""
+        return place_words(
+            command,
+            args,
+            self.registry.keywords,
+            self.names,
+            vocabulary=self.ctx.speech.vocabulary,
+            measure_day=partial(measure_day, self.ctx),
+        )
 
     def _is_hour_of_rhythm(self, param: Param, values: Mapping[str, str]) -> bool:
         """Whether the words are an hour that takes its day from a rhythm: “every Tuesday at 10”."""
@@ -135,6 +149,8 @@ class Fitter:
                 return self._is_group(words, command)
             case Takes.ORGANISATION:
                 return ctx.tx.organisations.find_by_name(words) is not None
+            case Takes.NUMBER if param.dated and find_days(ctx, words):
+                return True
             case _ if param.takes in (Takes.NUMBER, Takes.MEETING) or param.name in NUMBERED:
                 others = ctx.list_spellings("choice", "new") | ctx.list_spellings("choice", "message")
                 is_named = param.takes is Takes.MEETING and self.names[param.takes].measure(words.split())
@@ -164,7 +180,7 @@ class Fitter:
         """Whether it is a date, or so close to one that its command can say what is wrong with it."""
         match param.takes:
             case Takes.PERIOD:
-                is_close = bool(_CLOCK.search(words))
+                is_close = bool(_CLOCK.search(split_period(words).start))
             case Takes.WHEN:
                 is_close = len(words.split()) <= _LONGEST_WRONG_DATE
             case _ if not param.after and self.is_first_day(words):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.commands.command import Command, Param, Takes
@@ -64,7 +64,18 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
             if param := by_keyword.pop(keywords.get(phrase, ""), None):
                 placed.append(Keyword(at, at + size, param))
                 break
-    return placed
+    ends = {len(args.tokens), places.stop, *(keyword.at for keyword in placed)}
+    return [one for one in placed if not one.param.is_common_word or _is_set_apart(args, one, ends)]
+
+
+def _is_set_apart(args: Args, keyword: Keyword, ends: Container[int]) -> bool:
+    """Whether a flag has dashes, or follows a whole question and is no part of an option."""
+    if args.pressed or args.tokens[keyword.at].startswith(("-", "–", "—")):
+        return True
+    is_asked = any(
+        args.is_quoted(at) or args.tokens[at].rstrip(",").endswith("?") for at in range(keyword.at)
+    )
+    return is_asked and keyword.value_at in ends
 
 
 def drop_elision(keyword: str, value: str) -> str:

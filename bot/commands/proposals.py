@@ -20,6 +20,8 @@ SHOWN = "shown"
 LEFT_OUT = "not-kept"
 """The value that names what the command cannot keep of the message."""
 AGREEMENT = (SURE, ONCE, SHOWN, LEFT_OUT)
+SAID = "said"
+"""The value with the sentence that has led to a button. A form shows it above its inputs."""
 EDIT = "open-form"
 """The value with which a button asks for the command's form, with the other values filled in."""
 

@@ -17,6 +17,7 @@ UNIT_LETTERS = {_MINUTE: "min", HOUR: "h", _DAY: "d", _WEEK: "w", _MONTH: "mo"}
 _MINUTES = {_MINUTE: 1, HOUR: 60, _DAY: 24 * 60, _WEEK: 7 * 24 * 60}
 _PARTING = ("/", ".", "-")
 _NEGATIVE = re.compile(r"(?:^|\s)[-−–]\s?\d")
+_HOUR_AND_MINUTES = re.compile(r"\d\d?[:.]\d\d(?![\d:])")
 _LAST_OF_NIGHT = 4
 _MORNING = 7
 """Up to this number, an hour can be in the afternoon."""
@@ -168,7 +169,8 @@ class DateReading:
                     take(count)
                     return length
         if (month := self.vocabulary.find_number("months", text)) and (day := self._figure(1)):
-            return self._read_written_date(day, month, 2)
+            is_hour = _HOUR_AND_MINUTES.match(self.line, self.words[self.at + 1].start)  # “April 10:00”
+            return 0 if is_hour else self._read_written_date(day, month, 2)
         unit = self.vocabulary.find_number("units", text)
         if unit and self._text(-1) in self.vocabulary.words("single"):
             return self._lasts(1, unit, 1)

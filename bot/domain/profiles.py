@@ -20,6 +20,16 @@ class Body(StrEnum):
     """each representative votes for themselves"""
 
 
+class Roll(StrEnum):
+    """Which members are on the roll of a vote of the plenary."""
+
+    SIGNED_UP = "signed-up"
+    """those who have signed up for its meeting"""
+    EVERYBODY = "everybody"
+    PRESENT = "present"
+    """those who are at the meeting when it opens; everybody if nobody is known to be there"""
+
+
 class BallotForm(StrEnum):
     """What a ballot says about the options."""
 
@@ -185,7 +195,7 @@ class Profile:
     shortest: timedelta
     """the shortest window that a mover can choose"""
     from_meeting: bool = False
-    """whether it opens with the meeting's first session instead of immediately"""
+    """whether it waits for the meeting's first session if somebody opens it earlier"""
     challenge: timedelta = timedelta(0)
     """time for challenges after the close; zero if the result is final"""
     certified: bool = False
@@ -204,6 +214,13 @@ class Profile:
     """for elections of seats"""
     people: bool = False
     """whether the members who vote are people, and not organisations"""
+    roll: Roll = Roll.SIGNED_UP
+    """only for the plenary"""
+    closes_when_all_voted: bool = False
+
+    @property
+    def needs_meeting(self) -> bool:
+        return self.body is Body.PLENARY and (self.roll is not Roll.EVERYBODY or self.from_meeting)
 
     def is_called(self, words: str) -> bool:
         return fold_text(words) in map(fold_text, (self.slug, *dict(self.names).values()))

@@ -16,8 +16,9 @@ _UNSEEN = "\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufe0f\ufef
 _MARKED = f"[\u0300-\u036f{_UNSEEN}]*"
 _EMOJI = "\u2190-\u21ff\u2600-\u27bf\u2b00-\u2bff\U0001f000-\U0001f3fa\U0001f400-\U0001faff"
 # The name of an emoji between colons is one word, because “:-1:” would otherwise be a number. So is a
-# mention.
-_WORD = re.compile(rf":[a-z0-9_+-]*[a-z1][a-z0-9_+-]*:|<[@#!][^>]*>|\d+|(?:[^\W\d_]{_MARKED})+|[{_EMOJI}]")
+# mention. The middle of “10:00-11:30” is none.
+_NAMED_EMOJI = r"(?!(?<=\d):\d\d):[a-z0-9_+-]*[a-z1][a-z0-9_+-]*:"
+_WORD = re.compile(rf"{_NAMED_EMOJI}|<[@#!][^>]*>|\d+|(?:[^\W\d_]{_MARKED})+|[{_EMOJI}]")
 _REPEATS = re.compile(r"(.)\1+")
 _INVISIBLE = re.compile(f"[{_UNSEEN}]")
 _KEPT = 4096  # names to keep in split form

@@ -20,7 +20,8 @@ Wish = tuple[frozenset[str], ...]
 
 _NEVER_MENDED = frozenset({
     "because", "acknowledging", "nothing", "moving", "earlier", "clock", "own clock", "no place", "hedging",
-    "negating", "agreeing",
+    "negating", "agreeing", "other day", "shifting", "relative", "roughly", "range", "no date", "between",
+    "advancing", "own group",
 })  # fmt: skip
 
 

@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
+from bot.domain.elections.elections import NOMINATING_FOR
+from bot.domain.expecting import expect
 from bot.domain.policy import Action
 from bot.elections.cards import notices, seats
+from bot.facts.audience import list_people_in
 from bot.facts.elections import find_voting_group
 from bot.facts.prompt_kinds import PromptKind
 from bot.ports import Transaction
@@ -13,6 +18,14 @@ def _list_groups(tx: Transaction, election_id: int) -> tuple[int, ...]:
     """The groups whose channels show an election."""
     election = tx.elections.get(election_id)
     return (election.group_id, find_voting_group(tx, election).id) if election else ()
+
+
+def _list_urgent_readers(tx: Transaction, election_id: int) -> Collection[int]:
+    """An election that is held now, or whose item has come, cannot wait for the morning."""
+    election = expect(tx.elections.get(election_id))
+    is_now = election.office and election.closes_at <= election.called_at + NOMINATING_FOR
+    has_come = election.item_id and election.closes_at <= tx.now
+    return set(list_people_in(tx, find_voting_group(tx, election).id)) if is_now or has_come else ()
 
 
 NOMINATED = PromptKind(
@@ -27,7 +40,11 @@ CANDIDATE_OUTCOME = PromptKind(
 )
 
 ELECTION_DRAFTED = PromptKind(
-    "election-drafted", notices.render_drafted, afterwards=notices.render_progress, waits=True
+    "election-drafted",
+    notices.render_drafted,
+    afterwards=notices.render_progress,
+    waits=True,
+    awake=_list_urgent_readers,
 )
 ELECTION_SETTLED = PromptKind(
     "election-settled",
@@ -45,12 +62,14 @@ SEAT_OFFERED = PromptKind(
 TERM_ENDING = PromptKind(
     "term-ending", seats.render_term_ending, topic=seats.name_topic, waits=True, right=Action.ADMINISTER
 )
+TERM_ENDED = PromptKind("term-ended", seats.render_term_ended, topic=seats.name_topic, is_moment=True)
 
 ELECTION_CALLED = PromptKind(
     "election-called",
     notices.render_call,
     afterwards=notices.render_election_call_over,
     waits=True,
+    awake=_list_urgent_readers,
     channels=_list_groups,
     skips_browser=True,
 )

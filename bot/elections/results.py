@@ -92,7 +92,9 @@ def _draft_again(tx: Transaction, before: Vote, rule: Rule, window: timedelta) -
         chose_close=window != read_profile(tx, before).window,
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
-    return vote
+    if before.item_id:
+        tx.votes.put_under(vote.id, before.item_id)
+    return read_vote(tx, vote.id)
 
 
 def _try_to_open(tx: Transaction, vote: Vote, seals: Seals) -> None:

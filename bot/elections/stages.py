@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
 from bot.commands.due_timers import Steps
@@ -12,6 +13,7 @@ from bot.domain.elections.candidates import STANDING, Candidate, Consent, list_s
 from bot.domain.elections.elections import UNDER_WAY, Election, ElectionState
 from bot.domain.elections.seats import SeatingMethod, choose_method, fill_seats
 from bot.domain.keys import Key, join_key
+from bot.domain.meetings.agenda import Item
 from bot.domain.profiles import Kind, Profile
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
@@ -30,28 +32,55 @@ from bot.elections.seating import (
     remind_of_term,
     settle_election,
 )
+from bot.elections.timing import close_with_meeting, find_close, list_elections_at_items, plan_close
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
+from bot.ports.votes import Seals
 from bot.views import Spans, plain
-from bot.votes.opening import schedule_vote
+from bot.votes.opening import open_vote, schedule_vote
 from bot.votes.options import yes_no_options
 
 
-def close_nominations(tx: Transaction, election_id: int, speeches: Speeches) -> None:
-    """Closes nominations when their time is over, and tells candidates with too few seconders."""
+def close_nominations(tx: Transaction, election_id: int, speeches: Speeches, seals: Seals) -> None:
+    """Closes nominations if their time is over, and otherwise waits for it."""
     election = tx.elections.lock(election_id)
-    if election is None or election.state is not ElectionState.NOMINATING or tx.now < election.closes_at:
+    if election is None or election.state is not ElectionState.NOMINATING:
         return
+    if tx.now < find_close(tx, election):
+        plan_close(tx, election)
+        return
+    opens = tx.community.runs_itself if election.item_id else election.office is not None
+    end_nominations(tx, election, speeches, seals, opens=opens)
+
+
+def hold_at_item(tx: Transaction, item: Item, speeches: Speeches, seals: Seals) -> None:
+    """Ends the nominations of the election whose item the room has just reached."""
+    for election in list_elections_at_items(tx, item.meeting_id):
+        if election.item_id == item.id:
+            tx.elections.set_close(election.id, tx.now)
+            close_nominations(tx, election.id, speeches, seals)
+
+
+def end_nominations(
+    tx: Transaction, election: Election, speeches: Speeches, seals: Seals, *, opens: bool
+) -> None:
+    """Drafts the vote, perhaps `opens` it, and tells candidates with too few seconders."""
+    tx.elections.set_close(election.id, min(election.closes_at, tx.now))
     tx.elections.set_state(election.id, ElectionState.VOTING)
     key = Key.ELECTION.of(election.id)
     standing_ids = continue_election(tx, election, speeches, scheduled=False)
     for candidate in tx.elections.candidates(election.id):
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
+    if not opens:
+        return
+    for vote in facts.list_current_votes(tx, election):
+        with suppress(Refusal):  # it stays a draft, and the secretariat gets the message about that
+            open_vote(tx, close_with_meeting(tx, election, vote), seals, None)
 
 
 def continue_election(
@@ -160,6 +189,8 @@ def _draft_vote(
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     tx.elections.add_vote(election.id, vote.id, candidate_id)
+    if election.item_id:
+        tx.votes.put_under(vote.id, election.item_id)
     if election.meeting_id is not None:
         suggest_items(tx, election.meeting_id)
     tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
@@ -239,7 +270,9 @@ def _redraft_without(tx: Transaction, election: Election, candidate: Candidate, 
 
 
 ELECTION_TIMERS: Steps = {
-    TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations(due.tx, due.subject_id, due.speeches),
+    TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations(
+        due.tx, due.subject_id, due.speeches, due.seals
+    ),
     TimerKind.TERMS_BEGIN: lambda due: seat_winners(due.tx, due.subject_id, due.seals),
     TimerKind.TERM_ENDING: lambda due: remind_of_term(due.tx, due.subject_id),
 }

@@ -19,6 +19,8 @@ from bot.domain.meetings.agenda import (
     Source,
     SourceKind,
     assign_sessions,
+    find_latest_end,
+    fit_usual_items,
     is_under_way,
     order_as_usual,
     schedule_items,
@@ -47,7 +49,15 @@ def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
         if item.state is not ItemState.DROPPED
         and (_has_source(tx, item, meeting, groups) or (is_usual and _is_changed(tx, item)))
     ]
-    return assign_sessions(items, _list_sessions(tx, meeting))
+    sessions = _list_sessions(tx, meeting)
+    return assign_sessions(fit_usual_items(items, sessions), sessions)
+
+
+def read_as_listed(tx: Transaction, item: Item) -> Item:
+    """A stored item with the state and the length that its agenda shows."""
+    listed = list_agenda_items(tx, expect(tx.meetings.get(item.meeting_id)))
+    minutes = next((other.minutes for other in listed if other.id == item.id), item.minutes)
+    return replace(settle_item(tx, item), minutes=minutes)
 
 
 def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
@@ -85,7 +95,7 @@ def _is_changed(tx: Transaction, item: Item) -> bool:
     """Whether somebody has changed or begun an item. A vote that is withdrawn before it takes it along."""
     if item.source is None or item.source.kind is SourceKind.VOTE:
         return False
-    has_own_length = item.minutes not in (None, USUAL_MINUTES[item.source.kind])
+    has_own_length = item.minutes is not None and not item.has_usual_length
     return bool(item.title or has_own_length or item.begun_at or read_background(tx, item))
 
 
@@ -212,9 +222,16 @@ def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
     return any(item.source == Source(SourceKind.VOTE, vote.id) for item in items)
 
 
+def opens_with_meeting(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote opens at its `opens_at`. A draft that Plenary opens waits for its item instead."""
+    is_left_to_plenary = tx.community.runs_itself and vote.state is VoteState.DRAFT
+    return vote.opens_at is not None and not (is_left_to_plenary and tx.elections.of_vote(vote.id) is None)
+
+
 def waits_for_meeting(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:
-    """Whether it is too early to open a motion, because it would begin at once and not with its meeting."""
-    return draft.opens_at is None and tx.now < meeting.starts_at and tx.elections.of_vote(draft.id) is None
+    """Whether it is too early to open a motion, because it would begin before its item."""
+    is_early = tx.now < meeting.starts_at and tx.elections.of_vote(draft.id) is None
+    return is_early and not opens_with_meeting(tx, draft)
 
 
 def was_discarded_unseen(tx: Transaction, vote: Vote) -> bool:
@@ -241,6 +258,18 @@ def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, dateti
     items = list_agenda_items(tx, meeting)
     starts = schedule_items(items, _list_sessions(tx, meeting))
     return [(item, starts.get(item.id)) for item in items]
+
+
+def find_item_time(tx: Transaction, meeting: Meeting, item_id: int | None) -> datetime:
+    """When the room has begun an item, or its planned time if nobody uses the desk.
+
+    Without such a time, and at the latest, it is the end of the meeting.
+    """
+    timetable = find_timetable(tx, meeting)
+    begun = {item.id: item.begun_at for item, _ in timetable if item.begun_at}
+    planned = {item.id: at for item, at in timetable if at}
+    end = find_latest_end(meeting)
+    return min((begun or planned).get(item_id or 0, end), end)
 
 
 def choose_editing_right(meeting: Meeting, now: datetime) -> Action:

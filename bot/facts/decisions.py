@@ -33,12 +33,7 @@ def list_group_decisions(tx: Transaction, limit: int) -> list[Vote]:
 
 
 def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:
-    return [entry for entry in list_recorded_decisions(tx, meeting) if not entry.is_withdrawn]
-
-
-def list_recorded_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:
-    """Includes those that are withdrawn."""
-    return [entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision]
+    return [entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision and entry.text]
 
 
 def list_discussion(tx: Transaction, meeting: Meeting) -> list[Entry]:

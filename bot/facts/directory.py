@@ -36,13 +36,30 @@ def read_entry(tx: Transaction, organisation: Organisation) -> Entry:
 
 
 def find_entries(tx: Transaction, words: str, *, by_address: bool, skip: int = 0) -> Iterator[Hit]:
-    """The entries with all of these words, by name. It reads only as far as the caller asks."""
+    """The entries with all of these words by name, or an office's holders. It reads only as far as asked."""
     wanted = fold_text(words.replace("\0", " ")).split()  # PostgreSQL refuses this character
     if not wanted:
         return ((entry, []) for entry in _walk_entries(tx, skip))
+    if holders := _find_holders(tx, " ".join(wanted)):
+        return iter(holders[skip:])
     candidates = _walk_entries(tx, 0, [fold_text(word) for word in wanted[:MOST_WORDS]])
     hits = (_match_entry(entry, wanted, by_address=by_address) for entry in candidates)
     return islice(filter(None, hits), skip, None)
+
+
+def _find_holders(tx: Transaction, name: str) -> list[Hit]:
+    """The holders of the office or seat with exactly this folded name."""
+    slugs = {
+        entry.slug
+        for entry in tx.seats.list_entries()
+        if name in map(fold_text, (entry.office, *dict(entry.names).values()))
+    }
+    holders = (tx.people.member(s.holder_id) for s in tx.seats.all() if s.holder_id and s.slug in slugs)
+    return [
+        (read_entry(tx, tx.organisations.get(holder.organisation_id)), [holder])
+        for holder in holders
+        if holder.organisation_id
+    ]
 
 
 def _walk_entries(tx: Transaction, skip: int, words: Sequence[str] = ()) -> Iterator[Entry]:

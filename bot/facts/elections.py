@@ -16,7 +16,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Seat
-from bot.domain.profiles import Body, Kind
+from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Disclosure, Result, Vote
 from bot.facts.people import name_with_organisation
@@ -34,16 +34,25 @@ def find_voting_group(tx: Transaction, election: Election) -> Group:
 
 
 def find_opening_meeting(tx: Transaction, election: Election) -> Meeting | None:
-    """The meeting with which the vote opens and terms begin, if its rules say so."""
+    """The meeting with which the vote opens and terms begin, if its rules say so.
+
+    If everybody votes, an election only has a meeting because its rules said so when it was called.
+    """
     profile = tx.community.profile(election.profile)
-    if election.meeting_id is None or profile is None or not profile.from_meeting:
+    if election.meeting_id is None or election.office or profile is None:
         return None
-    return tx.meetings.get(election.meeting_id)
+    waits = profile.from_meeting or profile.roll is Roll.EVERYBODY
+    return tx.meetings.get(election.meeting_id) if waits else None
+
+
+def find_item_meeting(tx: Transaction, election: Election) -> Meeting | None:
+    """The meeting on whose agenda an election has its item."""
+    return tx.meetings.get(election.meeting_id) if election.item_id and election.meeting_id else None
 
 
 def find_constituency(tx: Transaction, election: Election) -> str:
     """The constituency of its candidates; "" for any. All its seats have the same one."""
-    entry = tx.community.seat(election.seats[0])
+    entry = tx.seats.find_entry(election.seats[0])
     return entry.constituency if entry else ""
 
 
@@ -156,8 +165,8 @@ def _list_seated(tx: Transaction, group_id: int, but: Collection[str]) -> list[i
 
 
 def is_election_seat(tx: Transaction, slug: str) -> bool:
-    """Whether a seat in the community's file is filled by elections."""
-    entry = tx.community.seat(slug)
+    """Whether a seat is filled by elections."""
+    entry = tx.seats.find_entry(slug)
     return entry is not None and is_elected(entry)
 
 
@@ -179,7 +188,8 @@ def find_asked_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | 
 
 def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
     """The next runner-up who can take a seat: from its constituency, on no other seat, and within the cap."""
-    election, entry = find_last_election(tx, seat), tx.community.seat(seat.slug)
+    election = find_last_election(tx, seat)
+    entry = tx.seats.find_entry(seat.slug)
     if election is None or entry is None:
         return None
     units = find_voting_units(tx)
@@ -202,8 +212,13 @@ def name_candidate(tx: Transaction, candidate: candidates.Candidate) -> str:
 
 def name_seat(tx: Transaction, slug: str, speech: Speech) -> str:
     """What a seat is called, also once the file does not name it any more."""
-    entry = tx.community.seat(slug)
+    entry = tx.seats.find_entry(slug)
     return choose_name(entry.names, speech.language) if entry else slug
+
+
+def name_held_seats(tx: Transaction, member_id: int, speech: Speech) -> str:
+    held = (seat for seat in tx.seats.of_member(member_id) if seat.holder_id == member_id)
+    return ", ".join(name_seat(tx, seat.slug, speech) for seat in held)
 
 
 def list_contested_seats(tx: Transaction) -> set[str]:

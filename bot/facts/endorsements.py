@@ -10,7 +10,7 @@ from bot.domain.groups.outputs import Output
 from bot.domain.profiles import Profile
 from bot.domain.votes.endorsements import Endorsement, Subject, determine_endorsement
 from bot.domain.votes.votes import Vote
-from bot.facts.groups import uses_mandates
+from bot.facts.usage import uses_mandates
 from bot.ports import Transaction
 
 

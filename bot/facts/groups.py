@@ -22,15 +22,8 @@ from bot.domain.people.people import Member
 from bot.domain.votes.rolls import find_top_organisation
 from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
+from bot.facts.usage import uses_focal_points
 from bot.ports import Transaction
-
-
-def uses_mandates(tx: Transaction) -> bool:
-    """Whether members read about mandates and endorsement.
-
-    A community of people does so from its first mandate in force, or its first vote about an endorsement.
-    """
-    return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
 
 
 def list_postable_groups(tx: Transaction, member: Member) -> list[Group]:
@@ -46,10 +39,9 @@ def list_reporting_groups(tx: Transaction) -> list[Group]:
 
 
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
-    """The vacant roles of a group. Only communities with an advisory group have focal points."""
-    advised = any(other.kind is GroupKind.ADVISORY for other in tx.groups.all())
+    """The vacant roles of a group."""
     vacant = find_vacant_roles(group, tx.memberships.list_officers(group.id))
-    return [role for role in vacant if advised or role is not Role.FOCAL_POINT]
+    return [role for role in vacant if role is not Role.FOCAL_POINT or uses_focal_points(tx)]
 
 
 def list_held_roles(tx: Transaction, group_id: int, member_id: int) -> list[Role]:

@@ -13,6 +13,7 @@ from bot.domain.meetings.attendance import (
     find_presences,
     find_recorded_presences,
     group_by_session,
+    list_present,
 )
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
@@ -32,10 +33,17 @@ def is_show_of_hands(tx: Transaction, vote: Vote) -> bool:
     return is_short and vote.rule.body == Body.PLENARY and vote.rule.kind is not Kind.CONSENSUS
 
 
+def is_for_room(profile: Profile) -> bool:
+    return profile.body is Body.PLENARY and profile.window <= BY_HANDS
+
+
+def list_room_profiles(tx: Transaction) -> list[Profile]:
+    return [profile for profile in tx.community.profiles if is_for_room(profile)]
+
+
 def find_hands_profile(tx: Transaction) -> Profile | None:
-    """The rules for asking the room a question, if the community has any."""
-    profiles = (profile for profile in tx.community.profiles if profile.body is Body.PLENARY)
-    return next((p for p in profiles if p.kind is Kind.MOTION and p.window <= BY_HANDS), None)
+    """The rules for asking the room for a yes or no, if the community has any."""
+    return next((profile for profile in list_room_profiles(tx) if profile.kind is Kind.MOTION), None)
 
 
 def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
@@ -57,6 +65,13 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
     ]
 
 
+def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
+    """The organisations that are there now, by their last mark or ballot. Empty if nobody is marked."""
+    marked = tx.attendance.of_meeting(meeting.id)
+    marks = sorted((*marked, *_mark_voters(tx, meeting)), key=lambda mark: mark.at) if marked else ()
+    return list_present(mark for mark in marks if mark.session_id == marked[-1].session_id)
+
+
 def _mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
     for session, ballot in list_ballots_in_hall(tx, meeting):
@@ -66,10 +81,10 @@ def _mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
 
 
 def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
-    """The ballots that organisations cast during a session. Secret votes do not say who took part."""
+    """The ballots cast during a session, also if changed since. Secret votes do not say who took part."""
     sessions = tx.sessions.of_meeting(meeting.id)
     held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
-    for ballot in (ballot for vote in held for ballot in tx.ballots.current_ballots(vote.id)):
+    for ballot in (ballot for vote in held for ballot in tx.ballots.list_cast(vote.id)):
         session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
         if session and ballot.unit.startswith("o") and not ballot.is_recorded:
             yield session, ballot

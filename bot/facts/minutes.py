@@ -7,6 +7,7 @@ from enum import Enum, auto
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
+from bot.domain.keys import join_key
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, Version
@@ -17,6 +18,7 @@ from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
 from bot.facts.meetings import list_votes_held, read_meeting
 from bot.facts.votes import is_ready_to_certify
 from bot.ports import Transaction
+from bot.ports.timers import TimerKind
 
 MOST_ELECTIONS = 100
 _SEAT = "seat "
@@ -203,3 +205,13 @@ def is_being_written(tx: Transaction, meeting_id: int) -> bool:
     """Whether a meeting's minutes have not been sent round, so that they may get new content unannounced."""
     minutes = tx.minutes.get(meeting_id)
     return minutes is None or read_minutes_state(tx, minutes) is MinutesState.DRAFT
+
+
+def plan_indexing(tx: Transaction) -> None:
+    """Minutes are missing from the index after an upgrade or an erasure. Each gets a timer of its own.
+
+    The timers have no subject, because no message depends on them.
+    """
+    kind = TimerKind.MINUTES_INDEX
+    for meeting_id in tx.minutes.list_unindexed():
+        tx.timers.hasten(join_key(kind, meeting_id), kind, 0, tx.now)

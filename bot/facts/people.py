@@ -59,7 +59,8 @@ def has_a_vote(tx: Transaction, member: Member, organisation: Organisation) -> b
 
 def list_places(tx: Transaction, member_id: int) -> tuple[Place, ...]:
     """Everything in which a member is delegate or seat holder, and who replaces them."""
-    return find_places(member_id, _list_delegations_around(tx, member_id), tx.seats.of_member(member_id))
+    seats = [seat for seat in tx.seats.of_member(member_id) if tx.community.seat(seat.slug)]  # no offices
+    return find_places(member_id, _list_delegations_around(tx, member_id), seats)
 
 
 def list_mandate_partners(tx: Transaction, member_id: int) -> list[Member]:

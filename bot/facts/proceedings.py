@@ -8,11 +8,21 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import TypeVar
 
+from bot.domain.expecting import expect
 from bot.domain.meetings.actions import ActionPoint
-from bot.domain.meetings.agenda import OVERRUN, Item, Source, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.agenda import (
+    OVERRUN,
+    Item,
+    Progress,
+    Source,
+    SourceKind,
+    find_progress,
+    is_under_way,
+)
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import list_agenda_items
 from bot.facts.decisions import list_decisions, list_discussion
@@ -32,6 +42,15 @@ class Proceedings:
     actions: Sequence[ActionPoint]
 
 
+def read_progress(tx: Transaction, meeting: Meeting) -> Progress:
+    """How far a meeting has come. A night finishes the item that the room was at."""
+    progress = find_progress(list_agenda_items(tx, meeting))
+    item = progress.now
+    if item and has_night_passed(expect(item.begun_at), tx.now, tx.sessions.of_meeting(meeting.id)):
+        return Progress(None, progress.ahead, progress.done | {item.id})
+    return progress
+
+
 def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
     """The item that the room is at; None before the first item, and while no session is held."""
     meeting = tx.meetings.get(meeting_id) if meeting_id is not None else None
@@ -40,7 +59,7 @@ def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
     sessions = tx.sessions.of_meeting(meeting.id)
     if not any(session.starts_at - EARLY <= tx.now < session.ends_at + OVERRUN for session in sessions):
         return None
-    return find_progress(list_agenda_items(tx, meeting)).now
+    return read_progress(tx, meeting).now
 
 
 def list_times_of_work(tx: Transaction, meeting: Meeting) -> list[datetime]:

@@ -30,7 +30,8 @@ def tell(
     prompts = [
         Prompt(join_key(key, m), kind.name, subject_id, tx.now, deadline or tx.now, about, m) for m in readers
     ]
-    tx.deliveries.plan(prompts)
+    if tx.deliveries.plan(prompts):
+        tx.drawings.note_told(subject_id)
 
 
 NEWS_FOR = timedelta(days=7)

@@ -10,9 +10,10 @@ from bot.domain.meetings.routine import Notice, Routine, RoutineStep
 from bot.domain.meetings.sessions import EARLY
 from bot.domain.votes.history import StepKind, find_challenge_deadline, is_final
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.agenda import list_agenda_items
+from bot.facts.agenda import find_item_time, list_agenda_items
+from bot.facts.meetings import read_meeting
 from bot.facts.minutes import can_publish
-from bot.facts.votes import is_ready_to_certify
+from bot.facts.votes import is_ready_to_certify, read_vote
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -26,7 +27,7 @@ def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> boo
         return False
     if routine is Routine.OPEN:
         vote = tx.votes.get(subject_id)
-        return vote is not None and _will_open(tx, vote)
+        return vote is not None and vote.state is VoteState.DRAFT and _will_open(tx, vote)
     if tx.routine.find_hold(routine, subject_id) is not None:
         return False
     if routine is Routine.FINAL:
@@ -54,25 +55,37 @@ def _is_unchallenged(tx: Transaction, vote: Vote) -> bool:
 
 
 def _is_recent(tx: Transaction, meeting: Meeting) -> bool:
-    """Meetings that are long over get no minutes if a community begins to run itself."""
+    """Meetings that are long over get no votes or minutes if a community begins to run itself."""
     return tx.now <= meeting.ends_at + tx.community.phases.record
 
 
 def _will_open(tx: Transaction, vote: Vote) -> bool:
-    if vote.state is not VoteState.DRAFT or vote.meeting_id is None or tx.elections.of_vote(vote.id):
-        return False
-    meeting = tx.meetings.get(vote.meeting_id)
-    if meeting is None or meeting.dropped_at is not None or _was_refused(tx, vote, meeting):
-        return False
-    items = list_agenda_items(tx, meeting)
+    items = list_agenda_items(tx, read_meeting(tx, vote.meeting_id)) if vote.meeting_id else []
     item = find_vote_item(items, vote)
-    if item is None or item.state is not ItemState.ACCEPTED:
+    return item is not None and opens_with_item(tx, item) and item.id not in find_progress(items).done
+
+
+def opens_with_item(tx: Transaction, item: Item) -> bool:
+    """Whether Plenary opens the item's own vote when the room arrives there."""
+    if not tx.community.runs_itself or item.source is None or item.source.kind is not SourceKind.VOTE:
         return False
-    if vote.opens_at is not None:
-        return tx.now < vote.closes_at
-    if tx.now < meeting.starts_at:
+    vote = read_vote(tx, item.source.id)
+    meeting = read_meeting(tx, item.meeting_id)
+    if vote.state is not VoteState.DRAFT or item.state is not ItemState.ACCEPTED:
+        return False
+    if tx.elections.of_vote(vote.id) or _was_refused(tx, vote, meeting):
+        return False
+    return meeting.dropped_at is None and _is_recent(tx, meeting)
+
+
+def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
+    """Whether the room has ended its meeting without a vote, or the time for that vote has passed too."""
+    if is_under_way(meeting, tx.now):
+        return False
+    if meeting.adjourned_at or find_progress(list_agenda_items(tx, meeting)).now:
         return True
-    return is_under_way(meeting, tx.now) and item.id not in find_progress(items).done
+    profile = tx.community.profile(vote.rule.profile)
+    return profile is None or tx.now >= meeting.ends_at + profile.window
 
 
 def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
@@ -107,12 +120,8 @@ def _list_candidates(tx: Transaction) -> Iterator[RoutineStep]:
 
 def _list_openings(tx: Transaction, meeting: Meeting) -> Iterator[RoutineStep]:
     for vote in tx.votes.of_meeting(meeting.id):
-        if vote.state is not VoteState.DRAFT:
-            continue
-        if vote.opens_at is not None:
-            yield RoutineStep(Routine.OPEN, vote.id, vote.opens_at)
-        elif (item := find_vote_item(list_agenda_items(tx, meeting), vote)) and item.begun_at:
-            yield RoutineStep(Routine.OPEN, vote.id, item.begun_at)
+        if vote.state is VoteState.DRAFT and (item := find_vote_item(list_agenda_items(tx, meeting), vote)):
+            yield RoutineStep(Routine.OPEN, vote.id, find_item_time(tx, meeting, item.id))
 
 
 def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> Notice | None:

@@ -16,7 +16,7 @@ from bot.domain.people.delegations import Rank, organisation_unit, read_unit_id
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.policy import Target
-from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy
+from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Roll, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.consensus import ConsensusCall, replay_call
@@ -33,14 +33,14 @@ from bot.domain.votes.history import (
 )
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_needed
-from bot.domain.votes.rolls import as_unit, build_plenary_roll, find_top_organisation
+from bot.domain.votes.rolls import as_unit, build_members_roll, build_plenary_roll, find_top_organisation
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
 from bot.facts.addresses import is_reachable
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
-from bot.facts.hall import list_voters_in_hall
-from bot.facts.meetings import read_meeting
+from bot.facts.hall import list_in_room, list_voters_in_hall
+from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED
 from bot.views import Person, Span, Strong
@@ -194,6 +194,14 @@ def list_people_on_roll(tx: Transaction, vote: Vote) -> list[Member]:
     return list(members.values())
 
 
+def list_asked(tx: Transaction, vote: Vote) -> set[int]:
+    """The ids of the people who are asked by now to vote, or to object to a consensus call."""
+    if vote.rule.kind is Kind.CONSENSUS:
+        return {member.id for member in list_people_on_roll(tx, vote)}
+    voters = (voter for unit in tx.rolls.of_vote(vote.id) for voter in list_voters(tx, vote, unit.id))
+    return {member.id for member, since in voters if since <= tx.now}
+
+
 def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Target:
     """The person who objected, while they still act for the unit, and its delegate."""
     member_id = expect(objection.member_id)
@@ -284,13 +292,23 @@ def _find_units(organisations: Iterable[int], by_id: Mapping[int, Organisation])
     return frozenset(as_unit(find_top_organisation(organisation, by_id)).id for organisation in organisations)
 
 
+def list_plenary_units(tx: Transaction, roll: Roll, meeting_id: int | None) -> tuple[Unit, ...]:
+    """Who would be on this kind of roll now."""
+    organisations = tx.organisations.by_id()
+    if roll is Roll.SIGNED_UP:
+        return build_plenary_roll(tx.sign_ups.registrations(meeting_id or 0), organisations)
+    meeting = find_current_meeting(tx) if roll is Roll.PRESENT else None
+    in_room = list_in_room(tx, meeting) if meeting else ()
+    return build_members_roll(in_room or organisations, organisations)
+
+
 def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) -> Gathering:
     """How many voting units are present by these marks, and how many a motion of the meeting needs."""
     organisations = tx.organisations.by_id()
-    signed_up = build_plenary_roll(tx.sign_ups.registrations(meeting.id), organisations)
-    roll = {unit.id for unit in signed_up} - list_locked_out_units(tx)
-    quorums = (p.quorum for p in tx.community.profiles if p.body is Body.PLENARY)
-    needed = count_needed(next(quorums, Quorum(QuorumOf.NONE)), len(roll))
+    usual = ((p.roll, p.quorum) for p in tx.community.profiles if p.body is Body.PLENARY)
+    kind, quorum = next(usual, (Roll.SIGNED_UP, Quorum(QuorumOf.NONE)))
+    roll = {unit.id for unit in list_plenary_units(tx, kind, meeting.id)} - list_locked_out_units(tx)
+    needed = count_needed(quorum, len(roll))
     return Gathering(len(_find_units(list_present(marks), organisations) & roll), len(roll), needed)
 
 

@@ -7,8 +7,11 @@ from dataclasses import replace
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
+from bot.commands.days import find_days
 from bot.commands.forms import build_form
+from bot.commands.params import list_own_groups
 from bot.domain.groups.calls import UNPLANNED, Call, check_topic
+from bot.domain.instants import to_local
 from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
@@ -20,7 +23,7 @@ from bot.groups.cards import calls as cards
 from bot.groups.cards.call_news import describe_changes, list_call_facts
 from bot.groups.cards.call_series import describe_pattern
 from bot.groups.later_calls import list_later_calls, read_call, write_call
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Actions, Button, Form
 
 MOST_OFFERED = 60
@@ -34,28 +37,56 @@ def describe_calls(ctx: Context, calls: Iterable[Call]) -> list[tuple[str, str]]
     ]
 
 
+def _list_run_ids(ctx: Context) -> list[int]:
+    return [group.id for group in ctx.tx.groups.all() if ctx.may_run(group.id)]
+
+
 def list_changeable(ctx: Context) -> Sequence[Call]:
     """The calls that the reader may change, the earliest first."""
-    group_ids = [group.id for group in ctx.tx.groups.all() if ctx.may_run(group.id)]
+    group_ids = _list_run_ids(ctx)
     planned = ctx.tx.calls.list_coming(group_ids)
     later = list_later_calls(ctx.tx, group_ids)[: max(MOST_OFFERED - len(planned), 0)]
     return sorted((*planned, *later), key=lambda call: call.starts_at)
 
 
 CALL = Param(
-    "call", Takes.NUMBER, "Call", options=lambda ctx: describe_calls(ctx, list_changeable(ctx)), key=True
+    "call",
+    Takes.NUMBER,
+    "Call",
+    options=lambda ctx: describe_calls(ctx, list_changeable(ctx)),
+    key=True,
+    dated=True,
+    comes_from="call",
 )
 
 
+def _find_call_of_day(ctx: Context) -> Call | None:
+    """Asks if the reader has several. Those who lead no group find a call of their own, and are refused."""
+    days = find_days(ctx, ctx.text("call"))
+    group_ids = _list_run_ids(ctx) or list_own_groups(ctx)
+    coming = (*ctx.tx.calls.list_coming(group_ids), *list_later_calls(ctx.tx, group_ids))
+    calls = [call for call in coming if str(to_local(call.starts_at, ctx.member.zone).date()) in days]
+    if len(calls) < 2:
+        return next(iter(calls), None)
+    refusal = Refusal(
+        "“{words}” can mean several calls.", words=ctx.text("call"), remedy="Which do you mean?"
+    )
+    for written, name in describe_calls(ctx, calls):
+        values = Args.from_names({**ctx.words, "call": written})
+        refusal.offer(phrase("{name}", name=name), ctx.command.name, *values.to_button())
+    raise refusal
+
+
 def find_call(ctx: Context) -> Call:
-    """It may be a later call of a series, which has no number yet."""
-    call = read_call(ctx.tx, ctx.text("call"))
+    """It may be a later call of a series, which has no number yet. A question's button means the same one."""
+    call = read_call(ctx.tx, ctx.exact.get("call", ctx.text("call"))) or _find_call_of_day(ctx)
     if call is None:
         refusal = Refusal("I cannot find call {word}.", word=ctx.text("call")).offer("See calls", "calls")
         vote = ctx.tx.votes.get(ctx.number("call"))
         if vote and vote.state is VoteState.OPEN and ctx.command.name == "cancel call":  # a consensus call
             refusal.offer(phrase("Cancel vote {number}", number=vote.id), "void", str(vote.id))
         raise refusal
+    ctx.exact.setdefault("call", write_call(call))
     return call
 
 

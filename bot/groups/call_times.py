@@ -236,11 +236,15 @@ def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:
     return shift(words, before.starts_at, ctx.now, zone, to_local(before.starts_at, zone).time())
 
 
-def keep_exact(ctx: Context, call: Call, rhythm: Rhythm | None = None) -> None:
+def keep_exact(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zone: bool = False) -> None:
     """Notes a call's time for the button of a question, so that a later press means the same."""
     if rhythm and ctx.text("repeat"):
         ctx.exact["repeat"] = rhythm.value
-    if rhythm and call.zone != ctx.member.zone and call.starts_at > ctx.now:
+    if (
+        (rhythm or (has_zone and ctx.text("date")))
+        and call.zone != ctx.member.zone
+        and call.starts_at > ctx.now
+    ):
         ctx.exact["date"] = f"{write_period(call.starts_at, call.ends_at, call.zone)} {call.zone}"
     elif rhythm or ctx.text("date"):
         ctx.exact["date"] = write_period(call.starts_at, call.ends_at, ctx.member.zone)

@@ -32,8 +32,9 @@ class Audience:
 
 def find_audience(tx: Transaction, group: Group, asker_id: int) -> Audience:
     people = frozenset(list_member_ids(tx, group.id) - {asker_id})
-    requests = (planned.prompt for planned in tx.deliveries.list_about((REQUEST_KIND,), group.id))
-    asked = {p.member_id: p.due_at + ASKED_APART for p in requests if p.due_at + ASKED_APART > tx.now}
+    requests = tx.deliveries.list_about((REQUEST_KIND,), group.id)
+    ends = {one.prompt.member_id: (one.planned_at or one.prompt.due_at) + ASKED_APART for one in requests}
+    asked = {member_id: at for member_id, at in ends.items() if at > tx.now}
     return Audience(
         people.difference(asked),
         people - tx.updates.list_writers(group.id, tx.now - SILENCE) - list_lead_ids(tx, group.id),

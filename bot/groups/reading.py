@@ -2,12 +2,25 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.commands.context import Context
+from bot.commands.rich_text import shape_words
+from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, split_key
+from bot.domain.policy import Action
+from bot.domain.spelling import read_number
+from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.cards.replies import REPLY
+from bot.groups.cards.update_lists import PAGE
+from bot.groups.cards.updates import shorten_update
 from bot.reading.readings import Reading
 from bot.requests import Args
+from bot.views import Button
 from bot.votes.remarks import find_discussed
+
+_FIRST_WORDS = 24
+"""Characters of an update on a button."""
 
 
 def read_under_update(typed: str, ctx: Context) -> Reading | None:
@@ -26,3 +39,36 @@ def read_under_notice(typed: str, ctx: Context) -> Reading | None:
     ):
         return None
     return Reading(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
+
+
+def offer_as_reply(reading: Reading, ctx: Context) -> Reading:
+    """Adds buttons that send a proposed update as a reply to one in the message that it follows."""
+    if reading.command != "preview-update" or not ctx.is_allowed(Action.SEE):
+        return reading
+    text = shape_words(ctx, reading.args.by_name.get("text", ""))
+    if not 0 < len(text) <= LONGEST_ARGUMENT:
+        return reading
+    updates = _list_answerable(ctx)
+    buttons = (
+        Button(
+            _name_reply(ctx, update, updates),
+            REPLY,
+            Args.from_names({"update": str(update.id), "text": text}).to_button(),
+        )
+        for update in updates
+    )
+    return replace(reading, others=(*buttons, *reading.others))
+
+
+def _list_answerable(ctx: Context) -> list[Update]:
+    """Other people's updates in the message that the words reply to, or in the latest one."""
+    numbers = (button.args[0] for button in ctx.question.buttons if button.command == REPLY and button.args)
+    updates = filter(None, (ctx.tx.updates.get(read_number(number)) for number in numbers))
+    return [one for one in updates if one.member_id != ctx.member.id and one.withdrawn_at is None][:PAGE]
+
+
+def _name_reply(ctx: Context, update: Update, updates: list[Update]) -> str:
+    """An update is called by its author, or by its first words if they have written several."""
+    if sum(one.member_id == update.member_id for one in updates) > 1:
+        return ctx.speech.words("Reply to “{words}”", words=shorten_update(update, _FIRST_WORDS, ctx.speech))
+    return ctx.speech.words("Reply to {person}", person=ctx.tx.people.member(update.member_id).name)

@@ -6,6 +6,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, Role, can_be_joined
 from bot.domain.groups.roles import BY_RANK, Roles, replace_main_role
 from bot.domain.policy import Action, Actor, Target, is_allowed
+from bot.facts.usage import uses_focal_points
 from bot.ports import Transaction
 
 _ACTIONS = {
@@ -37,9 +38,8 @@ def list_rights(tx: Transaction, group: Group, before: Roles, after: Roles) -> l
 
 def list_choices(tx: Transaction, actor: Actor, group: Group, held: Roles) -> list[Role | None]:
     """What `actor` may choose in a list for somebody with these roles, including the role that it shows."""
-    has_advisers = any(other.kind is GroupKind.ADVISORY for other in tx.groups.all())
     unused: set[Role | None] = set()
-    if not (has_advisers or Role.FOCAL_POINT in held):
+    if not (uses_focal_points(tx) or Role.FOCAL_POINT in held):
         unused.add(Role.FOCAL_POINT)
     if not held:
         unused |= {None} if can_be_joined(group) else {None, Role.REPRESENTATIVE}

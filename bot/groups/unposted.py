@@ -1,15 +1,17 @@
-"""Asks once more about a text that somebody has written after “Any news?” and has not posted."""
+"""Asks once more about a text that is not posted: after “Any news?”, or once its writer is confirmed."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 
-from bot.domain.groups.groups import Group
+from bot.domain.groups.groups import Group, can_be_joined
 from bot.domain.groups.updates import UpdateDraft
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.text_limits import LIMIT
+from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.reports import is_silent, list_groups_without_news
@@ -23,6 +25,8 @@ from bot.views import Card, Style
 ANSWERED_WITHIN = timedelta(weeks=2)
 """For this long, an update without a group answers the latest request for news."""
 NEXT_DAY = timedelta(days=1)
+_CONFIRMED = "confirmed"
+"""Marks the prompt about a text that has waited until its writer was confirmed."""
 
 
 def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
@@ -38,11 +42,36 @@ def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
     return (group,) if is_silent(tx, group, member, prompt.due_at) else ()
 
 
+def continue_answer(tx: Transaction, member: Member, text: str) -> UpdateDraft | None:
+    """A new draft with a member's unposted answer of the last day and this text; None if there is none.
+
+    The earlier draft stays, because its button must post what its message shows.
+    """
+    earlier = tx.update_drafts.find_latest(member.id)
+    if earlier is None or not earlier.text or earlier.text in text:
+        return None
+    reminders = tx.deliveries.list_about(UNPOSTED.names, earlier.id)
+    whole = f"{earlier.text}\n\n{text}"
+    if len(whole) > LIMIT or not any(one.prompt.due_at > tx.now for one in reminders):
+        return None
+    return tx.update_drafts.add(member.id, whole, None)
+
+
 def ask_again_tomorrow(tx: Transaction, draft: UpdateDraft) -> None:
-    due_at = tx.now + NEXT_DAY
+    _plan_question(tx, draft, tx.now + NEXT_DAY, "")
+
+
+def offer_waiting_text(tx: Transaction, member: Member) -> None:
+    """Proposes the text that somebody has written before they were confirmed."""
+    draft = tx.update_drafts.find_latest(member.id)
+    if draft and draft.text and member.organisation_id is not None:
+        _plan_question(tx, draft, tx.now, _CONFIRMED)
+
+
+def _plan_question(tx: Transaction, draft: UpdateDraft, due_at: datetime, about: str) -> None:
     key = join_key(UNPOSTED.name, draft.id)
     tx.deliveries.plan(
-        [Prompt(key, UNPOSTED.name, draft.id, due_at, due_at + ANSWERED_WITHIN, "", draft.member_id)]
+        [Prompt(key, UNPOSTED.name, draft.id, due_at, due_at + ANSWERED_WITHIN, about, draft.member_id)]
     )
 
 
@@ -51,11 +80,17 @@ def _render_unposted(
 ) -> Card | None:
     """The proposal again, unless the member has answered, dropped the text or written another."""
     draft = tx.update_drafts.find_latest(member.id)
-    groups = list_awaiting_news(tx, member)
-    if not (draft and draft.id == prompt.subject_id and draft.text and groups):
+    if not (draft and draft.id == prompt.subject_id and draft.text and member.organisation_id):
         return None
+    own = list_postable_groups(tx, member)
+    if prompt.unit == _CONFIRMED:
+        groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
+        decline = speech.button("Do not post", "drop-preview", str(draft.id))
+    else:
+        groups = list_awaiting_news(tx, member)
+        decline = cards.offer_no_news(groups, speech)
     note = speech.text("This is not posted yet.", Style.MUTED)
-    return cards.render_preview(draft, groups, speech, note, cards.offer_no_news(groups, speech))
+    return cards.render_preview(draft, groups, speech, note, decline, is_joining=not own) if groups else None
 
 
 def _render_over(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:

@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.params import CLASS
-from bot.facts.groups import uses_mandates
 from bot.facts.organisations import has_organisations
+from bot.facts.usage import is_unused
 from bot.meetings.commands.sign_ups import drop_delegate
 from bot.ports import Transaction
 from bot.votes.endorsements import drop_endorsement
 
-_ABOUT_MANDATES = frozenset({"adopt", "amend", "deliverable", "mandate", "prolong", "review"})
-"""They work in every community, so that a group can write its first mandate."""
-
 
 def is_in_use(tx: Transaction, command: Command) -> bool:
-    return command.is_offered(tx) and (command.name not in _ABOUT_MANDATES or uses_mandates(tx))
+    return command.is_offered(tx) and not is_unused(tx, command.name)
 
 
 def is_listed(tx: Transaction, command: Command) -> bool:

@@ -11,6 +11,7 @@ from bot.facts.agenda import suggest_items
 from bot.facts.briefing import find_briefing_time
 from bot.facts.meetings import find_phases, has_no_time_for_papers
 from bot.facts.prompts import replan_prompts
+from bot.facts.routine import wake_routine
 from bot.meetings.audience import show_to_community
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -35,6 +36,7 @@ def place_items(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | 
     tx.agenda.set_order(list(sessions))
     tx.agenda.note_placed(meeting.id)
     keep_in_sessions(tx, meeting, sessions)
+    wake_routine(tx)
 
 
 def keep_in_sessions(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:

@@ -37,6 +37,7 @@ from bot.meetings.briefing import BRIEFING_NOW, send_late_briefing
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.sign_ups import render_registration_over
 from bot.meetings.prompts import REGISTRATION
+from bot.meetings.routine import PUBLISH_NOTICE
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
@@ -229,11 +230,15 @@ def _list_published(tx: Transaction) -> Iterator[Deadline]:
 
 
 def _list_minutes_readers(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipient]:
-    """Everybody. Delegates and those who came get their own message, even if they are in a channel."""
+    """Everybody. Delegates and those who came get their own message, even if they are in a channel.
+
+    Secretaries need none if Plenary has told them that it will publish these minutes.
+    """
     coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
     present = list_people_present(tx.attendance.of_meeting(deadline.subject_id))
     involved = {*coming, *present, *list_all_delegates(tx)}
-    everybody = list_recipients(tx, list_everybody(tx))
+    notified = tx.messages.list_readers(PUBLISH_NOTICE.names, deadline.subject_id)
+    everybody = list_recipients(tx, list_everybody(tx).difference(notified))
     return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
 
 

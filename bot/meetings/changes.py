@@ -116,7 +116,7 @@ def list_informed(tx: Transaction, meeting: Meeting, *, with_declined: bool) -> 
     return {person for person in people if with_declined or answers.get(person) is not Attendance.NO}
 
 
-def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_id: int) -> None:
+def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_id: int | None) -> None:
     """Tells everybody who knows of a meeting, except the actor, what differs from `before`."""
     after = collect_facts(tx, meeting)
     changed = find_differences(before, after)

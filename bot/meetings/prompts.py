@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
-from bot.domain.prompts.prompts import Deadline, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts import meetings as facts
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.facts.to_do import has_owner
-from bot.meetings.cards import minutes, missing
+from bot.meetings.cards import missing
 from bot.meetings.cards.actions import render_action_over, render_due_action, render_taken_action
-from bot.meetings.cards.minutes_steps import render_next_step
 from bot.meetings.cards.routine import render_minutes_over
 from bot.meetings.cards.sign_ups import (
     render_answered,
@@ -22,6 +22,8 @@ from bot.meetings.cards.sign_ups import (
     render_registration_request,
     render_signed_off,
 )
+from bot.minutes.cards import minutes
+from bot.minutes.cards.steps import render_next_step
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
@@ -61,9 +63,12 @@ MISSING = Reminder(
 
 
 def _list_owner(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
+    """The message that gives somebody an action replaces the reminders until a day after it."""
     action = tx.actions.get(deadline.subject_id)
     if action and action.done_at is None and has_owner(tx, action):
-        yield Recipient(tx.people.member(action.member_id))
+        given = tx.deliveries.list_about(ACTION_GIVEN.names, action.id)
+        told_at = max((one.prompt.due_at for one in given), default=BEGINNING_OF_TIME)
+        yield Recipient(tx.people.member(action.member_id), since=told_at + timedelta(days=1))
 
 
 _ACTION_TOPIC = marked("An action of yours")
@@ -100,5 +105,5 @@ ACTION_DUE = Reminder(
 SIGNED_OFF = PromptKind("signed-off", render_signed_off, afterwards=render_answered, topic=REGISTRATION.topic)
 MINUTES_STEP = PromptKind("note", render_next_step, afterwards=render_minutes_over, right=Action.DECIDE)
 MINUTES_CORRECTED = PromptKind(
-    "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending
+    "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending, is_moment=True
 )

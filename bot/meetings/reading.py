@@ -23,7 +23,9 @@ def read_new_date(line: Line) -> Reading | None:
         return None
     taken = {*named, *moving, *(at for number in numbers for at in number.places)}
     start = max(taken) + 1
-    others = {line.plain[at] for at in range(start) if at not in taken} - known.words("small")
+    others = (
+        {line.plain[at] for at in range(start) if at not in taken} - known.words("small") - line.plenary_words
+    )
     when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
     meeting = line.ctx.tx.meetings.next()
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from datetime import datetime
 
 from bot.commands.context import Context
@@ -17,9 +17,9 @@ from bot.facts.meeting_changes import collect_facts
 from bot.facts.meetings import read_meeting
 from bot.facts.prompts import tell
 from bot.meetings.agenda import keep_agenda_open
-from bot.meetings.calendar import plan_meeting
 from bot.meetings.cards.rescheduling import describe_move
 from bot.meetings.changes import OPEN_AT_MOVE, tell_meeting_change
+from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -34,16 +34,29 @@ def confirm_move(
         ctx.confirm(title, change, yes=yes)
 
 
-@contextmanager
-def announce_changes(ctx: Context, meeting: Meeting) -> Iterator[None]:
+def announce_changes(ctx: Context, meeting: Meeting) -> AbstractContextManager[None]:
     """Tells of what this block changes. Every change of a meeting, its sessions or its sites needs it."""
-    before = collect_facts(ctx.tx, meeting)
+    return announce_changes_by(ctx.tx, meeting, ctx.member.id)
+
+
+@contextmanager
+def announce_changes_by(tx: Transaction, meeting: Meeting, actor_id: int | None) -> Iterator[None]:
+    """The same without a command. The calendar's changes have no actor."""
+    before = collect_facts(tx, meeting)
     yield
-    tell_meeting_change(ctx.tx, read_meeting(ctx.tx, meeting.id), before, ctx.member.id)
+    tell_meeting_change(tx, read_meeting(tx, meeting.id), before, actor_id)
+
+
+def drop_meeting(tx: Transaction, meeting: Meeting, reason: str, actor_id: int | None) -> None:
+    """Cancels a meeting. `reason` is the digest of a quote, or empty."""
+    with announce_changes_by(tx, meeting, actor_id):
+        tx.meetings.drop(meeting.id)
+    tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, tx.now)
+    tx.log.append("meeting-dropped", Key.MEETING.of(meeting.id), {"reason": reason}, actor_id)
 
 
 def move_meeting(ctx: Context, meeting_id: int, starts_at: datetime) -> Meeting:
-    return _move_dependants(ctx, ctx.tx.meetings.move(meeting_id, starts_at, ctx.member.id))
+    return move_dependants(ctx.tx, ctx.tx.meetings.move(meeting_id, starts_at, ctx.member.id), ctx.member.id)
 
 
 def follow_sessions(ctx: Context, before: Meeting) -> Meeting:
@@ -52,28 +65,28 @@ def follow_sessions(ctx: Context, before: Meeting) -> Meeting:
     if meeting.starts_at == before.starts_at:
         plan_meeting(ctx.tx, meeting)
         return meeting
-    return _move_dependants(
-        ctx, ctx.tx.meetings.add_move(meeting.id, before.starts_at, meeting.starts_at, ctx.member.id)
-    )
+    move = ctx.tx.meetings.add_move(meeting.id, before.starts_at, meeting.starts_at, ctx.member.id)
+    return move_dependants(ctx.tx, move, ctx.member.id)
 
 
-def _move_dependants(ctx: Context, move: Move) -> Meeting:
+def move_dependants(tx: Transaction, move: Move, actor_id: int | None) -> Meeting:
+    """Moves the votes, deadlines and terms of office of a meeting that has moved. Returns the meeting."""
     meeting_id = move.meeting_id
-    for vote in ctx.tx.votes.of_meeting(meeting_id):
-        move_vote(ctx.tx, vote, move, ctx.member.id)
-    meeting = read_meeting(ctx.tx, meeting_id)
-    if ctx.tx.agenda.get_freeze(meeting_id) is None:
-        keep_agenda_open(ctx.tx, meeting)
-    plan_meeting(ctx.tx, meeting)
-    move_terms(ctx.tx, meeting_id)
+    for vote in tx.votes.of_meeting(meeting_id):
+        move_vote(tx, vote, move, actor_id)
+    meeting = read_meeting(tx, meeting_id)
+    if tx.agenda.get_freeze(meeting_id) is None:
+        keep_agenda_open(tx, meeting)
+    plan_meeting(tx, meeting)
+    move_terms(tx, meeting_id)
     times = {"from": move.was.isoformat(), "to": move.becomes.isoformat()}
-    ctx.log("meeting-moved", Key.MEETING.of(meeting_id), **times)
-    heads = {m.id for role in ("chair", "secretary") for m in ctx.tx.people.list_with_role(role)}
-    tell(ctx.tx, join_key("open-at-move", move.id), OPEN_AT_MOVE, move.id, heads - {ctx.member.id})
+    tx.log.append("meeting-moved", Key.MEETING.of(meeting_id), times, actor_id)
+    heads = {m.id for role in ("chair", "secretary") for m in tx.people.list_with_role(role)}
+    tell(tx, join_key("open-at-move", move.id), OPEN_AT_MOVE, move.id, heads - {actor_id})
     return meeting
 
 
-def move_vote(tx: Transaction, vote: Vote, move: Move, actor_id: int) -> None:
+def move_vote(tx: Transaction, vote: Vote, move: Move, actor_id: int | None) -> None:
     """Moves a vote that opens with the meeting, unless it is opening at this moment."""
     moved = move_with_meeting(vote, move)
     if moved == vote or moved.opens_at is None:

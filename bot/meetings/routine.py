@@ -7,16 +7,16 @@ from datetime import datetime, timedelta
 
 from bot.commands.due_timers import DueTimer, Steps
 from bot.domain.keys import Key, join_key
-from bot.domain.meetings.agenda import Item, SourceKind
+from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
 from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
-from bot.facts.routine import find_notice, list_routine_steps, wake_routine
+from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, wake_routine
 from bot.facts.votes import lock_vote
 from bot.meetings.cards import routine as cards
-from bot.meetings.minutes import ask_secretariat, draft_minutes, publish_minutes
+from bot.minutes.versions import ask_secretariat, draft_minutes, publish_minutes
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -63,7 +63,7 @@ def plan_routine(tx: Transaction) -> None:
 
 
 def _list_meeting_starts(tx: Transaction) -> Iterator[datetime]:
-    """An endorsement may be accepted at any time before its meeting."""
+    """The planned times of items can change until their meeting."""
     return (meeting.starts_at for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now)
 
 
@@ -124,8 +124,8 @@ def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:
 
 
 def open_at_item(tx: Transaction, item: Item, seals: Seals) -> None:
-    """Opens the motion of an item that has just begun, so that the room does not wait for the timer."""
-    if item.source and item.source.kind is SourceKind.VOTE:
+    """Opens the vote of an item that has just begun, so that the room does not wait for the timer."""
+    if item.source and opens_with_item(tx, item):
         _open(tx, item.source.id, seals)
 
 

@@ -31,7 +31,7 @@ def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None
     """`before` with the given date, length and zone. A date alone means `hour`, or the hour it had."""
     with name_parameter("zone"):
         zone = read_zone(ctx.text("zone")) if ctx.text("zone") else before.zone
-    period = split_period(ctx.text("date"))
+    period = split_period(ctx.text("date"), moves=not is_new)
     starts_at = before.starts_at
     # A session that has begun keeps its start, although that is in the past.
     if period.start and (is_new or period.start != write_moment(before.starts_at, zone)):

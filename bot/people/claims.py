@@ -6,6 +6,7 @@ from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.facts.people import find_claim
 from bot.groups.joining import grant_wishes
+from bot.groups.unposted import offer_waiting_text
 from bot.ports import Transaction
 
 
@@ -15,6 +16,7 @@ def end_waiting(tx: Transaction, member_id: int) -> Member:
     if member.organisation_id is not None and (claim := find_claim(tx, member)):
         end_claim(tx, claim)
     grant_wishes(tx, member)
+    offer_waiting_text(tx, member)
     return member
 
 

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
+from bot.facts.minutes import plan_indexing
 from bot.facts.prompts import tell
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
 from bot.people.prompts import TO_BE_FORGOTTEN
@@ -88,6 +89,7 @@ def erase_member(tx: Transaction, member_id: int, speeches: Speeches) -> None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), speeches, person.id)
     tx.people.remove_roles(person.id)
     tx.erasures.erase(person.id, _name_former_member(tx, speeches))
+    plan_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
 
 

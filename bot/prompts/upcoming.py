@@ -84,7 +84,7 @@ def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterato
         if item.source and item.source.kind is SourceKind.VOTE
     }
     for vote in tx.votes.of_meeting(meeting.id):
-        yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.starts_at, speech)
+        yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.ends_at, speech)
     if will_plenary_take(tx, Routine.DRAFT, meeting.id):
         yield Forecast(meeting.ends_at, speech.words("Draft the minutes"))
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
@@ -99,8 +99,8 @@ def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, speech: Speec
         profile = tx.community.profile(vote.rule.profile)
         if profile is None or not will_plenary_take(tx, Routine.OPEN, vote.id):
             return
-        yield Forecast(vote.opens_at or item_at, speech.words("Open vote {number}", number=vote.id))
-        closes_at = vote.closes_at if vote.opens_at else calculate_close(vote, profile, item_at)
+        yield Forecast(item_at, speech.words("Open vote {number}", number=vote.id))
+        closes_at = calculate_close(vote, profile, item_at)
     if will_plenary_take(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
         earliest = (notice.announced_at if notice else tx.now) + NOTICE

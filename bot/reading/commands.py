@@ -55,6 +55,32 @@ def has_marks(line: Line, attempt: Attempt) -> bool:
     return all(attempt.command.is_heading(line.ctx, text) for text in opening.free_texts)
 
 
+def begins_with_command(line: Line, attempt: Attempt) -> bool:
+    """Whether its first word is no part of the sentence: “update We met”, but not “Update on the course”."""
+    is_before_capital = line.text[:1].islower() and attempt.args.source.lstrip("¿¡")[:1].isupper()
+    return is_before_capital or attempt.args.follows_colon
+
+
+def is_one_sentence(line: Line, attempt: Attempt) -> bool:
+    """Whether the command's word belongs to its only text."""
+    is_text = attempt.is_only_text and attempt.given[0].takes is Takes.TEXT and not attempt.command.reads
+    is_before_group = line.text[:1].islower() and _may_begin_with_group(line, attempt)
+    return is_text and not (line.is_addressed or is_before_group or begins_with_command(line, attempt))
+
+
+def is_loose(line: Line, attempt: Attempt) -> bool:
+    """Whether its words may fit by chance, as they go on like a sentence: “action 2 is finished”."""
+    is_formal = line.has_quotes or attempt.command.takes_question or any(p.after for p in attempt.given)
+    if is_formal or len(attempt.args.tokens) < 3 or "-" in line.text.split()[0]:  # “cancel-election”
+        return False
+    texts = [attempt.values[param.name] for param in attempt.given if param.takes in FREE]
+    is_unmarked = (
+        attempt.command.casts or (attempt.command.reads and bool(texts)) or not is_marked(line, attempt)
+    )
+    is_incomplete = not set(attempt.command.required) <= set(attempt.given)
+    return is_incomplete or (is_unmarked and not any(text[:1].isupper() for text in texts))
+
+
 def _is_quoted(text: str, args: Args) -> bool:
     """Whether a value consists of quoted passages. A mail address may follow a quoted name."""
     quoted = {token for at, token in enumerate(args.tokens) if args.is_quoted(at)}

@@ -8,13 +8,12 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from bot.commands.fitting import Attempt, Fitter
-from bot.commands.keywords import drop_elision, list_openings
 from bot.commands.values import name_meetings
-from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.typed_words import Names, begins_a_word, cache_names, split_texts
 from bot.domain.zones import find_zones
 from bot.facts.people import name_organisation
+from bot.reading.group_names import collect_group_names
 
 LONGEST_READ = 500
 """How many characters to read as plain words. Longer lines end with a text for other people."""
@@ -66,9 +65,10 @@ class Line:
 
     @property
     def is_addressed(self) -> bool:
-        """Whether it follows `/wg` or a mention of Plenary. Other lines in a channel are only overheard."""
+        """Whether it follows `/wg` or a mention of Plenary, or a button in a channel repeats such a line."""
         request = self.ctx.request
-        return request.is_addressed or not (request.conversation.personal or request.unasked)
+        is_message = request.written is not None or request.unasked
+        return request.is_addressed or not (request.conversation.personal or is_message)
 
     def has(self, *kinds: str) -> bool:
         """Whether it has a word of these classes of the vocabulary."""
@@ -100,28 +100,12 @@ class Line:
                 break
         return 0, ""
 
-    def split_at_because(self, *, loosely: bool = False) -> tuple[str, str]:
-        """The words before and after “because”, which has two words in French.
-
-        `loosely`, words such as “since” count too, although they can also begin a date.
-        """
-        keywords = self.fitter.registry.keywords
-        synonyms = self.vocabulary.words("because") if loosely else ()
-        for at in range(len(self.words) - 1):
-            for size, phrase in list_openings(self.texts[at : at + 3]):
-                if keywords.get(phrase) == "because" or phrase in synonyms:
-                    reason = self.text[self.words[at + size - 1].end :].strip(" ,:").strip()
-                    return self.before(at).rstrip(" ,"), drop_elision(phrase, reason)
-        return self.text, ""
-
-    def split_reason(self) -> tuple[str, str]:
-        """The words before and after “because”, or else the first comma."""
-        wish, reason = self.split_at_because()
-        if reason:
-            return wish, reason
-        wish, _, reason = self.text.partition(", ")
-        is_value = self.fitter.is_date(reason[:LONGEST_READ], moves=True)  # “until Friday, 5 pm”
-        return (self.text, "") if is_value else (wish, reason.strip())
+    @cached_property
+    def before_reason(self) -> Line | None:
+        """The words before “because”, which alone say what is wanted. The reason is always the whole line."""
+        reasons = (at for at, word in enumerate(self.texts[:-1]) if word in self.vocabulary.words("because"))
+        at = next(reasons, 0)
+        return Line(self.before(at).rstrip(" ,"), self.fitter) if at else None
 
     @cached_property
     def attempt(self) -> Attempt | None:
@@ -182,15 +166,13 @@ class Line:
         """The things that it names with their words in the catalogues."""
         return self.find_named(cache_names({key: self.ctx.list_spellings(context, key) for key in keys}))
 
-    def _find_complete(self, names: Iterable[str]) -> Sequence[Named]:
+    def find_complete(self, names: Iterable[str]) -> Sequence[Named]:
         known = cache_names({name: (name,) for name in {split_texts(name): name for name in names}.values()})
         return [n for n in self.find_named(known, self._typed) if len(n.places) == len(split_texts(n.value))]
 
     @cached_property
     def _group_names(self) -> Names:
-        groups = (group for group in self.ctx.tx.groups.all() if group.kind is not GroupKind.PLENARY)
-        called = {group.slug: group.entry.list_names() for group in groups}
-        return cache_names(called, self.vocabulary.words("small", "group"))
+        return collect_group_names(self.ctx)
 
     @cached_property
     def groups(self) -> Sequence[Named]:
@@ -200,15 +182,20 @@ class Line:
     def own(self) -> Sequence[range]:
         """Where it names the writer's own organisation."""
         name = name_organisation(self.ctx.tx, self.ctx.member.organisation_id)
-        return [named.places for named in self._find_complete([name] if name else [])]
+        return [named.places for named in self.find_complete([name] if name else [])]
 
     @cached_property
     def organisations(self) -> Sequence[Named]:
-        return self._find_complete(o.name for o in self.ctx.tx.organisations.all() if not o.is_person)
+        return self.find_complete(o.name for o in self.ctx.tx.organisations.all() if not o.is_person)
 
     @cached_property
     def meetings(self) -> Sequence[Named]:
-        return self._find_complete(name_meetings(self.ctx))
+        return self.find_complete(name_meetings(self.ctx))
+
+    @cached_property
+    def plenary_words(self) -> set[str]:
+        """The words in the names of the global meeting, in all languages."""
+        return {word for name in self.ctx.tx.groups.plenary.entry.list_names() for word in split_texts(name)}
 
     @cached_property
     def languages(self) -> Sequence[Named]:

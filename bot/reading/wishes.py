@@ -50,9 +50,8 @@ def read_wish(line: Line) -> Reading | None:
         is_hidden = command.reads and not any(map(line.ctx.is_allowed, command.actions))
         if is_hidden or left:
             continue
-        is_search = any(param.takes is Takes.TEXT for param in command.required)  # “where do I find …”
         is_complete = all(param.name in values for param in command.required)
-        if is_complete if command.answers_questions and not is_search else not line.is_unclear:
+        if is_complete if command.answers_questions and not command.searches else not line.is_unclear:
             # “Ana is the delegate” may only be a remark.
             return Reading(command.name, Args.from_names(values), line.is_addressed and not line.people)
     return None
@@ -139,11 +138,26 @@ def read_text(line: Line) -> Reading | None:
     opening, small = Line(line.before(at), line.fitter), line.vocabulary.words("small", "group", "that")
     group = opening.groups[0] if opening.groups else Named("", range(0))
     for name, several in find_wished(opening, line.vocabulary.tells).items() if text else ():
-        taken = set(group.places).union(*several)
+        ticked = _find_flags(opening, line.ctx.commands[name])
+        taken = set(group.places).union(*several, *(flag.places for flag in ticked))
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):
             values = {"group": group.value, **line.fitter.place_text(name, text)}
+            values |= {flag.value: flag.value for flag in ticked}
             return Reading(name, Args.from_names(values), line.is_addressed)
     return None
+
+
+def _find_flags(line: Line, command: Command) -> list[Named]:
+    """The flags that a line names in any language: “secret vote”. “Vote” alone names none."""
+    speeches = line.fitter.registry.speeches
+    flags = {
+        word: param.name
+        for param in command.params
+        if param.takes is Takes.FLAG
+        for speech in speeches
+        for word in speech.names("keyword", param.after)
+    }
+    return [Named(flags[found.value], found.places) for found in line.find_complete(flags)]
 
 
 def read_question(line: Line) -> Reading | None:

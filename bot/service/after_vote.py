@@ -8,7 +8,7 @@ from bot.elections.recounts import strike_withdrawn
 from bot.elections.results import apply_result, handle_no_result, keep_winners
 from bot.facts.routine import wake_routine
 from bot.groups.lifecycle import close_if_over
-from bot.meetings.minutes import ask_next_step
+from bot.minutes.versions import ask_next_step
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.commands.registry import Registry
-from bot.elections.commands import candidacies, elections, nominations, seats
+from bot.elections.commands import candidacies, club_elections, elections, nominations, seats
 from bot.groups.commands import (
     call_attendance,
     call_series,
@@ -33,9 +33,10 @@ from bot.groups.commands import (
     thread_remarks,
     undeletion,
     update_changes,
+    update_previews,
     updates,
 )
-from bot.home.commands import calendar_invitations, catch_up, quiet_hours, settings, start, trial, why
+from bot.home.commands import calendar_invitations, catch_up, quiet_hours, search, settings, start, trial, why
 from bot.home.commands import help as help_commands
 from bot.meetings.commands import (
     actions,
@@ -51,16 +52,16 @@ from bot.meetings.commands import (
     meeting_changes,
     meeting_details,
     meetings,
-    minutes,
-    minutes_corrections,
     proceedings,
     routine,
-    search,
     session_changes,
     sessions,
     sign_ups,
     sites,
 )
+from bot.minutes.commands import corrections as minutes_corrections
+from bot.minutes.commands import minutes
+from bot.minutes.commands import texts as minutes_texts
 from bot.people.commands import (
     absences,
     accounts,
@@ -112,16 +113,18 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
         channels, meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds,
-        minutes, minutes_corrections, motions, quick_polls, poll_answers, message_menu, drafts,
+        minutes, minutes_corrections, minutes_texts,
+        motions, quick_polls, poll_answers, message_menu, drafts,
         translations, consensus,
-        elections, nominations, candidacies, closing, extending, resuming, ties, challenges, recusing,
+        elections, club_elections, nominations, candidacies,
+        closing, extending, resuming, ties, challenges, recusing,
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
         leaving, absences, mail, closed_accounts, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, meeting_details, session_changes, sites, proceedings,
         calendar_invitations,
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
-        call_series,
+        call_series, update_previews,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
         chosen_messages, undeletion,
         routine,

@@ -8,11 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from datetime import datetime
 
 from bot.commands.command import Takes
 from bot.commands.context import Context, Value
+from bot.commands.fitting import CHOSEN
 from bot.commands.forms import describe_values, name_act, name_form
 from bot.commands.left_out import carry_left_out
+from bot.commands.periods import split_period
 from bot.commands.proposals import (
     AGREEMENT,
     CONFIRMED,
@@ -25,6 +28,7 @@ from bot.commands.proposals import (
     SURE,
     Proposal,
 )
+from bot.domain.dates import find_dates
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
@@ -101,7 +105,7 @@ def ask_first(ctx: Context, proposal: Proposal) -> Reply:
     }
     texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
     others = [part for part in proposal.body if isinstance(part, Button)]
-    body = (*texts, *_describe_readers(ctx, proposal))
+    body = (*texts, *_describe_places(ctx), *_describe_readers(ctx, proposal))
     size = sum(map(len, values.values())) + len(agreed.get(LEFT_OUT, ""))
     if proposal.inputs or size > LONGEST_ARGUMENT:
         return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
@@ -126,6 +130,21 @@ def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speec
         return replace(reply, view=replace(card, body=(*card.body[:-1], Actions((*last.buttons, *new)))))
     question = speeches(card.language).text("Did you mean something else?", Style.MUTED)
     return replace(reply, view=replace(card, body=(*card.body, question, Actions(new))))
+
+
+def _describe_places(ctx: Context) -> Iterator[Element]:
+    """Each time that was typed for another place, by the clocks there. A new call shows its own."""
+    speech = ctx.speech
+    own = ctx.member.zone
+    times = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
+    for param in () if ctx.command.name == "call" else times:
+        words = split_period(ctx.words.get(param.name, "")).start
+        for meant in find_dates(words, ctx.now, own, speech.vocabulary, speech.zones_of)[:1]:
+            local, _, zone = meant.rpartition(" ")
+            if ":" in local and zone != own:
+                at = datetime.fromisoformat(local)
+                time = f"{speech.weekday(at.date())}, {speech.hour(at, zone)}"
+                yield speech.text("You wrote {time}.", Style.MUTED, time=time)
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
@@ -162,8 +181,7 @@ def _pack(ctx: Context, values: Mapping[str, str]) -> Args:
 
 def _can_edit(ctx: Context, proposal: Proposal) -> bool:
     """Whether a form would offer more than the choice of the thing that the question is about."""
-    chosen = (Takes.NUMBER, Takes.MEETING, Takes.FLAG, Takes.GROUP, Takes.PERSON, Takes.ORGANISATION)
-    written = [param for param in ctx.command.params if param.takes not in chosen and not param.key]
+    written = [param for param in ctx.command.params if param.takes not in CHOSEN and not param.key]
     return any(param.name in ctx.values for param in written) and not proposal.erases
 
 

@@ -4,22 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.days import measure_day
+from bot.commands.fitting import FREE
 from bot.commands.forms import open_form, read_saved
 from bot.commands.left_out import note_left_out
 from bot.commands.params import list_own_groups
 from bot.commands.parsing import place_words
-from bot.commands.proposals import AGREEMENT, EDIT
+from bot.commands.proposals import AGREEMENT, EDIT, SAID
 from bot.commands.rich_text import check_lengths, shape_values
 from bot.commands.seen_values import SEEN
 from bot.commands.unused_words import Watched, place_office, split_leftovers
-from bot.commands.values import measure_names, resolve_values
+from bot.commands.values import measure_names, replace_mentions, resolve_values
 from bot.domain.prose import LONGEST_SHAPE
-from bot.domain.refusal import NotAllowed, Refusal
+from bot.domain.refusal import NotAllowed, Refusal, name_parameter
 from bot.domain.votes import stamps
-from bot.requests import Args, Reply
+from bot.requests import DIFFERS, Args, Reply
 from bot.service.refusals import list_offers
 from bot.service.saved_forms import find_conflict, is_untouched, merge_with_saved, note_seen
 from bot.views import Element, Form, Style, join_sentences
@@ -47,6 +50,8 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
         raw, left = _place_words(ctx, keywords)
     raw = shape_values(ctx, raw)
     ctx.words = raw
+    ctx.unplaced = left
+    _refuse_two_values(ctx)
     try:
         check_lengths(ctx.command, raw)
     except Refusal as refusal:
@@ -75,6 +80,7 @@ def _place_words(ctx: Context, keywords: Mapping[str, str]) -> tuple[dict[str, s
         names,
         here=here is not None,
         vocabulary=ctx.speech.vocabulary,
+        measure_day=partial(measure_day, ctx),
     )
     left = ""
     if ctx.request.args.line:
@@ -87,6 +93,14 @@ def _place_words(ctx: Context, keywords: Mapping[str, str]) -> tuple[dict[str, s
         if (param.key or (is_last and param.takes is Takes.GROUP)) and (only := _find_only(ctx, param)):
             raw[param.name] = only
     return raw, left
+
+
+def _refuse_two_values(ctx: Context) -> None:
+    """Refuses an input that has one value in its picker and another in words."""
+    for param in ctx.command.params:
+        if param.takes not in FREE and DIFFERS in ctx.request.args.fields.get(param.name, ""):
+            with name_parameter(param.name):
+                raise Refusal("You picked one thing and wrote another.", remedy="Keep only one of them.")
 
 
 def _read_saved(ctx: Context, raw: Mapping[str, str]) -> Saved | None:
@@ -127,6 +141,10 @@ def complete_reply(ctx: Context, reply: Reply) -> Reply:
         if any(param.shaped and words.get(param.name, "") not in line for param in ctx.command.params):
             only_opens = {EDIT: "yes"} if reply.refused or ctx.request.is_guess else {}
             reply = replace(reply, opens=(ctx.command.name, *Args.from_names(words | only_opens).to_button()))
+    said = ctx.request.args.named.get(SAID)
+    if said and isinstance(reply.view, Form):
+        quoted = ctx.speech.paragraph(replace_mentions(ctx, said), style=Style.MUTED)
+        reply = replace(reply, view=replace(reply.view, intro=(quoted, *reply.view.intro)))
     return note_left_out(ctx, reply)
 
 

@@ -23,6 +23,7 @@ from bot.commands.registry import Registry
 from bot.commands.rich_text import insert_links
 from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
+from bot.groups.reading import offer_as_reply
 from bot.home.commands.start import add_introduction
 from bot.home.listed_commands import is_listed
 from bot.people.homes import place_sender
@@ -54,6 +55,7 @@ from bot.service.refusals import (
     answer_unsure,
 )
 from bot.service.typed_lines import PROPOSE, read_line
+from bot.service.unsaved_texts import quote_request
 from bot.views import Button
 
 STORE_SECONDS = 20.0
@@ -107,8 +109,9 @@ class Dispatcher:
         )
 
     async def _reply(self, request: Request) -> Reply:
-        line = request.args.line
+        sent = request
         command = None
+        has_run = False
         try:
             request = await self._place_sender(request)
             if request.is_link:
@@ -116,11 +119,12 @@ class Dispatcher:
             request, others = await self._understand(request)
             request, command = self._choose_command(request)
             reply = add_other_readings(await self._answer(request, command), others, self.speeches)
+            has_run = command is not None and (command.answers_questions or not request.is_guess)
         except Unchanged as unchanged:  # the words get a question, or the link has its answer
             reply = unchanged.reply
             if reply.is_question:  # it is for the writer alone, also under a vote
                 request = replace(request, unasked=False)
-            elif line and not reply.refused:  # a stored answer must look as it did the first time
+            elif sent.args.line and not reply.refused:  # a stored answer must look as it did the first time
                 command = self.registry.resolve(request.command, request.args)[0]
         except (Overloaded, NotForUs):
             raise
@@ -133,7 +137,9 @@ class Dispatcher:
             reply = answer_failure(request, reference, self._guess_speech(request))
         if request.unasked and request.message:
             raise NotForUs
-        return place_reply(reply, request, command, line)
+        if _is_greeted(request) or (reply.refused and not has_run):
+            reply = quote_request(reply, sent, command, self.speeches(reply.view.language))
+        return place_reply(reply, request, command, sent.args.line)
 
     async def _place_sender(self, request: Request) -> Request:
         homes = request.homes
@@ -176,6 +182,8 @@ class Dispatcher:
         command, args = self.registry.resolve(request.command or "home", request.args)
         if command is None:
             return bool(args.by_name)
+        if "?" in args.line and not (command.reads or command.casts):
+            return False
         is_ballot = command.casts and 0 < len(args.tokens) <= 3 and args.tokens[0].isdecimal()
         may_be_label = bool(command.params) and not command.reads
         may_be_answer = request.conversation.personal and (may_be_label or bool(request.answers))
@@ -201,12 +209,11 @@ class Dispatcher:
             understood = (read_edit if request.is_edit else read_line)(line, ctx, self.registry)
         except Refusal as refusal:
             return add_introduction(ctx, note_left_out(ctx, answer_refusal(refusal, ctx.speech)))
+        start_page = Reading("home", Args(line=request.args.line))
         if isinstance(understood, Reply):
-            return (
-                Reading("home", Args()) if is_new else add_introduction(ctx, note_left_out(ctx, understood))
-            )
+            return start_page if is_new else add_introduction(ctx, note_left_out(ctx, understood))
         is_known = self.registry.resolve(understood.command, understood.args)[0] is not None
-        return understood if is_known or not is_new else Reading("home", Args())
+        return offer_as_reply(understood, ctx) if is_known or not is_new else start_page
 
     def _choose_command(self, request: Request) -> tuple[Request, Command | None]:
         """Returns the request with the arguments for its command, and the command if we know it."""
@@ -366,6 +373,11 @@ def _unpack_typed_line(request: Request) -> Request:
         return request
     word, args = split_command(request.args.source)
     return replace(request, command=word, args=args, is_guess=request.command == PROPOSE)
+
+
+def _is_greeted(request: Request) -> bool:
+    """Whether typed words get the start page, as the first words of a newcomer may."""
+    return request.command == "home" and bool(request.args.line)
 
 
 def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:

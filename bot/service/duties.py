@@ -19,6 +19,7 @@ from bot.meetings.agenda import plan_agenda
 from bot.meetings.calendar import MEETING_TIMERS
 from bot.meetings.calendar_invitations import list_invitations
 from bot.meetings.routine import ROUTINE_TIMERS
+from bot.minutes.search import INDEX_TIMERS
 from bot.people.timers import PEOPLE_TIMERS
 from bot.phrases import Speeches, fit_speeches
 from bot.ports import Store, Transaction
@@ -34,7 +35,7 @@ from bot.service.delivery import Deliverer
 from bot.service.message_builder import MessageBuilder
 from bot.service.redrawing import Redrawer
 from bot.tools.webhook_calls import WebhookCaller
-from bot.votes.closing import VOTE_TIMERS
+from bot.votes.closing import VOTE_TIMERS, hasten_closes, list_complete_votes
 
 log = logging.getLogger("plenary.duties")
 
@@ -46,6 +47,7 @@ CHUNK = 500
 STEPS: Steps = {
     **ELECTION_TIMERS,
     **GROUP_TIMERS,
+    **INDEX_TIMERS,
     **MEETING_TIMERS,
     **PEOPLE_TIMERS,
     **ROUTINE_TIMERS,
@@ -130,6 +132,7 @@ class Duties:
         Prompts are planned last, because planning ten thousand takes seconds and a vote may have to close.
         They are planned even if the store was too busy for the other timers.
         """
+        await self._notice_complete_votes()
         is_planning_due = False
         try:
             while timer := await self._fire_next():
@@ -137,6 +140,14 @@ class Duties:
         finally:
             if is_planning_due:
                 await self.plan()
+
+    async def _notice_complete_votes(self) -> None:
+        """Looks at a snapshot, so that no ballot waits for it."""
+        try:
+            if complete := await self.store.read(list_complete_votes):
+                await self.store.run(lambda tx: hasten_closes(tx, complete))
+        except Exception as error:  # noqa: BLE001 - the timers must still fire
+            log_failure(log, "duty failed", error, duty=list_complete_votes.__qualname__)
 
     async def _fire_next(self) -> Timer | None:
         """Fires the oldest due timer, if there is one, or postpones it after a failure."""
@@ -179,9 +190,10 @@ class Duties:
         """Plans again if the clock was ahead when the plans were made."""
         planned_for = tx.timers.get_due_time(TimerKind.PROMPTS) or tx.now
         if max(self._seen_at, planned_for - planning.DAY) > tx.now + RETRY:
-            tx.timers.revive((TimerKind.AGENDA_FREEZE, TimerKind.MEETING_OVER))
+            tx.timers.revive((TimerKind.AGENDA_FREEZE, TimerKind.MEETING_OVER, TimerKind.MEETING_DAY))
             for meeting in tx.meetings.upcoming():
                 plan_agenda(tx, meeting)
+                tx.days.forget(meeting.id)
             for daily in (TimerKind.PROMPTS, TimerKind.RETENTION):
                 tx.timers.hasten(daily, daily, 0, tx.now)
         self._seen_at = tx.now

@@ -14,13 +14,17 @@ from bot.commands.proposals import LONGEST_ONCE, ONCE, MustAsk
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.facts.questions import Question, find_question
+from bot.facts.usage import is_unused
 from bot.home.commands.start import add_introduction
+from bot.meetings.course import DESK_COMMANDS, lead_on
 from bot.requests import Reply
 from bot.service.asking import ask_first, find_proposal
 from bot.service.command_values import ask_about_unused, complete_reply, fill_values, show_refused_form
 from bot.service.last_questions import is_private_message
 from bot.service.lasting_answers import add_slot, load_reply, store_reply
 from bot.service.refusals import answer_refusal
+from bot.service.unsaved_texts import quote_values
+from bot.views import Card
 
 
 class Unchanged(Exception):
@@ -46,7 +50,7 @@ def catch_refusals(ctx: Context) -> Iterator[None]:
         yield
     except Refusal as refusal:
         reply = show_refused_form(ctx, refusal) or add_introduction(ctx, answer_refusal(refusal, ctx.speech))
-        raise Unchanged(note_left_out(ctx, reply)) from None
+        raise Unchanged(quote_values(ctx, note_left_out(ctx, reply))) from None
     except MustAsk as question:
         reply = replace(ask_first(ctx, question.proposal), quotes=question.quotes)
         raise Unchanged(note_left_out(ctx, add_slot(ctx, reply))) from None
@@ -56,7 +60,7 @@ def run_reading(ctx: Context, keywords: Mapping[str, str]) -> Reply | MustWrite:
     """Answers a command from a snapshot, unless it has to write."""
     with catch_refusals(ctx):
         if form := fill_values(ctx, keywords):
-            return form
+            return quote_values(ctx, form)
         ctx.authorise_command()
         if ctx.command.writes_if and (prepared := ctx.command.writes_if(ctx)):
             return MustWrite(ctx.command, prepared)
@@ -71,8 +75,9 @@ def run_writing(ctx: Context, keywords: Mapping[str, str]) -> Reply:
     if runs_once and (stored := load_reply(ctx.tx, key)):
         return stored
     with catch_refusals(ctx):
-        reply = fill_values(ctx, keywords)
-        if reply is None:
+        if form := fill_values(ctx, keywords):
+            reply = quote_values(ctx, form)
+        else:
             ctx.authorise_command()
             reply = _call_handler(ctx)
     ctx.tx.drawings.note_actor(ctx.member.id)
@@ -94,7 +99,19 @@ def _call_handler(ctx: Context) -> Reply:
     has_changed = ctx.tx.changes > changes_before and not reply.is_question
     if proposal := find_proposal(ctx, has_changed=has_changed):
         raise MustAsk(proposal)
-    return add_introduction(ctx, complete_reply(ctx, add_slot(ctx, reply)))
+    if ctx.command.name in DESK_COMMANDS and not reply.is_question:
+        reply = lead_on(ctx, reply)
+    reply = add_introduction(ctx, complete_reply(ctx, add_slot(ctx, _drop_unused(ctx, reply))))
+    return reply if ctx.tx.changes > changes_before else quote_values(ctx, reply)
+
+
+def _drop_unused(ctx: Context, reply: Reply) -> Reply:
+    """Takes out the buttons for what the community does not use, unless the reader has asked for it."""
+    card = reply.view
+    if not isinstance(card, Card) or is_unused(ctx.tx, ctx.command.name):
+        return reply
+    unused = [button for button in card.buttons if is_unused(ctx.tx, button.command)]
+    return replace(reply, view=card.drop_buttons(unused)) if unused else reply
 
 
 def _identify_request(ctx: Context) -> str:

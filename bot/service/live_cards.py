@@ -13,8 +13,8 @@ from bot.groups.cards import announcement, call_series, calls, replies, updates
 from bot.meetings.announcements import render_session_notice
 from bot.meetings.cards import agenda, briefing_message, decisions
 from bot.meetings.cards import changes as meeting_changes
-from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.briefing_message import render_briefing
+from bot.minutes.cards import minutes as minutes_cards
 from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
 from bot.service.bilingual_cards import join_languages

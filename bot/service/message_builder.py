@@ -93,10 +93,11 @@ class MessageBuilder:
             elif split_key(slot.key)[0] != Key.RESULT:
                 raise Refusal("The message that this answers cannot be shown.")
         shown = Shown(digest_card(card))
+        drawn_at = tx.now
 
         def mark_sent(tx: Transaction, reference: str) -> None:
             tx.slots.mark_sent(slot, reference, tx.now + BETWEEN_EDITS)
-            tx.drawings.note_slot(slot.id, slot.key, shown)
+            tx.drawings.note_slot(slot.id, slot.key, shown, drawn_at)
 
         return Parcel(
             address, self._fit_card(card, address), join_key("slot", slot.id), slot.attempts, mark_sent,
@@ -147,7 +148,7 @@ class MessageBuilder:
         if address.connection != BY_MAIL:
             card = self._fit_card(kinds.join_cards(cards, speech), address)
             shown = {prompt: describe_part(prompt, part) for prompt, part in cards}
-            return _note_shown(_build_parcel(sent, address, card, member.id), shown)
+            return _note_shown(_build_parcel(sent, address, card, member.id), shown, tx.now)
         cards = [
             (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech, self.url))
             for prompt, card in cards
@@ -244,7 +245,7 @@ class MessageBuilder:
         parcel = _build_parcel(claimed, address, self._fit_card(card, address), member.id)
         missing = _skip(claimed, "the message was deleted")
         edit = replace(parcel, reference=message.reference, missing=missing)
-        return PreparedMessage(_note_shown(edit, shown))
+        return PreparedMessage(_note_shown(edit, shown, tx.now))
 
     def build_code_mail(self, tx: Transaction, message: Sequence[Delivery]) -> PreparedMessage:
         """A mail with a new code. It goes to the address that it proves, not to an account."""
@@ -380,12 +381,12 @@ def _build_parcel(sent: Sequence[Delivery], address: Address, card: Card, member
     return Parcel(address, card, mark, attempts, mark_sent, again, park, awaited=awaited)
 
 
-def _note_shown(parcel: Parcel, shown: Mapping[Prompt, Shown]) -> Parcel:
+def _note_shown(parcel: Parcel, shown: Mapping[Prompt, Shown], drawn_at: datetime) -> Parcel:
     """The parcel. Once it is sent, it also stores what each of its prompts shows."""
 
     def mark_sent(tx: Transaction, reference: str) -> None:
         parcel.sent(tx, reference)
         for prompt, part in shown.items():
-            tx.drawings.note_prompt(prompt, part)
+            tx.drawings.note_prompt(prompt, part, drawn_at)
 
     return replace(parcel, sent=mark_sent)

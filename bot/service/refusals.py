@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from bot.commands.command import Command
 from bot.commands.proposals import ONCE
+from bot.commands.referrals import offer_secretariat
 from bot.domain.refusal import Refusal, phrase
-from bot.people.cards.enquiries import offer_secretariat
 from bot.phrases import Speech
 from bot.requests import LONGEST_LINE, Reply, Request
-from bot.views import Actions, Button, Card, Element, Style, Text
+from bot.views import Actions, Button, Element, Style, Text
 
 LONGEST_TITLE = 90
 LONGEST_QUOTE = 60
@@ -92,12 +91,3 @@ def _offer_retry(request: Request, speech: Speech) -> tuple[Actions, ...]:
     if not (request.args.pressed or ONCE in request.args.by_name):
         return ()
     return (Actions((Button(speech.words("Try again"), request.command, request.args.to_button()),)),)
-
-
-def quote_written(reply: Reply, written: Iterable[str], speech: Speech) -> Reply:
-    """A refusal with the texts from its form, if nobody can see that form any more."""
-    texts = [text for text in written if len(text.split()) > 1]  # no choices and numbers
-    if not (reply.refused and texts and isinstance(reply.view, Card)):
-        return reply
-    kept = (speech.text("You wrote:"), *(speech.paragraph(text) for text in texts))
-    return replace(reply, view=replace(reply.view, body=(*reply.view.body, *kept)))

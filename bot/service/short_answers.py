@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from itertools import dropwhile, islice
+from itertools import dropwhile
 
 from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.domain.typed_words import split_texts
 from bot.facts.questions import NEVER_MIND, Question, find_question
 from bot.prompts.kinds import list_open_questions
-from bot.reading.line import Line
+from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood, answer_proposal, read_as_press
 from bot.requests import Args, Reply
 from bot.service.last_questions import find_replied_card
@@ -175,9 +175,9 @@ def _read_label(line: Line) -> Reading | None:
 
 
 def read_spoken_label(line: Line) -> Reading | None:
-    """Proposes the button of an open question that a clause names: “Yes, I accept. I have run a fleet”.
+    """Proposes the button of an open question that the line names: “Yes, I accept. I have run a fleet”.
 
-    The words after that clause become the text of its command.
+    If the line says more than that, the whole line becomes the text, except for a label before a colon.
     """
     ctx = line.ctx
     if line.is_question or not ctx.request.conversation.personal:
@@ -185,10 +185,13 @@ def read_spoken_label(line: Line) -> Reading | None:
     questions = (find_question(Reply(card)) for card in _list_questions(ctx))
     proposable = {name for name, command in ctx.commands.items() if not command.casts}
     buttons = {b for question in questions for b in question.buttons if b.command in proposable}
-    for clause in islice(_CLAUSE.finditer(line.text), _MOST_CLAUSES):
-        named = [button for button in buttons if _names_button(clause[0], button, line)]
+    for clause in (line.text, *_CLAUSE.findall(line.text[:LONGEST_READ])[:_MOST_CLAUSES]):
+        named = [button for button in buttons if _names_button(clause, button, line)]
         if len(named) == 1:
-            return _add_text(named[0], line.text[clause.end() :].strip(), ctx)
+            is_marked = clause.endswith(":") or clause == line.text
+            return _add_text(
+                named[0], line.text.removeprefix(clause).strip() if is_marked else line.text, ctx
+            )
     return None
 
 

@@ -7,7 +7,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action, Target
-from bot.domain.profiles import Body, Kind
+from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.votes.votes import UNOPENED_STATES, Unit, Vote
 from bot.facts.people import find_claim
@@ -110,7 +110,8 @@ def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
     """For a unit that is not on the roll; without one, for a person."""
     if vote.state in UNOPENED_STATES:
         return NotAllowed("Vote {number} is not open yet.", number=vote.id)
-    at, remedy = vote.opened_at or vote.drafted_at, _ON_THE_ROLL[Body(vote.rule.body)]
+    at = vote.opened_at or vote.drafted_at
+    remedy = _WITHOUT_SIGN_UP.get(vote.rule.roll) or _ON_THE_ROLL[Body(vote.rule.body)]
     if unit is None:
         return NotAllowed("You are not in this vote. The list of voters closed {at}.", at=at, remedy=remedy)
     return NotAllowed(
@@ -121,6 +122,10 @@ def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
     )
 
 
+_WITHOUT_SIGN_UP = {
+    Roll.EVERYBODY: phrase("Everybody who was a member by then can vote."),
+    Roll.PRESENT: phrase("Only those who were marked as there by then can vote. Check in for the next vote."),
+}
 _ON_THE_ROLL = {
     Body.PLENARY: phrase("Only those who had signed up for the meeting by then can vote."),
     Body.GROUP: phrase("It had not been in the group for long enough, or was inactive there."),

@@ -28,8 +28,8 @@ from bot.facts.endorsements import (
     list_endorsed_versions,
     select_offered,
 )
-from bot.facts.groups import uses_mandates
 from bot.facts.routine import find_vote_item
+from bot.facts.usage import uses_mandates
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind

@@ -26,11 +26,11 @@ def _list_group_votes(tx: Transaction) -> Iterator[Deadline]:
 def _list_unaware(tx: Transaction, deadline: Deadline, rule: PromptRule, history: History) -> list[Recipient]:
     vote = facts.read_vote(tx, deadline.subject_id)
     people = list_people_in(tx, vote.group_id) - {facts.find_opener(tx, vote)}
-    people -= {*tx.messages.list_readers((facts.GROUP_NOTICE, *VOTE.names), vote.id)}
+    people -= {*tx.messages.list_readers((facts.GROUP_NOTICE, *VOTE.names, *CALLED.names), vote.id)}
     if not people:
         return []
     if vote.rule.kind is Kind.CONSENSUS:
-        aware = {planned.prompt.member_id for planned in tx.deliveries.list_about(CALLED.names, vote.id)}
+        aware = facts.list_asked(tx, vote)
     else:
         aware = {one.member.id for one in VOTE.readers(tx, deadline, rule, history) if one.since <= tx.now}
         aware |= {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}

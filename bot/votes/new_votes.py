@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import ACTIVE_STATES, Group
 from bot.domain.instants import write_moment
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
-from bot.domain.profiles import Body, Profile
+from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.votes import rights
-from bot.domain.votes.drafts import Door, find_door, find_usual_profile, has_chosen_close
+from bot.domain.votes.drafts import choose_profile, has_chosen_close, is_secret, takes_options
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import select_offered
 from bot.facts.groups import list_groups_of
+from bot.facts.hall import find_voting_meeting, is_for_room
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Form, Input, Line
+from bot.views import Form
 from bot.votes.cards import draft_forms
 from bot.votes.endorsements import list_endorsable
+from bot.votes.opening import list_units
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,25 +29,39 @@ class Offer:
     group: Group
     profiles: tuple[Profile, ...]
 
+    @property
+    def usual(self) -> Profile:
+        return self.profiles[0]
+
+    @property
+    def is_for_everybody(self) -> bool:
+        return self.usual.body is Body.PLENARY and self.usual.roll is Roll.EVERYBODY
+
 
 def may_start(actor: Actor) -> bool:
     return any(can_be_allowed(actor, action) for action in rights.MAY_DRAFT.values())
 
 
-def list_offers(tx: Transaction, actor: Actor, door: Door) -> list[Offer]:
-    """The groups in which somebody may start this kind of vote now, or whose people they may ask quickly."""
-    if door is Door.ASK:
-        return [Offer(group, ()) for group in list_askable_groups(tx, actor)]
+def list_profiles(tx: Transaction, group: Group) -> list[Profile]:
+    """The rules under which a group can vote."""
+    return [profile for profile in tx.community.profiles if group.kind.value in profile.group_kinds]
+
+
+def find_usual_profile(possible: Sequence[Profile], *, options: bool, secret: bool) -> Profile | None:
+    """The rules for the answers of the form. Those of the room last only minutes, so they are left out."""
+    return choose_profile((one for one in possible if not is_for_room(one)), options=options, secret=secret)
+
+
+def list_offers(tx: Transaction, actor: Actor, named: str = "") -> list[Offer]:
+    """The groups in which somebody may start a vote now. A `named` one stays if it only lacks a meeting."""
     meets = tx.meetings.next() is not None
     offers = []
     for group in tx.groups.all():
         fit = tuple(
             profile
-            for profile in select_offered(tx, tx.community.profiles)
-            if group.kind.value in profile.group_kinds
-            and find_usual_profile((profile,), door)
-            and (meets or profile.body is not Body.PLENARY)
-            and is_allowed(actor, rights.MAY_DRAFT[profile.body], Target(group_id=group.id))
+            for profile in select_offered(tx, list_profiles(tx, group))
+            if is_allowed(actor, rights.MAY_DRAFT[profile.body], Target(group_id=group.id))
+            and (meets or not profile.needs_meeting or group.slug == named)
         )
         if fit and group.state in ACTIVE_STATES:
             offers.append(Offer(group, fit))
@@ -66,43 +82,74 @@ def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
     return [group for group in tx.groups.all() if group.state in ACTIVE_STATES and can_ask(group)]
 
 
-def build_start_form(
-    tx: Transaction, actor: Actor, door: Door, speech: Speech, fields: Mapping[str, str] | None = None
-) -> Form | None:
-    """The form for a new vote, with the values in `fields`. None if the member may start none."""
-    open_to = list_offers(tx, actor, door)
-    if not open_to:
+def build_start_form(tx: Transaction, actor: Actor, values: Mapping[str, str], speech: Speech) -> Form | None:
+    """The form for a new vote, with these values. None if the member may start none."""
+    offers = list_offers(tx, actor, values.get("group", ""))
+    if not offers:
         return None
-    values = fields or {}
-    groups = [offer.group for offer in open_to]
-    if door is Door.ASK:
-        return draft_forms.build_poll_form(groups, values, speech)
-    group = draft_forms.build_group_input(values.get("group", ""), groups, speech)
+    deciders = [(offer.group.slug, _name_deciders(tx, offer, speech)) for offer in offers]
+    everybody = next((offer.group.slug for offer in offers if offer.is_for_everybody), "")
+    shown = {**values, "group": values.get("group") or everybody}
+    profiles = [one for one in tx.community.profiles if any(one in offer.profiles for offer in offers)]
+    rules = next((offer.profiles for offer in offers if offer.group.slug == values.get("group")), profiles)
     return draft_forms.build_vote_form(
-        door, "motion", (group, *_build_inputs(tx, door, open_to, values, speech)), {}, speech
+        _describe_choices(tx, deciders, profiles, rules, speech), shown, speech
     )
+
+
+def _describe_choices(
+    tx: Transaction,
+    deciders: draft_forms.Pairs,
+    profiles: Sequence[Profile],
+    rules: Sequence[Profile],
+    speech: Speech,
+) -> draft_forms.Choices:
+    """`profiles` are those of all `deciders`, and `rules` those that the form lists by name."""
+    usable = [one for one in profiles if one.election is None and not one.straw]
+    return draft_forms.Choices(
+        deciders,
+        [(one.slug, choose_name(one.names, speech.language)) for one in rules],
+        has_options=any(map(takes_options, usable)),
+        has_secrecy=any(map(is_secret, usable)),
+        subjects=list_endorsable(tx, speech) if any(one.endorses for one in profiles) else None,
+    )
+
+
+def _name_deciders(tx: Transaction, offer: Offer, speech: Speech) -> str:
+    """A group with the number of those who could vote now: “Training (9)”."""
+    meeting = find_voting_meeting(tx, offer.usual)
+    voters = list_units(tx, offer.group.id, meeting.id if meeting else None, offer.usual)
+    name = speech.words("Everybody") if offer.is_for_everybody else offer.group.title_in(speech.language)
+    return f"{name} ({len(voters)})"
+
+
+def build_poll_form(tx: Transaction, actor: Actor, values: Mapping[str, str], speech: Speech) -> Form | None:
+    """The form for a quick poll of a group. None if the member may ask none."""
+    groups = list_askable_groups(tx, actor)
+    return draft_forms.build_poll_form(groups, values, speech) if groups else None
 
 
 def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
     """What a draft says, as its form shows it."""
     profile = tx.community.profile(vote.rule.profile)
     closes = write_moment(vote.closes_at, zone) if profile and has_chosen_close(vote, profile) else ""
-    return {**_list_values(vote, vote.rule.question[0][0]), "closes": closes}
+    return {**_list_values(tx, vote, vote.rule.question[0][0]), "closes": closes}
 
 
 def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], speech: Speech) -> Form:
     """The form to change a draft. The group cannot be changed."""
-    group, door = tx.groups.get(vote.group_id), find_door(vote.rule)
-    known = tx.community.profiles if vote.rule.endorses else select_offered(tx, tx.community.profiles)
-    profiles = tuple(p for p in known if group.kind.value in p.group_kinds and find_usual_profile((p,), door))
-    inputs = tuple(_build_inputs(tx, door, [Offer(group, profiles)], values, speech))
-    form = draft_forms.build_vote_form(door, "redraft", inputs, {"vote": str(vote.id)}, speech)
-    title = speech.words("Change draft {number}", number=vote.id)
-    return replace(form, title=title, submit=speech.words("Save the draft"))
+    profiles = select_offered(tx, list_profiles(tx, tx.groups.get(vote.group_id)))
+    return replace(
+        draft_forms.build_vote_form(_describe_choices(tx, (), profiles, profiles, speech), values, speech),
+        title=speech.words("Change draft {number}", number=vote.id),
+        command="redraft",
+        submit=speech.words("Save the draft"),
+        args=(("vote", str(vote.id)),),
+    )
 
 
 def list_repeated_values(tx: Transaction, vote: Vote, speech: Speech) -> dict[str, str]:
-    values = _list_values(vote, speech.language) | {"group": tx.groups.get(vote.group_id).slug}
+    values = _list_values(tx, vote, speech.language) | {"group": tx.groups.get(vote.group_id).slug}
     profile = tx.community.profile(vote.rule.profile)
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
     if profile and has_chosen_close(vote, profile):
@@ -116,39 +163,19 @@ def can_be_repeated(tx: Transaction, vote: Vote) -> bool:
     return is_own and vote.state is not VoteState.DRAFT
 
 
-def _list_values(vote: Vote, language: str) -> dict[str, str]:
+def _list_values(tx: Transaction, vote: Vote, language: str) -> dict[str, str]:
+    """The rules are named only if the other answers do not choose them, so that those can change."""
     rule = vote.rule
-    fields = {
+    possible = list_profiles(tx, tx.groups.get(vote.group_id))
+    usual = find_usual_profile(possible, options=takes_options(rule), secret=is_secret(rule))
+    options = rule.options if takes_options(rule) else ()
+    return {
         "question": choose_name(rule.question, language),
-        "profile": rule.profile,
+        "options": "\n".join(choose_name(option.names, language) for option in options),
+        "secret": "secret" if is_secret(rule) else "",
+        "profile": "" if usual and usual.slug == rule.profile else rule.profile,
         "seats": str(rule.seats) if rule.seats > 1 else "",
         "on": rule.subject,
         "until": rule.expires,
         "withdrawing": "withdrawing" if rule.withdraws else "",
     }
-    if find_door(rule) is not Door.DECIDE:
-        fields["options"] = "\n".join(choose_name(option.names, language) for option in rule.options)
-    return fields
-
-
-def _build_inputs(
-    tx: Transaction, door: Door, open_to: Iterable[Offer], fields: Mapping[str, str], speech: Speech
-) -> Iterable[Input]:
-    """All inputs except the group, those that can be collapsed last."""
-    offers = sorted(open_to, key=lambda offer: offer.group.slug != fields.get("group"))
-    profiles = [profile for offer in offers for profile in offer.profiles]
-    usual_profiles = [find_usual_profile(offer.profiles, door) for offer in offers]
-    yield draft_forms.build_question_input(fields.get("question", ""), speech)
-    if door is not Door.DECIDE:
-        yield draft_forms.build_options_input(fields.get("options", ""), speech)
-    yield draft_forms.build_closes_input(
-        fields.get("closes", ""), [p.window for p in usual_profiles if p], speech
-    )
-    if door is not Door.ASK:
-        # Without explicit rules, a vote without options would become one on yes or no.
-        first = next((p for p in usual_profiles if p), None) if door is Door.CHOOSE else None
-        yield draft_forms.build_rules_input(fields.get("profile", ""), profiles, speech, first)
-    if door is Door.CHOOSE:
-        yield Line("seats", speech.words("How many win"), fields.get("seats", ""), optional=True)
-    if any(profile.endorses for profile in profiles):
-        yield from draft_forms.build_endorsement_inputs(fields, list_endorsable(tx, speech), speech)

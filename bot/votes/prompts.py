@@ -41,7 +41,7 @@ def _list_open_votes(tx: Transaction) -> Iterator[tuple[Vote, Deadline]]:
 
 
 def _find_last_extension(tx: Transaction, vote: Vote) -> datetime:
-    """The last time the close was postponed. Everybody was told then, so earlier prompts are obsolete."""
+    """The last time the close was postponed. The voters were told then, so earlier prompts are obsolete."""
     return max((step.at for step in facts.list_extensions(tx, vote)), default=BEGINNING_OF_TIME)
 
 
@@ -171,7 +171,7 @@ SUGGESTED = PromptKind(
 CALLED = PromptKind(
     "called",
     consensus.render_call,
-    afterwards=notices.render_consensus_call_over,
+    afterwards=notices.render_vote_over,
     topic=_name_topic,
     waits=True,
     awake=_list_in_session,
@@ -180,7 +180,11 @@ OBJECTED = PromptKind(
     "objected", consensus.render_objection, afterwards=notices.render_vote_over, topic=_name_topic
 )
 RETRACTED = PromptKind(
-    "retracted", consensus.render_retraction, afterwards=notices.render_vote_over, topic=_name_topic
+    "retracted",
+    consensus.render_retraction,
+    afterwards=notices.render_vote_over,
+    is_moment=True,
+    topic=_name_topic,
 )
 
 UNCLEAR = PromptKind("unclear", notices.render_doubt, afterwards=notices.render_vote_over, topic=_name_topic)
@@ -221,6 +225,18 @@ SUSPENDED = PromptKind(
     "suspended", officer_cards.render_suspended, afterwards=notices.render_vote_over, is_to_do=True
 )
 RESUMED = PromptKind("resumed", notices.render_resumed, afterwards=notices.render_vote_over)
+
+
+def ask_for_objections(tx: Transaction, vote: Vote) -> None:
+    """Tells everybody on the roll of a consensus call once. Silence means consent, so no rule can stop it.
+
+    The person who has sent the minutes round needs no message about it.
+    """
+    if vote.rule.kind is Kind.CONSENSUS:
+        key = join_key(CALLED.name, vote.id)
+        ends_at = facts.find_call(tx, vote).ends_at
+        senders = {vote.mover_id} if tx.minutes.find_by_call(vote.id) else set()
+        tell(tx, key, CALLED, vote.id, facts.list_asked(tx, vote) - senders, deadline=ends_at)
 
 
 def send_result(tx: Transaction, vote: Vote) -> None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
+from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.routine import Routine
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.meetings import read_meeting
+from bot.facts.routine import has_missed_item
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes import prompts
@@ -16,11 +17,12 @@ from bot.votes.opening import open_vote
 
 
 def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:
-    """Opens a draft. If the rules refuse that, it is left to the people who can open it."""
-    # A vote that opens with its meeting keeps its close, although the timer is a moment late.
-    planned = replace(vote, chose_close=True) if vote.opens_at else vote
+    """Opens a draft. If it has missed its item or the rules refuse, it is left to those who can open it."""
+    if has_missed_item(tx, vote, read_meeting(tx, expect(vote.meeting_id))):
+        _leave_to_openers(tx, vote)
+        return
     try:
-        open_vote(tx, planned, seals, None)
+        open_vote(tx, vote, seals, None)
     except Refusal:
         _leave_to_openers(tx, vote)
         return

@@ -393,6 +393,8 @@ seats:
     kind: observer
     term: 2 years                     # the pages do not say; taken from the elected seats
 
+# who_votes: members                  # in a plenary with seats, if the file has no `profiles`
+
 # The rules of each kind of vote. They are frozen into a vote when it opens: a change here applies to later votes.
 # Shares are exact: `more than 1/2`, `at least 2/3`. `decided` is yes and no, `cast` counts abstentions too.
 profiles:
@@ -559,6 +561,8 @@ profiles:
     window: 5d
     shortest: 48h
     tie_break: yes                    # the chair, within 72 hours
+
+# more_profiles: {}                   # single kinds of vote, in a file that keeps the usual ones
 
 # Twice a year, on the third Tuesday of April and of October; the pages give no days, these are a proposal.
 # 14:00 in Rome is day everywhere from UTC-5 (07:00 in April) to UTC+7 (19:00).

@@ -18,7 +18,7 @@ archive = table(
     UniqueConstraint("kind", "number"),
     Index(None, "at"),
 )
-"""A row for each opened vote, decision, output and current update; `number` is its id."""
+"""A row for each opened vote, decision, output, current update and published edition; `number` is its id."""
 
 
 WORDS = "archive_words"

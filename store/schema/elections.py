@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import Column, ForeignKey, Index, Integer
+from sqlalchemy import Column, ForeignKey, Index, Integer, Text
 
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
@@ -22,6 +22,8 @@ elections = table(
     words("state", ElectionState),
     Column("meeting_id", Id, ForeignKey("meetings.id")),
     instant_if_any("settled_at"),
+    Column("office", Text),
+    Column("item_id", Id),
     numbered=True,
 )
 """Elections. Seats, rules and question are from the time of the call."""

@@ -65,8 +65,10 @@ seats = table(
     Column("stand_in_id", Id, ForeignKey("members.id"), index=True),
     instant_if_any("since"),
     instant_if_any("until"),
+    Column("office", Text),
     UniqueConstraint("slug"),
 )
+"""`office` is the name of an office that an election has created. The file names the other seats."""
 
 memberships = table(
     "memberships",

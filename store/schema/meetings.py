@@ -35,9 +35,10 @@ meeting_moves = table(
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
     instant("was"),
     instant("becomes"),
-    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("member_id", Id, ForeignKey("members.id")),
     instant("at"),
 )
+"""`member_id` is null if a changed calendar has moved the meeting."""
 
 meeting_changes = table(
     "meeting_changes",
@@ -177,6 +178,7 @@ agenda_items = table(
     Column("session_id", Id),
     instant_if_any("placed_at"),
     Column("usual", Text),
+    instant_if_any("timed_at"),
     Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     numbered=True,
 )
@@ -227,6 +229,18 @@ minute_versions = table(
 )
 
 
+minute_texts = table(
+    "minute_texts",
+    Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
+    Column("key", Text, primary_key=True),
+    Column("language", Text, primary_key=True),
+    Column("text", Text),
+    words("source"),
+    Column("member_id", Id, ForeignKey("members.id")),
+    instant("at"),
+)
+
+
 actions = table(
     "actions",
     number(),
@@ -243,3 +257,30 @@ actions = table(
     Column("item_id", Id),
     numbered=True,
 )
+
+day_organisations = table(
+    "day_organisations",
+    Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
+    Column("organisation_id", Id, ForeignKey("organisations.id"), primary_key=True),
+    words("name"),
+    keyed=True,
+)
+"""The members when a meeting ended. `name` is empty for a person's own membership."""
+
+day_people = table(
+    "day_people",
+    number(),
+    Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    Column("organisation_id", Id, ForeignKey("organisations.id")),
+    Column("role", Text),
+)
+"""Everybody's organisation when a meeting ended. Several roles or a merge give a person several rows."""
+
+day_owners = table(
+    "day_owners",
+    Column("action_id", Id, ForeignKey("actions.id"), primary_key=True, autoincrement=False),
+    Column("member_id", Id, ForeignKey("members.id")),
+    Column("organisation_id", Id, ForeignKey("organisations.id")),
+)
+"""Who owned an action before it was handed over. `member_id` is null if an earlier release merged them."""

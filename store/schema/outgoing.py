@@ -104,6 +104,16 @@ partial_index(
     deliveries.c.next_at,
     where=NEW,
 )
+partial_index("ix_deliveries_reader", deliveries.c.member_id, deliveries.c.kind, where=NEW)
+partial_index(
+    "ix_deliveries_turn_of_kind",
+    deliveries.c.kind,
+    deliveries.c.platform,
+    deliveries.c.tenant,
+    deliveries.c.urgency,
+    deliveries.c.next_at,
+    where=NEW,
+)
 
 drawings = table(
     "drawings",
@@ -117,11 +127,12 @@ drawings = table(
     Column("recent_until", Instant, nullable=False, index=True),
     instant_if_any("due_at"),
     instant_if_any("wake_at"),
+    instant_if_any("checked_at"),
 )
 """What each slot and each sent prompt shows; see `store.drawings`."""
 
 DUE = text("due_at IS NOT NULL")
-partial_index("ix_drawings_due", drawings.c.due_at, where=DUE)
+partial_index("ix_drawings_due", drawings.c.due_at, drawings.c.id.desc(), where=DUE)
 partial_index("ix_drawings_wake", drawings.c.wake_at, where=text("wake_at IS NOT NULL"))
 
 writes = table("writes", number(), words("sources"), words("subjects"))

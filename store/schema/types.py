@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import (
     BigInteger,
     Column,
+    ColumnElement,
     Dialect,
     Index,
     Integer,
@@ -152,7 +153,7 @@ def table(name: str, *items: SchemaItem, keyed: bool = False, numbered: bool = F
     )
 
 
-def partial_index(name: str, *columns: Column[Any], where: TextClause, unique: bool = False) -> None:
+def partial_index(name: str, *columns: ColumnElement[Any], where: TextClause, unique: bool = False) -> None:
     """Adds an index of the rows that match a condition."""
     Index(name, *columns, unique=unique, sqlite_where=where, postgresql_where=where)
 

@@ -247,9 +247,9 @@ class Sql:
             self.run(prepare_lease(table), leased=[row.id for row in rows], until=until)
         return until
 
-    def change(self, statement: Executable) -> int:
-        """Runs an UPDATE or DELETE with SQLAlchemy and returns the number of rows."""
-        result = self.execute(statement)
+    def change(self, statement: Executable, parameters: Any = None) -> int:  # noqa: ANN401 - Core's own
+        """Runs an INSERT, UPDATE or DELETE with SQLAlchemy and returns the number of rows."""
+        result = self.execute(statement, parameters)
         if not isinstance(result, CursorResult):
             raise TypeError("not a change")
         return result.rowcount

@@ -63,8 +63,9 @@ CASES = {
     "correct-decision": change_text("text", MEETING_BEGINS, "decide 1 Old words", entry="1.1"),
     "correct-discussion": change_text("text", ITEM, MEETING_BEGINS, "discussion 1 Old words", entry="1.1"),
     "correct-parts": change_text("text-agenda", MEETING_BEGINS, "note 1 draft", meeting="1", part="agenda"),
-    "correct-passage": change_text(
-        "text", ITEM, MEETING_BEGINS, "discussion 1 Old words", "note 1 draft", meeting="1", number="1"
+    "edit-minutes": change_text("text-agenda", ITEM, MEETING_BEGINS, meeting="1", passage="item-10"),
+    "translate-minutes": change_text(
+        "title", ITEM, MEETING_BEGINS, meeting="1", passage="item-10", language="fr"
     ),
     "edit": change_text("text", "update training: - Old **words**", update="1"),
     "edit group": change_text("name", group="training"),
@@ -203,12 +204,13 @@ def test_a_form_that_is_saved_after_another_overwrites_nothing(ana: Writer, name
 NEVER_PROPOSED = {
     "change-session",
     "correct-parts",
-    "correct-passage",
     "edit links",
+    "edit-minutes",
     "follow",
     "mail",
     "seat",
     "send-report",
+    "translate-minutes",
 }
 """A guess only opens their form, or they need a channel or a code."""
 

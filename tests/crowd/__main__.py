@@ -34,6 +34,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
     parser.add_argument("--runs", type=read_count, default=1, help="how many seeds")
     parser.add_argument("--days", type=read_count, default=182, help="the length of a run")
+    parser.add_argument("--ordinary", action="store_true", help="live at the pace of a real community")
     parser.add_argument("--seconds", type=float, default=120, help="to shorten each story; 0 tells none")
     parser.add_argument("--tell", metavar="WORDS", help="tell the breaches with these words in their names")
     return parser.parse_args()
@@ -51,6 +52,12 @@ def print_known(breaches: Collection[Breach]) -> None:
     for pattern, issue in known.KNOWN.items():
         if met := sorted(str(one) for one in breaches if known.find_entry(one) == pattern):
             print(f"  issue {issue}: {met[0]}" + (f", and {len(met) - 1} like it" if met[1:] else ""))
+
+
+def print_secretary(life: Life) -> None:
+    weekly = life.to_secretary.total() / (life.plan.length / timedelta(weeks=1))
+    kinds = ", ".join(f"{kind} {count}" for kind, count in life.to_secretary.most_common())
+    print(f"  Private messages to the secretary: {weekly:.1f} a week ({kinds})", flush=True)
 
 
 def find_earliest(lives: Sequence[Life]) -> dict[Breach, Life]:
@@ -76,13 +83,15 @@ def main() -> int:
     options = read_options()
     gc.freeze()
     gc.set_threshold(50_000)
-    plans = [Plan(options.seed + run, timedelta(days=options.days)) for run in range(options.runs)]
+    length = timedelta(days=options.days)
+    plans = [Plan(options.seed + run, length, options.ordinary) for run in range(options.runs)]
     lives = []
     with ProcessPoolExecutor(os.cpu_count()) as pool:
         for life in pool.map(live, plans):
             lives.append(life)
             count = sum(not known.find_entry(breach) for breach in life.breaches)
             print(f"{life.plan}: {len(life.story)} acts, new breaches: {count}", flush=True)
+            print_secretary(life)
         earliest = find_earliest(lives)
         new = [one for one in earliest if not known.find_entry(one)]
         wanted = [one for one in earliest if options.tell in str(one)] if options.tell else new

@@ -294,7 +294,7 @@ def _read_result(auditor: _Auditor, number: int) -> Places:
         number,
     )
     minutes = auditor.fetch_minutes(vote.meeting_id, changed_at)
-    if passage := _find(rf"^(?:Vote|Straw poll|Consensus call) {number}: .*\n\n(.*)", minutes):
+    if passage := _find(rf"^(?:Vote|Straw poll|Consensus call|Proposal) {number}: .*\n\n(.*)", minutes):
         parts = _parse_result(passage, options)
         yield "minutes", parts if parts["outcome"] else {}  # the secretariat may have reworded it
     for (reference,) in auditor.query(
@@ -343,7 +343,7 @@ def _read_holder(auditor: _Auditor, number: int) -> Places:
     section = auditor.fetch("/groups").partition(f'<h2 id="{group}"')[2].partition("<h2")[0]
     table = unescape(re.sub("<[^>]*>", "", re.sub(r"</t[dh]>\s*", " | ", section).replace("<tr", "\n<tr")))
     for place, text in (("chat", auditor.ask_chat("show", group)), ("page", table)):
-        names = re.findall(rf"^\s*{re.escape(seat)} \| (.*?) \|", text, re.MULTILINE)
+        names = re.findall(rf"^\s*{re.escape(seat)} \| (.*?)(?: \||$)", text, re.MULTILINE)
         if len(names) < 2:  # two seats may have the same name
             yield place, {"holder": _shorten("".join(names))}
 

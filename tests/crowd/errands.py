@@ -91,7 +91,12 @@ class Errand:
 
 
 class Errands:
-    def __init__(self, crowd: Crowd) -> None:
+    def __init__(self, crowd: Crowd, *, adds_meetings: bool) -> None:
+        self._steps = {
+            title: steps
+            for title, steps in read_errands().items()
+            if adds_meetings or not any("plan-meeting" in step for step in steps)
+        }
         self._crowd = crowd
         self._world = crowd.world
         self._open: list[Errand] = []
@@ -103,11 +108,11 @@ class Errands:
         """Long errands tend to begin first, so that they end within the half-year."""
         tried = self._crowd.tried
         title = dice.pick(
-            (title, len(steps) / (1 + tried[title]) ** 4, title) for title, steps in read_errands().items()
+            (title, len(steps) / (1 + tried[title]) ** 4, title) for title, steps in self._steps.items()
         )
         tried[title] += 1
         group = dice.pick((slug, 1, slug) for (slug,) in self._world.query(_LED_GROUPS) or [("none",)])
-        self._run(Errand(title, [*read_errands()[title]], self._world.now, {"group": group}), dice)
+        self._run(Errand(title, [*self._steps[title]], self._world.now, {"group": group}), dice)
 
     def go_on(self, dice: Dice) -> None:
         errand = dice.pick((errand.title, 1, errand) for errand in self.list_due())

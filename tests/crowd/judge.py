@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from random import Random
 from typing import TypeVar
 
 from bot.domain.people.people import Platform
-from tests.crowd import laws
+from tests.crowd import laws, witnesses
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
 from tests.crowd.screens import Person
@@ -84,6 +85,9 @@ class Judge:
         if (is_last or self.move % 3 == 0) and not self.world.has_work():
             self._check(laws.AT_REST)
 
+    def check_end(self) -> None:
+        self._check(laws.AT_END)
+
     # What the laws use
 
     def sample(self, things: Sequence[T], most: int = SAMPLE) -> Sequence[T]:
@@ -110,6 +114,12 @@ class Judge:
         person = next((person for person in self.crowd.people if key in (person.user, person.mail)), None)
         member_id = self.world.find_member_id(person) if person else self.world.find_holder(key)
         return person, address.envelope.member_id or member_id
+
+    def count_to_secretary(self) -> Counter[str]:
+        """The kinds of all private messages and mails that Plenary has sent to the first secretary."""
+        secretary = self.crowd.people[0]
+        own = (one for one in self.world.messages.values() if self.find_reader(one)[0] is secretary)
+        return Counter(witnesses.name_kind(self.world, message) for message in own)
 
     def notice_new_file(self) -> bool:
         """Whether the community file was edited since the last call."""

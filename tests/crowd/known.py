@@ -24,24 +24,7 @@ EXCEPTIONS = {
 """What is meant to be so, with the reason."""
 
 _BY_ISSUE = {
-    68: (
-        "law 3: offered by a sentence, *",
-        "law 4: form cut: post-update",
-        "law 4: form lost: vote",
-        "law 4: form refused: *",
-        "law 4: line refused: *",
-        "law 4: line cut: *",
-        "law 4: line lost: *",
-        "law 6: a question acts: *",
-    ),
-    69: ("law 10: other meetings",),
-    70: (
-        "law 3: old button of *: item-step",
-        "law 5: * lost: correct-pa*",
-        "law 6: a title acts: item-step",
-        "law 7: notes that were not sent round: *",
-        "law 7: struck from the minutes: *",
-    ),
+    71: ("law 3: offered by a sentence, *",),
 }
 KNOWN = {pattern: issue for issue, patterns in _BY_ISSUE.items() for pattern in patterns}
 """Faults whose design an open issue removes, with that issue. This list may only shrink."""
@@ -50,7 +33,8 @@ KNOWN = {pattern: issue for issue, patterns in _BY_ISSUE.items() for pattern in 
 def describe_new(life: Life) -> str:
     """The breaches of a run that are not listed here, with the command that tells their stories."""
     new = [f"{one}\n{one.evidence}" for one in life.breaches if not find_entry(one)]
-    again = f'make crowd SEED={life.plan.seed} RUNS=1 ARGS="--days {life.plan.length.days}"'
+    pace = " --ordinary" if life.plan.is_ordinary else ""
+    again = f'make crowd SEED={life.plan.seed} RUNS=1 ARGS="--days {life.plan.length.days}{pace}"'
     return "\n\n".join((*new, again)) if new else ""
 
 

@@ -2,7 +2,7 @@
 
 `ON_ACT` are checked after everything that somebody does, `ON_MESSAGE` for each message that Plenary sends,
 `ON_MOVE` after each sitting or event, `AT_PAUSE` after each burst of moves, and `AT_REST` when Plenary has
-had time to send everything.
+had time to send everything. `AT_END` are checked once, after the run of an ordinary club.
 """
 
 from __future__ import annotations
@@ -35,6 +35,9 @@ ON_MESSAGE: dict[Callable[[Judge, Message], Found], int] = {}
 ON_MOVE: dict[Callable[[Judge], Found], int] = {}
 AT_PAUSE: dict[Callable[[Judge], Found], int] = {}
 AT_REST: dict[Callable[[Judge], Found], int] = {}
+AT_END: dict[Callable[[Judge], Found], int] = {}
+LEAST_WEEKS = 12
+"""An average over a shorter time depends on where its meetings fall."""
 
 
 def law(number: int, when: dict) -> Callable:
@@ -122,7 +125,8 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
 
 
 @law(4, ON_ACT)
-def every_word_is_stored_or_shown_back(_: Judge, act: Act) -> Found:
+def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
+    """An old button may repeat words that were stored once, and that somebody has taken back since."""
     replies = [one.reply for one in act.exchanges]
     kept = find_places(
         *(one.new for one in act.changes if one.table not in ("requests", "questions")),
@@ -130,6 +134,8 @@ def every_word_is_stored_or_shown_back(_: Judge, act: Act) -> Found:
         act.screen.offers,
         *replies,
     )
+    if act.offer and not act.touched:
+        kept |= judge.ledger.list_taken_back()
     if act.exchanges and (lost := act.places - kept):
         how = "refused" if act.is_refused else "cut" if lost < act.places else "lost"
         yield (
@@ -139,15 +145,19 @@ def every_word_is_stored_or_shown_back(_: Judge, act: Act) -> Found:
 
 
 @law(5, ON_ACT)
-def an_edit_changes_only_what_was_edited(_: Judge, act: Act) -> Found:
+def an_edit_changes_only_what_was_edited(judge: Judge, act: Act) -> Found:
     """A form that does not show the new word afterwards has made a new thing, and was no edit."""
     if act.edit is None or not act.edit.places <= find_places(act.screen.text, act.screen.offers):
         return
     before, after = act.edit.source, act.screen
     shown = find_places(before.text if before.path else "", act.edit.offer.boxes)
-    if lost := shown - act.edit.struck - find_places(after.text, after.offers):
+    # A translation in the minutes gives way to an original that has changed.
+    gone = act.edit.struck | find_places(
+        judge.world.query("SELECT text FROM minute_texts WHERE source != ''")
+    )
+    if lost := shown - gone - find_places(after.text, after.offers):
         yield f"words lost: {act.edit.command}", f"Lost: {sorted(lost)}"
-    elif plain := find_places(before.bold) - act.edit.struck - find_places(after.bold):
+    elif plain := find_places(before.bold) - gone - find_places(after.bold):
         yield f"shape lost: {act.edit.command}", f"No longer bold: {sorted(plain)}"
     untouched = [box for box in act.edit.offer.boxes if box.name not in act.edit.touched and box.value]
     again = [offer for offer in after.offers if offer.boxes and offer.label == act.edit.offer.label]
@@ -271,6 +281,16 @@ def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Messag
         most = sum(len(rule.at) + len(rule.before) for rule in rules if rule.about == prompt.kind)
         if prompt.kind in ASKING and prompt.unit != ASKED and 0 < most < len(times):
             yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
+
+
+@law(9, AT_END)
+def the_secretary_of_an_ordinary_club_gets_two_messages_a_week(judge: Judge) -> Found:
+    """Every message that Plenary sends by itself counts, also those that any member gets."""
+    first = min(message.at for message in judge.world.messages.values())
+    weeks = (judge.world.now - first) / timedelta(weeks=1)
+    kinds = judge.count_to_secretary()
+    if weeks >= LEAST_WEEKS and kinds.total() > 2 * weeks:
+        yield "the secretary gets too many messages", f"in {weeks:.0f} weeks: {kinds.most_common()}"
 
 
 @law(10, ON_MOVE)

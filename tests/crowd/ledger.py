@@ -14,7 +14,7 @@ from tests.crowd.writing import find_places
 Reasons = Iterator[tuple[str, str]]
 """Words, each with the reason why it must not be read."""
 
-PRIVATE = ("updates", "remarks", "minutes", "backgrounds", "enquiries")
+PRIVATE = ("updates", "remarks", "minutes", "minute_texts", "backgrounds", "enquiries")
 """The tables of texts that no outsider may read, unless published minutes have them."""
 _STANDS = "withdrawn_at IS NULL AND coalesce(hidden, '') = ''"
 _STANDING = f"""
@@ -22,6 +22,7 @@ _STANDING = f"""
     UNION ALL SELECT text FROM remarks
         WHERE {_STANDS} AND (update_id IS NULL OR update_id IN (SELECT id FROM updates WHERE {_STANDS}))
     UNION ALL SELECT name FROM members"""
+_STRUCK = "struck from the minutes"
 _PUBLISHED = "SELECT content AS words FROM note_versions JOIN notes USING (meeting_id) WHERE published_at"
 
 
@@ -40,7 +41,7 @@ class Ledger:
         self.note_changes()
         for place in act.edit.struck & self._homes.keys() if act.edit else ():
             if self._homes[place].new.get("kind") == "discussion":
-                self._gone[place] = "struck from the minutes"
+                self._gone[place] = _STRUCK
 
     def note_changes(self) -> None:
         for change in self._world.changes[self._read :]:
@@ -65,6 +66,9 @@ class Ledger:
     def _is_erased(self, member_id: int) -> bool:
         return bool(self._world.query("SELECT 1 FROM erasures WHERE member_id = ? AND done_at", member_id))
 
+    def _reads_drafts(self, member_id: int) -> bool:
+        return bool(member_id and self._world.read(lambda tx: tx.people.member(member_id)).community_roles)
+
     def _contains(self, texts: str, word: str) -> bool:
         return bool(self._world.query(f"SELECT 1 FROM ({texts}) WHERE instr(words, ?)", word))
 
@@ -73,10 +77,15 @@ class Ledger:
         is_author = author and (author is person or self._world.find_member_id(author) == member_id)
         return bool((member_id or person) and (is_author or (person and word in person.name)))
 
+    def list_taken_back(self) -> set[str]:
+        return {*self._gone}
+
     def list_gone(self, text: str, person: Person | None, member_id: int) -> Reasons:
         """What nobody but its author may read any more, unless another text or person has the same word."""
         for word, reason in [*self._gone.items()]:
             if word not in text or self._has_written(word, person, member_id):
+                continue
+            if reason == _STRUCK and self._reads_drafts(member_id):
                 continue
             if self._contains(_STANDING, word):
                 del self._gone[word]

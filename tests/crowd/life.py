@@ -32,6 +32,10 @@ HALF_YEAR = timedelta(days=182)
 MOVES = 500
 """About as many as a half-year has."""
 BURSTS_IN_SESSION = 4
+MINUTES_BETWEEN_BURSTS = 2200
+"""On average. At this pace a club holds about 30 votes and six elections in a half-year."""
+CALM = 4
+"""How many times longer the pauses are at an ordinary pace."""
 QUIET = timedelta(minutes=15)
 """After this time without a move, every message must be up to date."""
 
@@ -40,6 +44,8 @@ QUIET = timedelta(minutes=15)
 class Plan:
     seed: int
     length: timedelta = HALF_YEAR
+    is_ordinary: bool = False
+    """whether about as much happens as in a real community: fewer moves, and no errand adds a meeting"""
 
     @property
     def is_club(self) -> bool:
@@ -58,7 +64,8 @@ class Plan:
 
     def __str__(self) -> str:
         through = ", through the stand-ins of Slack and Teams" if self.has_stand_ins else ""
-        return f"seed {self.seed} ({'a club' if self.is_club else 'logistics'}{through})"
+        pace = ", at an ordinary pace" if self.is_ordinary else ""
+        return f"seed {self.seed} ({'a club' if self.is_club else 'logistics'}{pace}{through})"
 
 
 @dataclass
@@ -74,6 +81,8 @@ class Life:
     kinds: set[str] = field(default_factory=set)
     routes: dict[str, bool] = field(default_factory=dict)
     """whether each has answered"""
+    to_secretary: Counter[str] = field(default_factory=Counter)
+    """the kinds of all private messages and mails that Plenary has sent to the first secretary by itself"""
 
 
 def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None = None) -> Life:
@@ -104,8 +113,10 @@ def _plan_moves(plan: Plan, world: World) -> Iterator[Move]:
     """People come in bursts, more often during a session. Plenary does its duties between two bursts."""
     dice = Random(plan.seed)
     numbers = count(1)
+    pause = MINUTES_BETWEEN_BURSTS * (CALM if plan.is_ordinary else 1)
     while world.now < plan.first_day + plan.length:
-        at = world.now + timedelta(minutes=3 if dice.random() < 0.3 else int(dice.expovariate(1 / 2200)) + 20)
+        minutes = 3 if dice.random() < 0.3 else int(dice.expovariate(1 / pause)) + 20
+        at = world.now + timedelta(minutes=minutes)
         starts_at, ends_at = _find_session(world)
         if starts_at <= world.now:
             at = world.now + (ends_at - starts_at) / BURSTS_IN_SESSION
@@ -132,7 +143,7 @@ class _Run:
         self.life = life
         self.crowd = crowd
         self._judge = Judge(crowd, life.breaches, only)
-        self._errands = Errands(crowd)
+        self._errands = Errands(crowd, adds_meetings=not life.plan.is_ordinary)
         crowd.watch = self._watch
         crowd.world.after_round = self._judge.check_messages
 
@@ -208,6 +219,9 @@ class _Run:
         world = self.crowd.world
         self._survives(self._rest_at_last)
         self.life.commands = self.crowd.done
+        self.life.to_secretary = self._judge.count_to_secretary()
+        if self.life.plan.is_club and self.life.plan.is_ordinary:
+            self._judge.check_end()
         self.life.kinds = {
             kind for (kind,) in world.query("SELECT kind FROM deliveries WHERE state = 'sent'")
         }

@@ -14,6 +14,8 @@ from tests.crowd.writing import Writer, find_places
 
 LONGEST_SITTING = 6
 _WEIGHTS = {Style.PRIMARY: 5, Style.DANGER: 0.5, Style.MUTED: 0.3}
+_DETOUR = "organisation"
+"""A newcomer asks to be confirmed. Their text is stored already, and waits for that."""
 
 
 class Sitting:
@@ -54,7 +56,8 @@ class Sitting:
         touched = touched or {}
         places = find_places(*touched.values()) - find_places(*offer.boxes)
         is_first = offer is cause.screen.offers[0] or offer.style is Style.PRIMARY
-        if cause.is_question and is_first and cause.places & find_places(offer, cause.screen.text):
+        is_answer = cause.is_question and is_first and _DETOUR not in (offer.command, *offer.args[:1])
+        if is_answer and cause.places & find_places(offer, cause.screen.text):
             overwritten = find_places(*(box.value for box in offer.boxes if box.name in touched))
             places |= cause.places - overwritten
         verb = "follows" if offer.is_link else "presses"

@@ -17,4 +17,4 @@ def test_the_first_days_of_a_club_break_no_law() -> None:
 
 def test_the_list_of_known_breaches_only_shrinks() -> None:
     """Lower this number when you delete an entry."""
-    assert len(known.KNOWN) == 14
+    assert len(known.KNOWN) == 1

@@ -12,9 +12,12 @@ import pytest
 from bot.commands.context import Context
 from bot.requests import Reply
 from bot.service import handling
-from tests.crowd import known
+from tests.crowd import founding, known
+from tests.crowd.crowd import Crowd
+from tests.crowd.dice import Dice
 from tests.crowd.judge import Judge
 from tests.crowd.life import Plan, live
+from tests.crowd.sitting import Sitting
 from tests.crowd.story import shorten, tell
 from tests.rigs.server import ROOT
 
@@ -22,7 +25,10 @@ pytestmark = pytest.mark.timeout(900)
 THREE_WEEKS = timedelta(weeks=3)
 
 
-@pytest.mark.parametrize("plan", [Plan(1), Plan(2), Plan(4, THREE_WEEKS), Plan(7, THREE_WEEKS)], ids=str)
+@pytest.mark.timeout(1800)
+@pytest.mark.parametrize(
+    "plan", [Plan(1), Plan(2), Plan(4, THREE_WEEKS), Plan(7, THREE_WEEKS), Plan(2, is_ordinary=True)], ids=str
+)
 def test_a_crowd_breaks_no_law(plan: Plan) -> None:
     life = live(plan)
 
@@ -39,6 +45,22 @@ def test_a_seed_replays_exactly_in_another_process(seed: int) -> None:
     )  # fmt: skip
 
     assert other.stdout.strip() == ascii(live(Plan(seed, timedelta(days=8))).story)
+
+
+def test_a_text_that_waits_for_confirmation_is_not_lost(monkeypatch: pytest.MonkeyPatch) -> None:
+    found = founding.found
+
+    def found_and_write(crowd: Crowd, dice: Dice, *, is_club: bool) -> None:
+        found(crowd, dice, is_club=is_club)
+        newcomer = Sitting(crowd, founding.add_person(crowd, dice), dice)
+        waiting = newcomer.type(f"update: We got funded in {newcomer.writer.invent_place()}")
+        assert waiting.screen.offers[0].label == "My organisation"
+        form = newcomer.take(waiting, waiting.screen.offers[0])
+        assert newcomer.take(form, form.screen.offers[0], {"unlisted": "Far Shore"}).facts
+
+    monkeypatch.setattr(founding, "found", found_and_write)
+
+    assert known.describe_new(live(Plan(1), moves=[])) == ""
 
 
 def break_command(name: str, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -12,7 +12,7 @@ from typing import Any
 
 from bot.commands.proposals import ONCE
 from bot.domain.people.people import Member
-from bot.domain.profiles import Secrecy
+from bot.domain.profiles import Kind, Secrecy
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.stamps import drop_stamp
 from bot.domain.votes.votes import VoteState
@@ -168,6 +168,8 @@ def list_unasked(crowd: Crowd) -> list[tuple[int, list[Person]]]:
             asked = {
                 one for (one,) in world.query("SELECT sent_to FROM deliveries WHERE subject_id = ?", vote.id)
             }
+            if tx.minutes.find_by_call(vote.id) and vote.rule.kind is Kind.CONSENSUS:
+                asked.add(vote.mover_id)  # they have sent the minutes round
             answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)
             for (unit,) in world.query("SELECT unit FROM rolls WHERE vote_id = ?", vote.id):
                 voters = [tx.people.member(number) for number, _ in tx.voters.of_unit(vote, unit)]
@@ -209,9 +211,13 @@ def _describe_file(tx: Transaction) -> dict[str, object]:
 
 
 def _list_untouched_meetings(world: World) -> list[str]:
-    """When the coming meetings begin that nobody has planned, moved or cancelled by hand."""
+    """When the coming meetings begin that nobody has planned, moved or cancelled by hand.
+
+    Today's meeting is left out, because it stays if its new hour has passed.
+    """
     rows = world.query(
-        "SELECT datetime(starts_at / 1000000, 'unixepoch') FROM meetings WHERE starts_at > ? AND NOT EXISTS ("
+        "SELECT datetime(starts_at / 1000000, 'unixepoch') FROM meetings"
+        " WHERE starts_at > ? + 86400000000 AND dropped_at IS NULL AND NOT EXISTS ("
         " SELECT 1 FROM events WHERE subject = 'meeting:' || meetings.id AND actor_id"
         " AND (kind IN ('meeting-planned', 'meeting-moved', 'meeting-dropped') OR kind LIKE 'session-%')"
         ") ORDER BY 1",

@@ -5,8 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.meetings.minutes import Part
-from bot.meetings.cards import minutes_parts, minutes_persons
-from bot.meetings.cards.minutes_versions import Content, draft_content
+from bot.minutes.cards import parts as minutes_parts
+from bot.minutes.cards import persons as minutes_persons
+from bot.minutes.content import Content
+from bot.minutes.drafts import draft_content
+from bot.minutes.texts import Texts
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
 from bot.requests import Reply
@@ -25,7 +28,9 @@ def part(harbour: Harbour) -> Card:
 
     def drafted(tx):  # type: ignore[no-untyped-def]
         meeting = next(m for m in tx.meetings.all() if m.title == "soon")
-        return minutes_parts.render_minutes_part(tx, meeting, Part.ELECTIONS, WORDS("en"))
+        return minutes_parts.render_minutes_part(
+            tx, meeting, Part.ELECTIONS, Texts(tx, meeting.id), WORDS("en")
+        )
 
     return harbour.do(drafted)
 

@@ -13,7 +13,7 @@ from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.announcements import render_outcome
-from bot.meetings.cards.minutes_versions import draft_content
+from bot.minutes.drafts import draft_content
 from bot.ports import Transaction
 from bot.requests import ConversationKey
 from bot.service.live_cards import render_notice

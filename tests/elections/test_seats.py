@@ -4,12 +4,17 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.domain.elections.candidates import Consent
+from bot.domain.elections.candidates import Candidate, Consent
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
-from tests.elections.electing import Founded
+from bot.domain.prompts.prompts import Prompt
+from bot.elections.prompts import SEAT_OFFERED
+from bot.ports import Transaction
+from bot.prompts.kinds import render_afterwards
+from bot.views import Card
+from tests.elections.electing import Founded, Harbour
 from tests.rigs.guessing import save
-from tests.rigs.office import as_form
+from tests.rigs.office import WORDS, as_form
 
 
 def test_the_cap_counts_seats_that_are_kept(founded: Founded) -> None:
@@ -65,6 +70,14 @@ def test_the_secretariat_is_told_before_a_term_ends(founded: Founded) -> None:
     harbour.call("pilot until “in 2d” as plain")
 
 
+def read_old_offer(harbour: Harbour, candidate: Candidate) -> str:
+    def render(tx: Transaction) -> Card | None:
+        prompt = Prompt("k", SEAT_OFFERED.name, candidate.id, tx.now, tx.now)
+        return render_afterwards(tx, prompt, tx.people.member(candidate.member_id), WORDS("en"), "")
+
+    return repr(harbour.do(render))
+
+
 def test_a_seat_offered_and_declined_goes_to_the_next(founded: Founded) -> None:
     harbour = founded("abcde")
     election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c", "d")
@@ -80,8 +93,10 @@ def test_a_seat_offered_and_declined_goes_to_the_next(founded: Founded) -> None:
     assert "[offer pilot]" in harbour.told("clerk")
     assert "Offered" in harbour.says("clerk", "offer pilot")
     assert "has not answered" in harbour.says("clerk", "offer pilot")
+    (skipped,) = [c for c in harbour.candidates(election).values() if c.consent is Consent.ASKED]
     answer = harbour.says("clerk", "offer pilot next")
     assert "Offered" in answer
+    assert "not offered to you any more" in read_old_offer(harbour, skipped)
     (asked,) = [name for name, c in harbour.candidates(election).items() if c.consent is Consent.ASKED]
     assert "You now hold" in harbour.says(asked, f"accept {election}")
 

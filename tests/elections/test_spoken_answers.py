@@ -1,4 +1,4 @@
-"""A sentence that names the button of an open question proposes it, with the words that follow."""
+"""A sentence that names the button of an open question proposes it, with the whole sentence as its text."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from tests.elections.electing import Founded
     ("line", "statement"),
     [
         ("accept: I have run a fleet", "I have run a fleet"),
-        ("I accept the nomination. I have run a fleet.", "I have run a fleet."),
-        ("ok I changed my mind, I accept", ""),
+        ("I accept the nomination. I have run a fleet.", "I accept the nomination. I have run a fleet."),
+        ("ok I changed my mind, I accept", "ok I changed my mind, I accept"),
     ],
 )
 def test_a_nominee_accepts_with_a_statement(founded: Founded, line: str, statement: str) -> None:

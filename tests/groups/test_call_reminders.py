@@ -119,10 +119,7 @@ def test_the_answer_and_the_lists_of_calls_bring_the_reminders_back(group: Timel
     assert [button.label for button in card.buttons] == ["Join the call", "I am here", STOP]
     answer = group.presses("ben", card, STOP)
 
-    if line:
-        group.presses("ben", group.chats("ben", line), "Turn reminders on")
-    else:
-        group.presses("ben", answer, "Undo")
+    group.presses("ben", group.chats("ben", line) if line else answer, "Turn reminders on")
 
     assert [*remind(group, START + WEEK)] == ["call-begins"]
 

@@ -320,6 +320,105 @@ def test_no_call_is_proposed_for_a_day_without_one_or_for_two_days(timely: Timel
     assert not ask(timely, line).is_question
 
 
+@pytest.mark.parametrize(
+    ("line", "times"),
+    [
+        ("cancel call 1 October", "08 15, 15 15, 22 15"),
+        ("cancel call 22 October", "01 15, 08 15, 15 15"),
+        ("cancel call 2026-10-22", "01 15, 08 15, 15 15"),
+        ("cancel call Thursday 22 Oct 2026", "01 15, 08 15, 15 15"),
+        ("annuler appel 22/10", "01 15, 08 15, 15 15"),
+        ("cancelar llamada 22 de octubre", "01 15, 08 15, 15 15"),
+        ("cancel calls October 22", "01 15, 08 15, 15 15"),
+        ("move call 1 October 10:00", "01 10, 08 15, 15 15, 22 15"),
+        ("move call 1 October 2 October 10:00", "02 10, 08 15, 15 15, 22 15"),
+        ("move call 22 October to 23 October 10:00", "01 15, 08 15, 15 15, 23 10"),
+        ("déplacer appel 22 octobre au 23 octobre", "01 15, 08 15, 15 15, 23 15"),
+        ("move calls 22 October 10:00", "01 15, 08 15, 15 15, 22 10"),
+        ("move call 1 October 2 10:00", "01 15, 02 10, 08 15, 15 15"),
+    ],
+)
+def test_a_lead_names_a_call_by_its_day_and_is_asked_first(timely: Timely, line: str, times: str) -> None:
+    timely.does("ana", WEEKLY)
+    question = ask(timely, line)
+    assert question.is_question, lines(question.view)
+
+    timely.agrees("ana", question)
+
+    timely.later(days=28)
+    october = (call for call in list_coming(timely) if "10-01" <= f"{call.starts_at:%m-%d}" < "10-29")
+    assert ", ".join(f"{call.starts_at:%d %H}" for call in october) == times
+
+
+@pytest.mark.parametrize(
+    ("name", "line", "answer"),
+    [
+        ("ana", "cancel call 2 October", "I cannot find call 2 October"),
+        ("ana", "move call 2 October 10:00", "I cannot find call 2 October"),
+        ("ben", "cancel call 1 October", "can do that"),
+    ],
+)
+def test_a_day_is_never_taken_for_the_number_of_a_call(
+    timely: Timely, name: str, line: str, answer: str
+) -> None:
+    plan(timely, WEEKLY)
+
+    assert answer in reads(timely, name, line)
+
+
+def test_a_lead_chooses_between_the_calls_of_a_day(timely: Timely) -> None:
+    plan(timely, WEEKLY)
+    timely.does("ana", "call training 22 October 9:00")
+
+    choice = timely.chats("ana", "move call 22 October 11:00")
+    question = timely.presses("ana", choice, "Training call, Thu, 22 Oct, 15:00 UTC")
+    timely.presses("ana", question, "Move the call")
+
+    assert list_times(timely).endswith("10-22 09:00, 10-22 11:00")
+
+
+def test_the_form_of_a_day_moves_its_call(timely: Timely) -> None:
+    plan(timely, WEEKLY)
+    form = open_form(timely, "ana", "move call 22 October")
+
+    timely.agrees("ana", save_form(timely, "ana", form, date="2026-10-23 15:00-16:00"))
+
+    assert list_days(timely, 10) == [1, 8, 15, 23]
+
+
+def test_the_old_answer_about_a_series_changes_and_cancels_what_is_left_of_it(timely: Timely) -> None:
+    answer = timely.chats("ana", WEEKLY)
+    timely.later(days=5)
+
+    form = timely.presses("ana", answer, "Change the series")
+    timely.agrees("ana", save_form(timely, "ana", form, date="2026-09-10 16:00-17:00"))
+    assert list_times(timely).startswith("09-10 16:00, 09-17 16:00")
+
+    question = timely.presses("ana", answer, "Cancel the series")
+    assert "The first cancelled call would be 2026-09-10 16:00" in lines(question)
+    timely.presses("ana", question, "Cancel the series")
+    assert not list_coming(timely)
+    assert "over or cancelled" in lines(timely.presses("ana", answer, "Cancel the series"))
+
+
+def test_the_old_news_of_a_series_names_no_date_and_leads_to_the_next_call(
+    timely: Timely,
+) -> None:
+    platform = Recorder(lambda: timely.now)
+    timely.connect({(Platform.WEB, "web"): platform}, lambda: timely.now.timestamp())  # noqa: PLW0108 - the time changes
+    timely.does("ana", WEEKLY)
+    for days in (1, 4):
+        timely.later(days=days)
+        timely.ticks()
+
+    news = next(one for one in platform.sent if one.user == "ben")
+    card = platform.edited[news.mark].card
+    excuse = timely.presses("ben", timely.presses("ben", card, "See calls"), "I can’t come")
+
+    assert "Next" not in lines(card)
+    assert "2026-09-10 15:00" in lines(excuse)
+
+
 def choose_call(timely: Timely, command: str, label: str) -> Reply:
     form = open_form(timely, "ana", command)
     options = next(field.options for field in form.inputs if isinstance(field, Choice))

@@ -345,7 +345,7 @@ def test_a_sentence_proposes_a_call_of_the_leads_group_with_all_its_values(timel
 
     card = as_card(proposal.view)
     assert card.title == "Plan a call of Training?"
-    assert "2026-09-03 14:00 UTC · 1 hour · meet.test\nIt appears in 1 channel." in lines(card)
+    assert "14:00 to 15:00 in UTC · meet.test\nIt appears in 1 channel." in lines(card)
     assert get_call(timely) is None
     form = as_form(timely.presses("ana", card, "Edit"))
     assert (form.title, form.submit) == ("Plan a call of Training", "Plan the call")

@@ -187,6 +187,7 @@ def test_the_roll_is_called_for_several_at_once(office: Office, organisations: M
 
     marked = reads(office, "clerk", "attendance 1 Harbour, Aid and Co, Ridge Relief in the room")
     assert "I have also signed up Harbour, Aid and Co." in marked
+    assert "open votes" not in marked
     assert answered(office)[organisations["Harbour, Aid and Co"]] is Attendance.IN
     assert answered(office)[organisations["Ridge Relief"]] is Attendance.ONLINE
     assert there(office) == {

@@ -105,3 +105,10 @@ def test_an_action_stays_with_the_organisation_that_somebody_has_left(office: Of
     office.do(lambda tx: tx.people.set(ann.id, organisation_id=None))
 
     assert events(office, "ann") == []
+
+
+def test_a_question_gives_no_address(office: Office) -> None:
+    office.member("ann")
+
+    assert "has no address yet" in repr(office.chats("ann", "Calendar new?"))
+    assert "has no address yet" in reads(office, "ann", "calendar")

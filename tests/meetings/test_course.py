@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.requests import Args
+from bot.views import Button
 from tests.rigs.office import as_card
 from tests.rigs.room import Room, words
 
@@ -89,3 +90,91 @@ def test_only_those_who_lead_a_meeting_under_way_take_it_on(room: Room) -> None:
     assert "can do that" in room.says("lead", "item 1 now")
     room.office.now = room.first.ends_at + timedelta(minutes=50)  # the meeting takes longer than planned
     assert "Now: Fleet" in room.says("chair", "item 1 now")
+
+
+@pytest.fixture
+def at_fleet(room: Room) -> Room:
+    for title in ("Fleet", "Fuel", "Lunch", "Visas"):
+        room.says("clerk", f"item {title}")
+    room.begins(room.first)
+    room.says("chair", "item 1 now")
+    return room
+
+
+@pytest.mark.parametrize("places", [(2,), (2, 3), (3,), (2, 3, 4)])
+@pytest.mark.parametrize("is_released", [True, False])
+def test_an_older_next_changes_nothing(at_fleet: Room, places: tuple[int, ...], is_released: bool) -> None:
+    office = at_fleet.office
+    older = office.chats("chair", "agenda").buttons
+    (button,) = (one for one in older if one.label == "Next item")
+    if is_released:
+        button = Button(button.label, "item", (button.args[0], "now"))
+    for place in places:
+        card = office.chats("chair", f"item {place} now")
+        office.now += timedelta(minutes=5)
+
+    assert office.chats("chair", button) == card
+
+
+def test_an_older_next_skips_nothing_after_the_room_has_gone_back(at_fleet: Room) -> None:
+    office = at_fleet.office
+    at_fuel = office.chats("chair", "item 2 now")
+    office.now += timedelta(minutes=5)
+    first = office.presses("chair", office.chats("chair", "item 1"), "Start this item")
+
+    assert "Now: Fleet" in words(first.body)
+    assert office.presses("chair", at_fuel, "Next item") == first
+
+
+def test_the_answer_to_a_note_leads_on(at_fleet: Room) -> None:
+    card = at_fleet.office.chats("chair", "discussion: The trucks are old.")
+
+    assert card.title == "Noted under 1. Fleet"
+    assert "The trucks are old." in words(card.body)
+    assert [button.label for button in card.buttons[:3]] == ["Next: Fuel", "Add a note", "Ask the room"]
+    assert not card.is_step
+    assert "Now: Fuel" in words(at_fleet.office.presses("chair", card, "Next: Fuel").body)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "discussion 3 “Soup is served.”",
+        "decide “We sell the trucks.”",
+        "action “Find a buyer” ana in 5d",
+        "attendance 1",
+    ],
+)
+def test_other_answers_name_the_current_item_and_lead_on(at_fleet: Room, line: str) -> None:
+    card = at_fleet.office.chats("clerk", line)
+
+    assert "Now: Fleet" in words(card.body)
+    assert card.buttons[0].label == "Next: Fuel"
+
+
+def test_an_item_that_next_leaves_within_a_minute_was_reached(room: Room) -> None:
+    for title in ("Fleet", "Fuel"):
+        room.says("clerk", f"item {title}")
+    room.begins(room.first)
+
+    for _ in range(2):
+        room.office.presses("chair", room.office.chats("chair", "agenda"), "Next item")
+
+    assert all(item.begun_at for item in room.office.do(lambda tx: tx.agenda.of_meeting(room.first.id)))
+
+
+def test_the_word_before_a_colon_is_no_part_of_a_decision(room: Room) -> None:
+    room.begins(room.first)
+
+    proposal = room.office.chats("chair", "decision: We meet monthly.")
+
+    assert words(proposal.body)[0] == "We meet monthly."
+
+
+def test_a_question_mark_after_a_choice_signs_nobody_up(room: Room) -> None:
+    before = room.office.do(lambda tx: tx.sign_ups.registrations(room.first.id))
+
+    answer = room.office.chats("ana", f"attend {room.first.id} online?")
+
+    assert answer.title.endswith("?")
+    assert room.office.do(lambda tx: tx.sign_ups.registrations(room.first.id)) == before

@@ -16,9 +16,9 @@ from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Edition, Erased, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
 from bot.facts.minutes import read_minutes_state
-from bot.meetings.cards.minutes_corrections import digest_text, write_part
-from bot.meetings.cards.minutes_versions import read_content
-from bot.meetings.minutes import ask_next_step, draft_minutes
+from bot.minutes.content import read_content
+from bot.minutes.texts import digest_text
+from bot.minutes.versions import ask_next_step, draft_minutes
 from bot.ports import Transaction
 from bot.views import Button, Paragraph
 from bot.votes.opening import open_vote
@@ -59,19 +59,20 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
         "The groups’ reports are shared for information.",
         "Decision: We meet in Nairobi.",
         "Adopt the plan?\nPassed, with 2 for, 1 against and 0 abstained.",
-        "For: 2 of 3 (66.67%)",
-        "Quorum reached (3).",
         "Item | Action | Owner\n– | Send the list | Beni (Beni Aid), by 1 Dec 2026",
         " | Adopt the plan? | Passed",
         "We meet in Nairobi. | Agreed in the room",
     ):
         assert words in english
-    for words in ("Compte rendu\u00a0: Rome", "Dans la salle\u00a0: Alba Aid", "(66,67\u00a0%)"):
+    for words in ("Compte rendu\u00a0: Rome", "Dans la salle\u00a0: Alba Aid"):
         assert words in french
     assert "Elections" not in english
     assert "Ring the guard" not in english
-    assert held.note().latest.hash in english
-    assert held.note().latest.hash in french
+    for minutes in (english, french):
+        assert held.note().latest.hash[:16] in minutes
+        assert held.note().latest.hash not in minutes
+        assert "%" not in minutes
+    assert "Code of the rules" not in english
 
 
 def test_only_members_read_names_and_both_editions_have_one_hash(minuted: HeldMeeting) -> None:
@@ -83,7 +84,7 @@ def test_only_members_read_names_and_both_editions_have_one_hash(minuted: HeldMe
     assert "Reported by ana (Blue Ridge Relief)" in members
     assert "Reported by Blue Ridge Relief" in public
     assert "| Beni Aid, by" in public
-    assert minuted.note().latest.hash in public
+    assert minuted.note().latest.hash[:16] in public
     content = minuted.note().latest.content
     assert '"ana"' not in content
     assert '"Beni"' not in content
@@ -143,10 +144,9 @@ def test_what_the_secretariat_drafted_before_is_left_to_it(minuted: HeldMeeting)
 def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(minuted: HeldMeeting) -> None:
     answer = minuted.says("clerk", "correct 1 actions en One action was agreed.")
     assert "This is version 2." in answer
-    assert "It says the same as before in: French, Spanish." in answer
-    assert "Correct: French" in answer
+    assert "Translate: French" in answer
     assert "Actions\nOne action was agreed.\nItem | Action" in read(minuted.edition())
-    assert "One action was agreed." not in read(minuted.edition(language="fr"))
+    assert "One action was agreed.\nVous lisez ici l’original" in read(minuted.edition(language="fr"))
     minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
     minuted.says("clerk", "note 1 draft")
     assert "One action was agreed." in read(minuted.edition())
@@ -175,11 +175,11 @@ def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMee
 
     minuted.office.fills("clerk", "correct", form | {"text-agenda": "Fuel was discussed."})
 
-    corrections = read_content(minuted.note().latest.content).corrections
-    assert corrections == {
-        (Part.UPDATES, "en"): "The module is late.",
-        **{(Part.AGENDA, language): "Fuel was discussed." for language in ("en", "fr", "es")},
-    }
+    texts = minuted.office.do(lambda tx: tx.minute_texts.of_meeting(1))
+    assert [(one.key, one.language, one.text) for one in texts] == [
+        ("part-agenda", "en", "Fuel was discussed."),
+        ("part-updates", "en", "The module is late."),
+    ]
 
 
 def test_an_old_form_does_not_overwrite_a_newer_correction(minuted: HeldMeeting) -> None:
@@ -414,8 +414,9 @@ def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_correc
 ) -> None:
     late = opens_a_late_vote(held)
     held.says("clerk", "note 1 draft")
-    drafted = write_part(read_content(held.note().latest.content).part(Part.VOTES, "en"))
-    assert "It is open until" in drafted
+    drafted = held.open_box(Part.VOTES)
+    assert "Adopt the plan?" in drafted
+    assert "It is open until" not in drafted
     held.says("clerk", f"correct 1 votes en Both votes were held online.\n{drafted}")
 
     assert f"Vote {late} of this meeting is still open" in held.says("clerk", "note 1 circulate")
@@ -501,4 +502,4 @@ def test_a_new_draft_still_hides_somebodys_former_name_from_the_public(held: Hel
     held.says("clerk", "note 1 draft")
 
     assert "We thank Fay Byrne." in read(held.edition())
-    assert "We thank [name]." in read(held.edition(Edition.PUBLIC))
+    assert "We thank Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))

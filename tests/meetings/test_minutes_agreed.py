@@ -89,3 +89,8 @@ def test_minutes_that_nobody_could_agree_to_are_not_offered_to_be_sent_round(min
 
     assert "Send it round" not in list_labels(minuted, "clerk")
     assert "Nobody could agree to the minutes" in minuted.says("clerk", "desk")
+    assert "Mark who is there" in minuted.says("clerk", "note 1")
+
+    minuted.says("clerk", "attendance 1 “Alba Aid” in")
+
+    assert "Send it round" in list_labels(minuted, "clerk")

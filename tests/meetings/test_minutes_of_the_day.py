@@ -7,13 +7,14 @@ from pathlib import Path
 import pytest
 
 from bot.domain.community import OrganisationRow
+from bot.domain.meetings.minutes import Edition
 from bot.people.organisation_import import load_organisations
 from bot.reply_json import decode_reply
 from bot.views import Card
 from tests.meetings.noting import HeldMeeting, read
 from tests.meetings.planning import DAY, HOUR
 from tests.rigs.club import Club
-from tests.rigs.office import Office
+from tests.rigs.office import Office, add_person
 
 pytestmark = pytest.mark.slow
 
@@ -62,6 +63,73 @@ def test_the_minutes_count_the_organisations_of_that_day(held: HeldMeeting) -> N
     for name in ("Dede Aid", "Atlas Aid"):
         held.office.confirms("clerk", f"end membership “{name}”")
     assert "3 of 5 organisations" in draft(held)
+
+
+def test_a_renamed_organisation_keeps_the_name_of_that_day(held: HeldMeeting) -> None:
+    held.says("clerk", "rename “Beni Aid” to “Beni Relief”")
+
+    minutes = draft(held)
+
+    assert "Send the list | Beni (Beni Aid)" in minutes
+    assert "Beni Relief" not in minutes
+
+
+def test_a_voter_who_changes_their_ballot_at_home_has_still_been_there(office: Office) -> None:
+    held = HeldMeeting(office)
+    held.begins(held.first)
+    office.open_motion("clerk", "plenary “Adopt the plan?”")
+    held.says("Dede", "vote 1 yes")
+    office.now = held.first.ends_at + 2 * HOUR
+    held.says("Dede", "vote 1 no")
+
+    assert [ballot.cast_at for ballot in office.do(lambda tx: tx.ballots.current_ballots(1))] == [office.now]
+    assert "4 of 5 organisations" in draft(held)
+
+
+def test_a_day_that_was_stored_while_the_clock_was_ahead_is_stored_again(office: Office) -> None:
+    held = HeldMeeting(office)
+    right = office.now
+    held.passes(days=200)
+    office.now = right
+    office.fire()
+
+    office.do(lambda tx: tx.organisations.add("Atlas Aid", "ngo", votes=True))
+    office.now = held.first.ends_at + DAY
+    office.do(lambda tx: tx.organisations.add("Late Aid", "ngo", votes=True))
+
+    assert "3 of 6 organisations" in draft(held)
+
+
+@pytest.mark.parametrize("is_ended_by_hand", [False, True])
+def test_visitors_read_the_organisation_of_that_day(office: Office, *, is_ended_by_hand: bool) -> None:
+    held = HeldMeeting(office)
+    fay = office.member("Fay Byrne")
+    held.begins(held.first)
+    held.says("chair", "decide 1 “We thank Fay Byrne.”")
+    if is_ended_by_hand:
+        office.now += HOUR / 2
+        office.confirms("clerk", "end-meeting 1")
+    else:
+        office.now = held.first.ends_at
+        office.fire()
+        held.passes(hours=1)
+
+    office.do(lambda tx: tx.people.set(fay.id, organisation_id=None))
+    draft(held)
+
+    assert "We thank Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))
+
+
+def test_an_owner_of_that_day_is_merged_and_erased(held: HeldMeeting) -> None:
+    held.says("clerk", "reassign 1 Cora")
+    kept = held.office.do(lambda tx: add_person(tx, "Beni Okoro", None).id)
+    held.office.do(lambda tx: tx.merge_members(tx.people.find_by_name("Beni")[0].id, kept))
+    assert "Send the list | Beni" in draft(held)
+
+    held.office.do(lambda tx: tx.erasures.erase(kept, "Former member"))
+
+    assert "Send the list | Former member (Beni Aid)" in draft(held)
+    assert (kept, None, None) in held.office.do(lambda tx: tx.days.list_people(1))
 
 
 def test_the_minutes_count_the_people_of_that_day(tmp_path: Path) -> None:

@@ -5,9 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.meetings.minutes import Edition, Part
-from bot.meetings.cards.minutes import render_edition
-from bot.meetings.cards.minutes_corrections import write_part
-from bot.meetings.cards.minutes_versions import read_content
+from bot.minutes.cards.minutes import render_edition
+from bot.minutes.content import read_content
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.finding import find_in
 from tests.rigs.office import WORDS, Office
@@ -35,7 +34,7 @@ def fuel(office: Office) -> HeldMeeting:
 
 
 def correct(held: HeldMeeting, part: Part, old: str, new: str) -> None:
-    text = write_part(read_content(held.note().latest.content).part(part, "en"))
+    text = held.open_box(part)
     held.says("clerk", f"correct 1 {part} en {text.replace(old, new)}")
 
 
@@ -52,20 +51,30 @@ def test_outcomes_are_under_their_item_and_at_the_top_with_its_number(fuel: Held
         assert f"\n{number} | {row}" in top
     assert item.startswith("Vote 1: Buy together?\nPassed, with 2 for, 1 against and 0 abstained.")
     assert "Decision: We ring Paul on 555 0100.\nAction: Send the list — Beni (Beni Aid), by 1 Dec" in item
-    assert "Roads" not in minutes
+    assert "Roads" not in minutes.partition("Items that were not reached")[0]
     assert "Other votes" not in minutes
 
 
 def test_the_list_of_decisions_follows_corrections(fuel: HeldMeeting) -> None:
-    correct(fuel, Part.DECISIONS, " on 555 0100", "")
+    fuel.says("clerk", "decide 1.1 “We ring Paul.”")
     correct(fuel, Part.VOTES, "together", "fuel")
 
     minutes = read(fuel.edition())
 
     assert "555 0100" not in minutes
     assert "together" not in minutes
-    assert minutes.count("We ring Paul.") == minutes.count("Buy fuel?") == 2
-    assert "Other votes" not in minutes
+    assert minutes.count("We ring Paul.") == minutes.count("Passed, with 2 for") == 2
+    assert "Buy fuel?" in minutes
+
+
+def test_a_typed_number_moves_no_result(fuel: HeldMeeting) -> None:
+    number = find_in(read(fuel.edition()), r"\n(\d+)\. Fuel\n")
+
+    fuel.says("clerk", f"correct 1 agenda en ## {number}. Any other business\nDede asked for a key.")
+
+    before, _, after = read(fuel.edition()).partition("Any other business")
+    assert "Votes and decisions\nVote 1: Buy together?\nPassed" in before
+    assert "Passed" not in after
 
 
 def test_outcomes_stay_if_corrections_remove_their_item_and_their_text(fuel: HeldMeeting) -> None:
@@ -79,7 +88,7 @@ def test_outcomes_stay_if_corrections_remove_their_item_and_their_text(fuel: Hel
     assert "Send the list" in minutes
 
 
-def test_links_replace_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: HeldMeeting) -> None:
+def test_links_lead_to_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: HeldMeeting) -> None:
     note = fuel.note()
     content, speech = read_content(note.latest.content), WORDS("en")
 
@@ -92,8 +101,8 @@ def test_links_replace_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: 
     assert "Link(text='Check this result', url='https://x.test/votes/1'" in repr(linked)
     assert read(linked).endswith("Version 1; its fingerprint is at x.test/notes/1/1.")
     for proof in ("For: 2 of 3", note.latest.hash):
-        assert proof in read(fuel.edition())
-        assert proof not in read(linked)
+        assert proof not in read(fuel.edition()) + read(linked)
+    assert f"begins with {note.latest.hash[:16]}. The secretariat has" in read(fuel.edition())
 
 
 def test_an_organisation_that_was_marked_as_absent_is_listed(office: Office) -> None:

@@ -1,4 +1,4 @@
-"""Published minutes are true on that day, and a correction holds in all their languages."""
+"""Published minutes are true on that day, and words that are struck vanish from all their languages."""
 
 from __future__ import annotations
 
@@ -7,13 +7,10 @@ import pytest
 from bot.domain.meetings.minutes import Edition, Part
 from bot.domain.votes.history import StepKind
 from bot.facts.minutes import Wait, find_obstacle
-from bot.meetings.cards.minutes_corrections import write_part
-from bot.meetings.cards.minutes_versions import read_content
 from bot.reply_json import decode_reply
 from bot.views import Button, Card, Paragraph, Style
 from tests.meetings.noting import HeldMeeting, read
-from tests.rigs.finding import find_in
-from tests.rigs.office import as_form
+from tests.rigs.office import as_form, find_group, read_untouched
 
 pytestmark = pytest.mark.slow
 
@@ -31,12 +28,12 @@ def read_editions(held: HeldMeeting) -> list[str]:
 
 
 def reword(held: HeldMeeting, part: Part, old: str, new: str, language: str = "en", **more: str) -> str:
-    text = write_part(read_content(held.note().latest.content).part(part, language))
+    text = held.open_box(part, language)
     assert old in text
     fields = {"meeting": "1", "language": language, f"text-{part}": text.replace(old, new), **more}
     answer = decode_reply(held.office.fills("clerk", "correct-parts", fields)).view
     assert isinstance(answer, Card)
-    return read(answer)
+    return "\n".join([read(answer), *(button.label for button in answer.buttons)])
 
 
 def test_a_result_that_becomes_final_is_published_as_final_after_one_round(held: HeldMeeting) -> None:
@@ -97,8 +94,19 @@ def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held:
     assert "Nairobi" not in read(held.edition())
 
 
-def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(minuted: HeldMeeting) -> None:
-    reword(minuted, Part.AGENDA, "All well.", "All is well.")
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(
+    minuted: HeldMeeting, is_replaced: bool
+) -> None:
+    (item,) = (
+        one
+        for one in minuted.office.do(lambda tx: tx.agenda.of_meeting(1))
+        if one.group_id == minuted.office.do(find_group).id
+    )
+    fields = {"meeting": "1", "passage": f"item-{item.id}", "report": "All is well."}
+    assert "Corrected" in minuted.office.fills("clerk", "edit-minutes", fields)
+    if is_replaced:
+        reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
     minuted.circulate()
     minuted.passes(days=10)
     (report,) = (one for one in minuted.office.do(lambda tx: tx.updates.list_reports(1)) if one.is_report)
@@ -109,14 +117,10 @@ def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(minuted
     assert not any("well." in minutes for minutes in read_editions(minuted))
 
 
-@pytest.mark.parametrize(
-    ("part", "words"),
-    [(Part.AGENDA, " for lower prices"), (Part.DECISIONS, " in Nairobi")],
-)
-def test_struck_words_are_in_no_edition_up_to_the_published_one(
-    minuted: HeldMeeting, part: Part, words: str
-) -> None:
-    assert "I made the same change in: French, Spanish." in reword(minuted, part, words, "")
+def test_struck_words_are_in_no_edition_up_to_the_published_one(minuted: HeldMeeting) -> None:
+    words = " for lower prices"
+    reword(minuted, Part.AGENDA, "Alba Aid asked", "Alba Aid a demandé", "fr", translation="yes")
+    reword(minuted, Part.AGENDA, words, "")
     minuted.circulate()
     minuted.passes(days=10)
     minuted.office.confirms("clerk", "note 1 publish")
@@ -124,43 +128,48 @@ def test_struck_words_are_in_no_edition_up_to_the_published_one(
     assert not any(words in minutes for minutes in read_editions(minuted))
 
 
-def test_new_words_are_carried_over_and_can_then_be_translated(minuted: HeldMeeting) -> None:
-    answer = reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
-    assert "I put your words, untranslated, into: French, Spanish." in answer
-    assert "Correct: French" in answer
+def test_other_languages_get_new_words_with_a_remark_until_they_are_translated(minuted: HeldMeeting) -> None:
+    assert "Translate: French" in reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
+    assert "Vous lisez ici l’original" in read(minuted.edition(language="fr"))
 
     answer = reword(minuted, Part.AGENDA, "Fuel was discussed.", "On a parlé du carburant.", "fr")
 
-    assert "It says the same as before in: English, Spanish." in answer
-    assert "Fuel was discussed." in read(minuted.edition())
+    assert "Translate: French" not in answer
+    assert all("Fuel was discussed." in read(minuted.edition(language=code)) for code in ("en", "es"))
     assert "On a parlé du carburant." in read(minuted.edition(language="fr"))
+    assert "Vous lisez ici l’original" not in read(minuted.edition(language="fr"))
+
+
+def test_a_correction_that_is_no_translation_becomes_the_original(minuted: HeldMeeting) -> None:
+    reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
+
+    reword(minuted, Part.AGENDA, "Fuel was discussed.", "Rien.", "fr", translation="")
+
+    assert not any("Fuel was discussed." in minutes for minutes in read_editions(minuted))
 
 
 def test_a_corrected_date_is_asked_for_until_every_language_has_it(minuted: HeldMeeting) -> None:
-    def add_day(language: str, word: str, **more: str) -> str:
-        text = write_part(read_content(minuted.note().latest.content).part(Part.MEETING, language))
-        day = find_in(text, r"(\d+)")
-        return reword(minuted, Part.MEETING, text, text.replace(day, f"{day} {word} 31", 1), language, **more)
-
-    missing = "“The meeting” still needs your correction in: "
-    assert f"{missing}Spanish, French." in add_day("en", "and")
-    minuted.says("clerk", "note 1 draft")
-    question = minuted.office.chats_form("clerk", Button("", "note", ("1", "circulate")))
-    assert isinstance(question, Card)
-    assert missing in read(question)
-    assert "Check the public edition" in read(question)
+    assert "Translate: French" in minuted.says("clerk", "correct 1 meeting en 30 and 31 May.")
     form = as_form(minuted.office.chats_form("clerk", Button("", "correct", ("1", "meeting", "fr"))))
-    assert "and 31" in str(form.intro)
-    assert [field.value for field in form.inputs if field.name == "translation"] == ["yes"]
+    assert read_untouched(form).items() >= {"text-meeting": "30 and 31 May.", "translation": "yes"}.items()
 
-    assert f"{missing}Spanish." in add_day("fr", "et", translation="yes")
-    assert missing not in add_day("es", "y")
+    assert "Translate: Spanish" in minuted.says("clerk", "correct 1 meeting fr 30 et 31 mai.")
+    assert "Translate" not in minuted.says("clerk", "correct 1 meeting es 30 y 31 de mayo.")
+    assert "30 et 31 mai." in read(minuted.edition(language="fr"))
+
+
+def test_the_secretary_is_warned_of_a_replaced_part_before_it_goes_round(minuted: HeldMeeting) -> None:
+    minuted.says("clerk", "correct 1 agenda en Fuel was discussed.")
+
+    question = read(minuted.office.chats("clerk", Button("", "note", ("1", "circulate"))))
+
+    assert "“Agenda and discussion” was replaced as a whole" in question
 
 
 def test_an_undone_correction_needs_no_translation(minuted: HeldMeeting) -> None:
-    assert "still needs" in minuted.says("clerk", "correct 1 actions en One action was agreed.")
+    assert "Translate" in minuted.says("clerk", "correct 1 actions en One action was agreed.")
 
-    assert "still needs" not in minuted.says("clerk", "correct 1 actions en -")
+    assert "Translate" not in minuted.says("clerk", "correct 1 actions en -")
 
 
 def test_a_translation_leaves_the_other_languages_alone(minuted: HeldMeeting) -> None:
@@ -178,9 +187,12 @@ def test_one_item_is_corrected_in_a_form_that_begins_with_its_text(minuted: Held
 
     minuted.office.fills("clerk", "correct-passage", keys | {"text": ""})
     assert all(NOTE not in minutes and "All well." in minutes for minutes in read_editions(minuted))
-    minuted.office.fills("clerk", "correct-passage", keys | {"text": "-"})
+    minuted.office.fills("clerk", "correct-passage", keys | {"text": "Fuel is dear."})
+    minuted.office.fills(
+        "clerk", "correct-passage", keys | {"language": "fr", "text": "Cher.", "translation": "yes"}
+    )
 
-    assert read_content(minuted.note().latest.content).corrections == {}
+    assert ["Fuel is dear." in minutes for minutes in read_editions(minuted)] == [True, False, True] * 2
     assert "no item 99" in minuted.office.fills(
         "clerk", "correct-passage", keys | {"number": "99", "text": "A"}
     )

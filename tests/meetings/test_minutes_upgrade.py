@@ -1,15 +1,16 @@
-"""A correction stays under its item when a draft of release dc8d765 is drafted again."""
+"""A draft of an earlier release keeps its corrections when it is drafted again."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 import pytest
 
 from bot.domain.meetings.minutes import Part
-from bot.meetings.cards.minutes_corrections import write_part
-from bot.meetings.cards.minutes_versions import read_content
-from bot.views import Style, Text, plain
+from bot.minutes.content import Content, read_content
+from bot.minutes.earlier_versions import write_plain_part
+from bot.views import Style
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import WORDS
 
@@ -19,9 +20,60 @@ NOTE = "Alba Aid asked for lower prices."
 OWN = "The bridge is closed."
 
 
-def upgrade(held: HeldMeeting, part: Part, old: str, new: str) -> dict[str, list[str]]:
-    """The sheet's lines by title. That release printed empty items and purposes, and had its own numbers."""
+def store(held: HeldMeeting, content: Content, changes: Mapping[tuple[Part, str], tuple[str, str]]) -> None:
+    """Stores a version with corrections, each of which replaces some words of a part."""
+    corrections = {
+        key: write_plain_part(content.find_drafted(*key)).replace(*change) for key, change in changes.items()
+    }
+    held.office.do(lambda tx: tx.minutes.add(1, replace(content, corrections=corrections).to_json(), None))
+
+
+def read_unmarked(held: HeldMeeting) -> Content:
+    """Release 271ebfa had no remarks about missing translations."""
+    content = read_content(held.note().latest.content)
+    parts = {
+        part: [replace(cards[0], language=one.language) for one in cards]
+        for part, cards in content.parts.items()
+    }
+    return replace(content, parts=parts)
+
+
+def draft_again(held: HeldMeeting) -> list[str]:
+    earlier = held.note().versions
     held.says("clerk", "note 1 draft")
+    assert "Nothing has changed" in held.says("clerk", "note 1 draft")
+    assert held.note().versions[:-1] == earlier
+    return [read(held.edition(language=code)) for code in ("en", "fr", "es")]
+
+
+def test_corrections_and_translations_stay_until_somebody_changes_them(minuted: HeldMeeting) -> None:
+    changes = {
+        (Part.AGENDA, "en"): (NOTE, OWN),
+        (Part.AGENDA, "fr"): (NOTE, "Le pont est fermé."),
+        (Part.DECISIONS, "fr"): ("We meet in", "Rendez-vous à"),
+    }
+    store(minuted, read_unmarked(minuted), changes)
+    assert "pont est fermé" in minuted.says("clerk", "correct 1 agenda fr")
+
+    english, french, spanish = draft_again(minuted)
+
+    assert all(OWN in text and "All well." in text and NOTE not in text for text in (english, spanish))
+    assert "Le pont est fermé." in french
+    assert "Rendez-vous à Nairobi. |" in french
+    minuted.says("clerk", "correct 1 agenda en We talked.")
+    assert "pont" not in read(minuted.edition(language="fr"))
+
+
+def test_a_correction_of_an_earlier_release_can_be_undone_at_once(minuted: HeldMeeting) -> None:
+    store(minuted, read_unmarked(minuted), {(Part.AGENDA, "en"): (NOTE, OWN)})
+
+    minuted.says("clerk", "correct 1 agenda en -")
+
+    assert NOTE in read(minuted.edition())
+
+
+def store_dc8d765(held: HeldMeeting, part: Part, old: str, new: str) -> None:
+    """That release printed empty items and purposes, and had its own numbers."""
     speech = WORDS("en")
     agenda = speech.card(
         "Agenda and discussion",
@@ -31,51 +83,32 @@ def upgrade(held: HeldMeeting, part: Part, old: str, new: str) -> dict[str, list
         speech.paragraph("3. Any other business — for discussion", style=Style.SUBHEADING),
     )
     content = read_content(held.note().latest.content)
-    parts = {**content.parts, Part.AGENDA: [agenda]}
-    corrections = {(part, "en"): write_part(parts[part][0]).replace(old, new)}
     outcomes = [speech.card("Decided", speech.paragraph("3 organisations"))]
-    released = replace(content, parts=parts, corrections=corrections, outcomes=outcomes, entries=None)
-    held.office.do(lambda tx: tx.minutes.add(1, released.to_json(), None))
-
-    held.says("clerk", "note 1 draft")
-
-    assert "Nothing has changed" in held.says("clerk", "note 1 draft")
-    sections: dict[str, list[str]] = {}
-    lines: list[str] = []
-    for element in held.edition().body:
-        if isinstance(element, Text) and element.style is Style.HEADING:
-            lines = sections.setdefault(plain(element.spans).lstrip("0123456789. "), [])
-        else:
-            lines.append(read(speech.card("", element)).strip())
-    return sections
+    released = replace(
+        content, parts={**content.parts, Part.AGENDA: [agenda]}, outcomes=outcomes, entries=None
+    )
+    store(held, released, {(part, "en"): (old, new)})
 
 
 @pytest.mark.parametrize(
     ("old", "new", "title"),
     [
-        (
-            "Any other business — for discussion",
-            f"Any other business — for discussion\n{OWN}",
-            "Any other business",
-        ),
-        (
-            "Any other business — for discussion",
-            f"Any other business — postponed\n{OWN}",
-            "Any other business — postponed",
-        ),
-        ("for decision", f"for decision\n{OWN}", "Adopt the plan?"),
-        (NOTE, OWN, "Fuel # and *prices*"),
+        ("business — for discussion", f"business — for discussion\n{OWN}", "business — for discussion"),
+        ("business — for discussion", f"business — postponed\n{OWN}", "business — postponed"),
+        ("for decision", f"for decision\n{OWN}", "Adopt the plan? — for decision"),
+        (NOTE, OWN, "Fuel # and *prices* — for discussion"),
     ],
 )
-def test_written_words_stay_under_their_item(held: HeldMeeting, old: str, new: str, title: str) -> None:
-    sections = upgrade(held, Part.AGENDA, old, new)
+def test_written_words_stay_under_their_item(minuted: HeldMeeting, old: str, new: str, title: str) -> None:
+    store_dc8d765(minuted, Part.AGENDA, old, new)
 
-    assert [heading for heading, lines in sections.items() if OWN in lines] == [title]
-    assert ("Any other business" in str(sections)) == ("Any other business" in title)
+    assert f"{title}\n{OWN}" in draft_again(minuted)[0]
 
 
-def test_a_decision_that_was_written_without_its_number_gets_it_back(held: HeldMeeting) -> None:
-    upgrade(held, Part.DECISIONS, "1.1. We meet in Nairobi.", "We meet in Dakar.")
+def test_a_decision_that_was_written_without_its_number_keeps_these_words(minuted: HeldMeeting) -> None:
+    store_dc8d765(minuted, Part.DECISIONS, "1.1. We meet in Nairobi.", "We meet in Dakar.")
 
-    content = read_content(held.note().latest.content)
-    assert write_part(content.part(Part.DECISIONS, "en")) == "1.1. We meet in Dakar."
+    english = draft_again(minuted)[0]
+
+    assert "Decision: We meet in Dakar." in english
+    assert "Nairobi" not in english

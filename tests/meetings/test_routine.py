@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import pytest
 
 from adapters import community
 from bot.domain.expecting import expect
+from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.votes.votes import VoteState
+from bot.facts.agenda import find_timetable, list_agenda_items
 from bot.facts.meetings import read_meeting
-from bot.meetings.cards.minutes_steps import find_next_step
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.meetings.prompts import MINUTES_STEP
+from bot.minutes.cards.steps import find_next_step
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.upcoming import forecast_steps
@@ -25,6 +27,9 @@ from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import deliver
 
 pytestmark = pytest.mark.slow
+
+MOTION = "“Adopt the plan?”"
+ENDORSEMENT = "“Endorse it?” as endorsement on training"
 
 
 def switch(held: HeldMeeting, answer: str) -> None:
@@ -37,7 +42,7 @@ def read_state(held: HeldMeeting) -> VoteState:
     return expect(held.office.do(lambda tx: tx.votes.get(1))).state
 
 
-def prepare(held: HeldMeeting, words: str = "“Adopt the plan?”", *, is_accepted: bool = True) -> int:
+def prepare(held: HeldMeeting, words: str = MOTION, *, is_accepted: bool = True) -> int:
     """Puts a motion on the agenda, and returns its item."""
     held.says("clerk", f"motion plenary {words}")
     held.says("clerk", "hand in 1")
@@ -75,20 +80,99 @@ def closed(running: HeldMeeting) -> HeldMeeting:
     return running
 
 
-def test_an_accepted_endorsement_opens_with_the_meeting(running: HeldMeeting) -> None:
-    prepare(running, "“Endorse it?” as endorsement on training")
-    running.office.now = running.first.starts_at
-    running.passes()
-    assert read_state(running) is VoteState.OPEN
+def find_planned_time(held: HeldMeeting, item_id: int) -> datetime:
+    timetable = held.office.do(lambda tx: find_timetable(tx, read_meeting(tx, 1)))
+    return next(expect(at) for item, at in timetable if item.id == item_id)
 
 
-def test_a_motion_is_open_as_soon_as_its_item_has_begun(running: HeldMeeting) -> None:
-    item = prepare(running)
-    running.begins(running.first)
+def reach(held: HeldMeeting, at: datetime) -> VoteState:
+    held.office.now = at
+    held.passes()
+    return read_state(held)
+
+
+def begin_first_item(held: HeldMeeting) -> None:
+    held.begins(held.first)
+    first = held.office.do(lambda tx: list_agenda_items(tx, held.first))[0]
+    held.office.fills("chair", "item-step", {"item": str(first.id), "step": "now"})
+
+
+@pytest.mark.parametrize("words", [MOTION, ENDORSEMENT])
+def test_a_vote_opens_at_the_planned_time_if_nobody_uses_the_desk(running: HeldMeeting, words: str) -> None:
+    planned = find_planned_time(running, prepare(running, words))
+    assert "which Plenary opens" in running.says("Alba", "agenda 1")
+
+    assert reach(running, running.first.starts_at) is VoteState.DRAFT
+    assert reach(running, planned - timedelta(seconds=1)) is VoteState.DRAFT
+    assert reach(running, planned) is VoteState.OPEN
+    assert expect(running.office.do(lambda tx: tx.votes.get(1))).closes_at == planned + timedelta(days=5)
+
+
+@pytest.mark.parametrize("words", [MOTION, ENDORSEMENT])
+def test_a_vote_waits_for_the_desk_and_opens_as_its_item_begins(running: HeldMeeting, words: str) -> None:
+    item = prepare(running, words)
+    begin_first_item(running)
+    assert reach(running, find_planned_time(running, item) + timedelta(minutes=5)) is VoteState.DRAFT
+    running.office.do(lambda tx: tx.sign_ups.register(1, 1, Attendance.NO, 1))
+    running.says("clerk", "attendance 1 #1 in")
 
     running.office.fills("chair", "item-step", {"item": str(item), "step": "now"})
 
+    assert "o1" in expect(running.office.do(lambda tx: tx.votes.get(1))).rule.units
+
+
+@pytest.mark.parametrize("is_ended", [False, True])
+def test_a_vote_that_the_room_has_not_reached_is_left_to_people(
+    running: HeldMeeting, *, is_ended: bool
+) -> None:
+    prepare(running, ENDORSEMENT)
+    begin_first_item(running)
+    running.passes(minutes=5)
+    if is_ended:
+        running.office.confirms("chair", "end-meeting 1")
+
+    end = running.office.now if is_ended else running.first.ends_at + OVERRUN
+    assert reach(running, end) is VoteState.DRAFT
+    assert running.told("not-opened") == {"clerk", "chair"}
+    running.office.does("clerk", "open 1")
     assert read_state(running) is VoteState.OPEN
+
+
+@pytest.mark.parametrize(("days", "state"), [(0, VoteState.OPEN), (5, VoteState.DRAFT)])
+def test_a_vote_without_a_time_opens_when_the_meeting_is_over_unless_that_is_long_ago(
+    running: HeldMeeting, days: int, state: VoteState
+) -> None:
+    item = prepare(running, ENDORSEMENT)
+    running.office.do(lambda tx: [tx.agenda.set_length(one.id, None) for one in tx.agenda.of_meeting(1)])
+    assert item != running.office.do(lambda tx: list_agenda_items(tx, running.first))[0].id
+
+    assert reach(running, running.first.ends_at) is VoteState.DRAFT
+    assert reach(running, running.first.ends_at + OVERRUN + timedelta(days=days)) is state
+
+
+def test_a_vote_that_is_handed_in_during_the_meeting_opens_at_its_time(running: HeldMeeting) -> None:
+    running.begins(running.first)
+    running.passes()
+    item = prepare(running, ENDORSEMENT)
+    assert reach(running, find_planned_time(running, item)) is VoteState.OPEN
+
+
+def test_an_endorsement_that_somebody_has_scheduled_opens_with_the_meeting(running: HeldMeeting) -> None:
+    prepare(running, ENDORSEMENT)
+    running.office.does("clerk", "open 1")
+    assert reach(running, running.first.starts_at) is VoteState.OPEN
+
+
+@pytest.mark.parametrize("is_accepted", [True, False])
+@pytest.mark.parametrize("words", ["“Adopt the plan?”", ENDORSEMENT])
+def test_a_button_says_whether_it_opens_a_vote(running: HeldMeeting, words: str, is_accepted: bool) -> None:
+    item = prepare(running, words, is_accepted=is_accepted)
+    running.begins(running.first)
+    card = running.office.chats("chair", Button("", "item", (str(item),)))
+
+    running.office.presses("chair", card, "Start and open vote" if is_accepted else "Start this item")
+
+    assert read_state(running) is (VoteState.OPEN if is_accepted else VoteState.DRAFT)
 
 
 def test_the_steps_are_listed_before_the_meeting(running: HeldMeeting) -> None:
@@ -214,16 +298,15 @@ def test_a_notice_that_is_sent_days_late_still_gives_a_whole_day(closed: HeldMee
 
 
 def test_an_endorsement_follows_its_meeting_to_a_later_day(running: HeldMeeting) -> None:
-    prepare(running, "“Endorse it?” as endorsement on training")
+    item = prepare(running, ENDORSEMENT)
     later = running.first.starts_at + timedelta(days=14)
     running.office.confirms("clerk", f"meeting 1 date {later:%Y-%m-%d %H:%M} UTC")
     running.office.now = running.first.starts_at
     running.passes(days=3)
     assert read_state(running) is VoteState.DRAFT
     assert running.office.do(lambda tx: tx.minutes.get(1)) is None
-    running.office.now = later
-    running.passes()
-    assert read_state(running) is VoteState.OPEN
+    assert reach(running, later) is VoteState.DRAFT
+    assert reach(running, find_planned_time(running, item)) is VoteState.OPEN
 
 
 def test_a_cancelled_meeting_gets_no_minutes(running: HeldMeeting) -> None:

@@ -1,11 +1,13 @@
-"""A show of hands can close as soon as everybody has voted."""
+"""A show of hands can close as soon as everybody has voted, or after a minute's notice."""
 
 from __future__ import annotations
 
 import pytest
 
+from adapters.record import files
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import VoteState
+from manifest import verify
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.office import Office
 
@@ -49,9 +51,54 @@ def test_it_also_waits_for_an_organisation_that_is_not_checked_in(hall: HeldMeet
     assert "Missing: 1." in hall.says("chair", "close 1 Time is short.")
 
 
+def test_the_chair_ends_it_with_a_minutes_notice(hall: HeldMeeting) -> None:
+    hall.passes(minutes=2)
+    hall.told("vote")
+    assert "End vote 1" not in hall.says("Alba", "agenda")
+
+    question = hall.office.presses("chair", hall.office.chats("chair", "agenda"), "End vote 1 in 1 min")
+    assert hall.office.chats("chair", question.buttons[0]).title == "Vote 1 ends in one minute"
+
+    hall.passes(seconds=59)
+    assert not hall.told("opening")
+    assert "End vote 1" not in hall.says("chair", "agenda")
+    assert "It closes" in hall.says("chair", "close 1 Time is short."), "a second notice adds no time"
+    assert "You voted" in hall.says("Cora", "vote 1 no")
+    hall.passes(seconds=1)
+    assert not is_open(hall)
+    assert "given one last minute" in hall.says("Alba", "result 1")
+
+
+def test_the_record_has_the_new_close(hall: HeldMeeting) -> None:
+    office, signer = hall.office, hall.office.seals.signer
+    office.confirms("chair", "close 1 Time is short.")
+    hall.passes(minutes=1)
+    office.do(lambda tx: tx.log.sequence(1000))
+
+    written = office.do(
+        lambda tx: files.write_record(tx, expect(files.find_scope(tx, "vote", 1)), signer.public_key)
+    )
+    record, (vote,) = verify.check(files.sign_files(written, signer))
+
+    assert (record.wrong, vote.told["result"]) == ([], "passed")
+    assert [said["closes"] for said in vote.payloads("vote-shortened")] == [office.now.isoformat()]
+
+
+def test_the_chair_reads_who_has_come_too_late_for_it(hall: HeldMeeting) -> None:
+    hall.office.do(lambda tx: tx.organisations.add("Late Aid", "ngo", votes=True))
+    late = "Not in vote 1, which has already opened: Late Aid."
+
+    assert late in hall.says("clerk", "attendance 1 Dede Aid, Late Aid in")
+    assert late in repr(hall.office.chats("chair", "agenda")).replace("', '", "")
+    assert "Not in vote" not in hall.says("clerk", "attendance 1 Late Aid absent")
+
+
 def test_going_on_takes_nobodys_vote_away(hall: HeldMeeting) -> None:
     hall.passes(minutes=1)
 
-    assert "Now: " in hall.says("chair", "item 1 now")
+    answer = hall.says("chair", "item 1 now")
+
+    assert "Now: " in answer
+    assert "End vote 1 in 1 min" in repr(hall.office.chats("chair", "item 1 now"))
 
     assert is_open(hall)

@@ -191,3 +191,31 @@ def test_the_opening_is_not_shown_as_proposed_and_comes_back_first(room: Room) -
         room.office.fills("clerk", "item-step", {"item": str(opening.id), "step": step})
 
     assert room.office.do(lambda tx: list_agenda_items(tx, room.first))[0].id == opening.id
+
+
+def shorten_meeting(room: Room, minutes: int) -> None:
+    def change(tx: Transaction) -> None:
+        (session,) = tx.sessions.of_meeting(1)
+        ends_at = session.starts_at + timedelta(minutes=minutes)
+        tx.sessions.change(session, replace(session.sitting, ends_at=ends_at))
+
+    room.office.do(change)
+
+
+@pytest.mark.parametrize("minutes", [30, 60, 120])
+def test_the_usual_items_fit_into_a_short_meeting(planned: Room, minutes: int) -> None:
+    assert sum(item.minutes or 0 for item in read(planned).values()) > minutes
+
+    shorten_meeting(planned, minutes)
+
+    assert minutes / 2 < sum(item.minutes or 0 for item in read(planned).values()) <= minutes
+
+
+def test_a_chosen_length_stays_in_a_short_meeting_even_if_it_is_the_usual_one(planned: Room) -> None:
+    shorten_meeting(planned, 60)
+    before = {title: item.minutes for title, item in read(planned).items()}
+
+    planned.office.does("clerk", f"time-item {place(planned, TRAINING)} lasts 20")
+
+    assert before[TRAINING] != 20
+    assert {title: item.minutes for title, item in read(planned).items()} == before | {TRAINING: 20}

@@ -12,6 +12,7 @@ import yaml
 
 from adapters.text.catalogues import languages
 from adapters.web import session
+from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.votes.votes import VoteState
@@ -23,24 +24,26 @@ from tests.rights.web_world import Credentials
 from tests.rigs.club import CLUB, Club
 from tests.rigs.office import Office, add_person, find_group
 from tests.rigs.recorder import Recorder
-from tests.rigs.server import ROOT
 
 SECRETARY, LEAD, MEMBER, GUEST = "Sol Varga", "Lea Duval", "Ana Reyes", "Gus Tanner"
 OBJECTOR, SILENT = "Omar Diallo", "Zed Quill"
 VOTERS = (SECRETARY, LEAD, MEMBER, OBJECTOR, "Kim Novak")
 NAMES = (*VOTERS, SILENT, GUEST)
 
+_FORMAL = {"body": "plenary", "certified": True}
 _PROFILES = {
-    "sealed": {"name": dict.fromkeys(languages(), "Secret"), "body": "plenary", "secrecy": "sealed"},
-    "veto": {"name": dict.fromkeys(languages(), "Veto"), "body": "plenary", "threshold": {"veto": True}},
+    "sealed": {**_FORMAL, "name": dict.fromkeys(languages(), "Secret"), "secrecy": "sealed"},
+    "veto": {**_FORMAL, "name": dict.fromkeys(languages(), "Veto"), "threshold": {"veto": True}},
+    "seat-election": {**_FORMAL, "from_meeting": True},
 }
+"""These results can be challenged, so that the club also reads the words for that."""
 
 
 class LivelyClub(Club):
     """Its people all read one language. `lines` has every line of every answer, with its request."""
 
-    def __init__(self, folder: Path, language: str = "en") -> None:
-        Office.__init__(self, folder, _write_file(folder), mails=True)
+    def __init__(self, folder: Path, language: str = "en", file: str = "") -> None:
+        Office.__init__(self, folder, file or _write_file(folder), mails=True)
         self.lines: dict[str, str] = {}
         self.platform = Recorder(self.read_clock)
         self.connect({(Platform.WEB, "web"): self.platform}, lambda: self.read_clock().timestamp())
@@ -174,15 +177,14 @@ class LivelyClub(Club):
 
 def _write_file(folder: Path) -> str:
     """The club's file, with a sealed vote and a vote with a veto next to the usual ones."""
-    usual = yaml.safe_load((ROOT / "manifest" / "community-defaults.yaml").read_text("utf-8"))["profiles"]
     file = folder / "club.yaml"
-    profiles = yaml.safe_dump({"profiles": usual | _PROFILES}, sort_keys=False)
+    profiles = yaml.safe_dump({"more_profiles": _PROFILES}, sort_keys=False)
     file.write_text(Path(CLUB).read_text("utf-8") + profiles, "utf-8")
     return str(file)
 
 
 def _open_channels(tx: Transaction, language: str) -> None:
-    for slug in ("meeting", "woodwork"):
+    for slug in (group.slug for group in tx.groups.all() if group.kind is not GroupKind.ADVISORY):
         channel = ConversationKey(Platform.WEB, "web", slug, personal=False)
         tx.accounts.meet(IdentityKey(Platform.WEB, "web", SECRETARY), channel, Hints(reference="there"))
         tx.conversations.follow(

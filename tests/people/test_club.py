@@ -21,9 +21,9 @@ from bot.facts.meetings import is_signed_up
 from bot.facts.missing import find_missing
 from bot.facts.organisations import has_organisations
 from bot.home.listed_commands import is_listed
-from bot.meetings.cards.minutes_persons import mark_persons
-from bot.meetings.cards.minutes_typed_names import hide_typed_names
-from bot.meetings.cards.minutes_versions import Content
+from bot.minutes.cards.persons import mark_persons
+from bot.minutes.content import Content
+from bot.minutes.typed_names import hide_typed_names
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Element, Person, Text
@@ -150,7 +150,7 @@ def test_public_minutes_hide_a_typed_name_although_it_is_also_that_of_a_membersh
         content = Content({Part.AGENDA: [speech.card("", note)]}, {})
         return hide_typed_names(tx, Minutes(1, ()), content, [note], speech)
 
-    assert club.do(hide) == [speech.paragraph("[name] brings the saw.")]
+    assert club.do(hide) == [speech.paragraph("A member brings the saw.")]
 
 
 def test_the_minutes_find_a_short_name_only_as_a_whole_word() -> None:
@@ -187,5 +187,5 @@ def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(c
     answer = "\n".join(list_lines(club.presses("Ana", draft, "Put it on the agenda")))
 
     assert "It is proposed for the agenda of Autumn meeting." in answer
-    assert "Those who sign up for the meeting can vote." in answer
+    assert "Everybody decides · 3 can vote" in answer
     assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.next())) == []

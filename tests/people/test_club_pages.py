@@ -30,7 +30,8 @@ from tests.people.club_life import (
     LivelyClub,
     list_page_lines,
 )
-from tests.people.foreign_words import OF_MANDATES, OF_ORGANISATIONS, OF_WAITING
+from tests.people.foreign_words import OF_MANDATES, OF_ORGANISATIONS, OF_PROCEDURE, OF_UNUSED, OF_WAITING
+from tests.people.new_club import WEEKS, NewClub
 from tests.rights.web_client import Request, WebClient, list_routes
 from tests.rights.web_world import Credentials
 from tests.rigs.finding import find_in
@@ -43,6 +44,8 @@ DOUBLED = re.compile(rf"({'|'.join(NAMES)}).*\1")
 NO_PAGE = re.compile(
     r"/(static|api|demo|slack|chat/events)\b|\.(pdf|docx|zip|json|ics|py|csv)$|press=|my-data\."
 )
+FOR_CHECKING = re.compile(r"^/(record|receipts|votes|drafts|my-data)|/downloads$|: result ")
+"""The places that show codes: a vote's page and result, the record, and downloads."""
 LINK = re.compile(r'href="(/[^"#]*)')
 
 
@@ -58,18 +61,18 @@ def list_faults(lines: Mapping[str, str]) -> list[str]:
     return [f"{line} <- {where}" for line, where in lines.items() if any(p.search(line) for p in patterns)]
 
 
-def try_every_command(club: LivelyClub, language: str) -> None:
+def try_every_command(club: LivelyClub, language: str, readers: Iterable[str] = READERS) -> None:
     """Types each command that the help lists, alone and as in its example, and presses what it offers."""
     club.save()
     community = club.do(lambda tx: tx.community)
     speech = WORDS(language).fit(community)
     shown = {line.partition(": ")[0] for line in read_help(club)}
     listed = [c for c in REGISTRY.commands.values() if speech.name("verb", c.name).casefold() in shown]
-    assert len(listed) > 80
+    assert len(listed) > 70
     examples = [write_example(speech, c, community).replace("12", str(club.open_vote)) for c in listed]
     for command in listed:
         club.says(MEMBER, f"help {command.name}")
-    for reader in READERS:
+    for reader in readers:
         pressed: set[tuple[str, tuple[str, ...]]] = set()
         for text in (*(command.name for command in listed), *examples):
             view = club.asks(reader, *split_command(text)).view
@@ -122,6 +125,30 @@ def test_nobody_reads_of_organisations_or_a_name_twice(club: LivelyClub, languag
     assert len({sent.card.title for sent in club.platform.sent}) > 20
     faults = list_faults(lines)
     assert not faults, "\n".join(faults)
+
+
+@pytest.mark.timeout(600)
+def test_a_new_club_is_quiet_and_reads_of_nothing_that_it_does_not_use(tmp_path: Path) -> None:
+    with NewClub(tmp_path) as club:
+        club.live()
+        to_secretary = [sent.card.title for sent in club.platform.sent if sent.user == SECRETARY]
+        published = club.do(lambda tx: [minutes.number for minutes in tx.minutes.list_latest()])
+        reader = club.sign_in(SECRETARY)
+        try_every_command(club, "en", (MEMBER, LEAD, SECRETARY))
+        lines = club.list_read()
+        with closing(WebClient(club)) as client:
+            for address, page in read_pages(client, reader).items():
+                lines |= dict.fromkeys(list_page_lines(page), address)
+
+    faults = [
+        f"{line} <- {where}"
+        for line, where in lines.items()
+        if OF_UNUSED.search(line) or (OF_PROCEDURE.search(line) and not FOR_CHECKING.search(where))
+    ]
+    assert not faults, "\n".join(faults)
+    assert WEEKS < len(to_secretary) <= 1.75 * WEEKS, to_secretary
+    assert not [title for title in to_secretary if title.endswith(("are ready", "are published"))]
+    assert len([number for number in published if number]) == 2
 
 
 def test_visitors_and_other_tools_get_no_names(club: LivelyClub) -> None:

@@ -169,3 +169,12 @@ def test_with_groups_the_answer_leads_to_them_and_the_start_page_stays(office: O
     assert "See groups" in answer
     assert "You are the secretary of" not in office.writes("U1", "")
     assert list_secretaries(office)[0].organisation_id is None
+
+
+def test_the_first_steps_offer_to_show_the_meetings_in_a_channel_until_one_does(club: Office) -> None:
+    assert "To show the meetings in a channel" in club.writes("sol", f"start {issue(club)}", name="sol")
+
+    club.presses("sol", club.chats("sol", "", "C1"), "Show meetings here", "C1")
+
+    assert len(club.do(lambda tx: tx.conversations.followers(tx.groups.plenary.id))) == 1
+    assert "the meetings in" not in club.writes("sol", "")

@@ -22,6 +22,7 @@ pytestmark = pytest.mark.slow
 
 PLACEHOLDER = re.compile(r"\{\w+\}")
 MANDATE = re.compile(r"\bmandat", re.IGNORECASE)
+SEAT = re.compile(r"\b(seat|siège|(?<!he )puesto)s?\b", re.IGNORECASE)
 
 FILES_OF_ORGANISATIONS = re.compile(
     r"/demo/|teams/manifest|/delegates\.py|/standing\.py|organisation_(import|columns|lists)|/organisation\.html"
@@ -86,6 +87,14 @@ def test_no_text_that_people_can_reach_speaks_of_organisations(language: str) ->
     assert [name for name in names if OF_ORGANISATIONS.search(name)] == []
 
 
+@pytest.mark.parametrize("language", languages())
+def test_no_text_that_people_can_reach_speaks_of_seats(language: str) -> None:
+    """A translation may name the seat where English says “it”. The command keeps its word."""
+    others = {*list_reached()} - {(REGISTRY.commands["seat"].example,)}
+
+    assert [m for m in others if any(map(SEAT.search, list_shown(m, language)))] == []
+
+
 def test_every_listed_text_exists_and_has_no_wording() -> None:
     said = {message[0] for message in texts.found().texts}
 
@@ -123,3 +132,10 @@ def test_making_the_texts_drops_a_wording_whose_sentence_is_gone(tmp_path: Path)
     texts.update_people("fr", tmp_path)
 
     assert file.read_text("utf-8") == before
+
+
+@pytest.mark.parametrize("language", languages())
+def test_no_text_speaks_of_a_consensus_call(language: str) -> None:
+    shown = (form for message in list_reached() for form in list_shown(message, language))
+
+    assert [form for form in shown if re.search("consens[uo]", form, re.IGNORECASE)] == []

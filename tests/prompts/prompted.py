@@ -10,7 +10,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
 from bot.meetings.agenda import keep_agenda_open
-from bot.meetings.calendar import plan_meeting
+from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints
 from tests.rigs.office import Office, add_person, find_group

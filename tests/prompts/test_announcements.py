@@ -27,7 +27,7 @@ def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_cha
     for user in ("ana", "al", "ben", "bo", "general"):
         assert coming.times(user, "Briefing") == [closed], user
     assert [coming.times(user, "begins tomorrow") for user in ("ana", "al", "ben")] == [[eve], [eve], []]
-    assert "at 14:00 (Rome time)\nYou join online. You vote for A." in coming.got("ana", "tomorrow")[0].text
+    assert "14:00 (Rome time)\nYou join online, and vote for A." in coming.got("ana", "tomorrow")[0].text
     assert [coming.times(user, "B cannot vote") for user in ("ben", "bo")] == [[eve - DAY], []]
     assert [coming.times(user, "Session 1 begins") for user in ("ana", "general", "al")] == [
         [call],

@@ -15,7 +15,7 @@ from bot.domain.people.people import IdentityKey, Platform, Unreachable
 from bot.domain.prompts.prompts import Deadline
 from bot.facts.prompts import tell
 from bot.meetings.announcements import MINUTES
-from bot.meetings.calendar import plan_meeting
+from bot.meetings.planning import plan_meeting
 from bot.meetings.prompts import REGISTRATION
 from bot.people.prompts import OFFICE
 from bot.people.signing_in import sign_in

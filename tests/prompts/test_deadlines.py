@@ -10,7 +10,7 @@ import pytest
 from bot.domain.meetings.meetings import Phase
 from bot.facts.prompts import replan_prompts, tell
 from bot.groups.prompts import REPORT_DUE
-from bot.meetings.calendar import plan_meeting
+from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
 from tests.prompts.prompted import DAY, HOUR, Prompted
 from tests.rigs.office import find_group

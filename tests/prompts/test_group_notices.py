@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 from pathlib import Path
 
@@ -40,13 +41,25 @@ def test_a_colleague_hears_once_and_the_message_becomes_the_result(group: Prompt
     group.says("ana", "vote 1 yes")
     group.later(days=12)
 
-    (notice,) = [text for text in read(group, "al") if "Floods" not in text]
+    (notice,) = read(group, "al")
     assert "Training votes: Buy tents?" in notice
     assert "ana votes for A, until" in notice
     (result,) = group.list_current("al", "Training votes")
     assert result.text.startswith("Buy tents?\nPassed")
     assert [button.label for button in result.buttons] == ["Details"]
     assert not any("Training votes" in text for text in read(group, "ana"))
+
+
+def test_the_notice_has_one_sentence_and_two_buttons(group: Prompted) -> None:
+    group.opens("Buy tents?")
+    group.later(hours=1)
+
+    (notice,) = group.list_current("al", "Buy tents?")
+
+    assert notice.card.title == "Training votes: Buy tents?"
+    assert re.fullmatch(r"ana votes for A, until [^.]+\.", notice.text.splitlines()[1])
+    assert len(notice.card.body) == 2
+    assert [button.label for button in notice.buttons] == ["Comment", "Details"]
 
 
 def test_everybody_reads_what_is_true_for_them(group: Prompted) -> None:
@@ -111,6 +124,7 @@ def test_an_observer_in_a_club_hears_of_the_vote_and_then_reads_its_result(tmp_p
             club.does(name, "join woodwork")
         club.does("sol", "role woodwork olga as observer")
         club.open_motion("sol", "woodwork “Buy a lathe?” closes in 2d")
+        club.ticks()
         for name in voters:
             assert "You voted" in club.does(name, "vote 1 yes")
 

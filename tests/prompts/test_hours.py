@@ -11,9 +11,11 @@ from bot.domain.people.people import Member
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.announcements import render_eve
 from bot.ports import Transaction
+from bot.views import Style
 from tests.prompts.prompted import BEGINS, DAY, Coming, Prompted
 from tests.rigs.hours import list_bare_hours
 from tests.rigs.office import WORDS
+from tests.rigs.reading import lines
 from tests.rigs.server import ROOT
 
 WRITES_HOURS = {
@@ -21,6 +23,7 @@ WRITES_HOURS = {
     "bot/commands/periods.py": "the value of an input",
     "bot/domain/date_grammar.py": "what people have typed",
     "bot/domain/instants.py": "the value of an input",
+    "bot/groups/cards/calls.py": "“14:00 to 15:00 in Nairobi”",
     "bot/home/commands/quiet_hours.py": "a member's daily hours, followed by their zone",
     "bot/home/commands/settings.py": "the same, below their zone",
     "bot/prompts/cards/reminders.py": "the same, among their settings",
@@ -71,6 +74,17 @@ def read_eve(office: Coming, how: str) -> str:
         return card.title if card else ""
 
     return office.do(render)
+
+
+def test_the_day_before_a_meeting_a_delegate_reads_one_sentence_and_one_button(coming: Coming) -> None:
+    coming.says("ana", "attend 1 in")
+
+    coming.until(BEGINS - DAY / 2)
+
+    card = coming.got("ana", "begins tomorrow")[0].card
+    assert card.title == "The global meeting begins tomorrow at 14:00 in Rome"
+    assert lines(card).splitlines()[1] == "You join in the room, and vote for A."
+    assert [(button.label, button.style) for button in card.buttons] == [("Read the briefing", Style.PRIMARY)]
 
 
 @pytest.mark.parametrize(("how", "hour"), [("in", "14:00 in Rome"), ("online", "16:00 (Amman time)")])

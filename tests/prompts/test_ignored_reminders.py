@@ -11,7 +11,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Due, Occasion, may_remind
 from bot.facts.meetings import read_meeting
 from bot.facts.prompts import replan_prompts
-from bot.meetings.calendar import plan_meeting
+from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
 from bot.prompts.upcoming import list_sendings

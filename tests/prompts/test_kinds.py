@@ -42,7 +42,7 @@ from bot.facts.prompts import REWRITTEN, tell
 from bot.groups.apologies import MISSED
 from bot.groups.call_series import begin_series
 from bot.groups.prompts import NEWS_ASKED
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.prompts.kinds import KINDS, QUESTIONS, WITH_SECRET, adapt_for_mail, render_afterwards, render_prompt
 from bot.requests import ConversationKey, Hints
@@ -413,6 +413,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "election-cancelled": lambda w: w.election(ElectionState.CANCELLED),
     "seat-offered": lambda w: w.candidate(Consent.ASKED, ElectionState.SETTLED, "sag-ngo-1"),
     "seat-vacant": World.seat,
+    "term-ended": World.seat,
     "term-ending": lambda w: w.seat(days=1),
     "registration": lambda w: w.meeting.id,
     "briefing": lambda w: w.briefing(),

@@ -18,11 +18,10 @@ def decided(coming: Coming) -> Coming:
     return coming
 
 
-@pytest.mark.parametrize("command", ["decide 1.1", "correct 1 decisions en"])
-def test_the_outcome_shows_a_corrected_decision(decided: Coming, command: str) -> None:
+def test_the_outcome_shows_a_corrected_decision(decided: Coming) -> None:
     (outcome,) = decided.got("bo", "Agreed: We meet in Nairobi")
 
-    decided.does("clerk", f"{command} “We meet in Dakar”")
+    decided.does("clerk", "decide 1.1 “We meet in Dakar”")
     decided.later(minutes=5)
 
     edited = decided.platform.edited[outcome.mark]
@@ -33,7 +32,8 @@ def test_the_outcome_shows_a_corrected_decision(decided: Coming, command: str) -
 def test_the_notice_of_a_correction_stops_asking_when_the_minutes_are_agreed(decided: Coming) -> None:
     decided.confirms("clerk", "note 1 circulate")
     decided.later(days=1)
-    decided.does("clerk", "correct 1 decisions en “We meet in Dakar”")
+    decided.does("clerk", "decide 1.1 “We meet in Dakar”")
+    decided.does("clerk", "note 1 draft")
     decided.later(days=1)
     (notice,) = decided.got("ana", "were corrected")
     assert "Object" in [button.label for button in notice.buttons]
@@ -41,8 +41,22 @@ def test_the_notice_of_a_correction_stops_asking_when_the_minutes_are_agreed(dec
     decided.later(days=12)
 
     edited = decided.platform.edited[notice.mark]
-    assert "Agreed: nobody objects." in edited.text
-    assert "Object" not in [button.label for button in edited.buttons]
+    assert edited.card.title == notice.card.title
+    assert [button.label for button in edited.buttons] == ["Details"]
+
+
+def test_an_objection_does_not_edit_the_notice_of_a_correction(coming: Coming) -> None:
+    coming.says("ben", "attend 1 in")
+    coming.now = BEGINS + DAY
+    coming.says("clerk", "note 1 draft")
+    coming.confirms("clerk", "note 1 circulate")
+    coming.does("clerk", "correct 1 agenda en Fuel was discussed.")
+    coming.later(days=1)
+    (notice,) = coming.got("ana", "were corrected")
+
+    assert "You object" in coming.does("ben", "object 1 It was not.")
+
+    assert coming.list_current("ana", "were corrected") == [notice]
 
 
 def test_delegates_and_participants_get_the_minutes_although_they_are_in_the_channel(coming: Coming) -> None:

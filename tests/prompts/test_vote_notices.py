@@ -117,3 +117,54 @@ def test_the_announcement_of_a_cancelled_vote_promises_no_result(extended: Promp
     card = extended.do(lambda tx: render_announcement(tx, read_vote(tx, 1), WORDS("en"), ""))
 
     assert card.title == "Vote 1 has no result"
+
+
+@pytest.fixture
+def called(with_ana: Prompted) -> Prompted:
+    with_ana.person("ben", "B", "delegate")
+    with_ana.person("cy", "C", "delegate")
+    with_ana.open_motion("clerk", "training “Buy tents?” as consensus-call")
+    with_ana.later(hours=1)
+    return with_ana
+
+
+@pytest.mark.parametrize("objects", [False, True])
+def test_a_consensus_call_reaches_a_later_voter_once(called: Prompted, *, objects: bool) -> None:
+    if objects:
+        called.does("ben", "object 1 They leak.")
+    called.wants_fewer = False
+    called.person("new", "A", "delegate")
+
+    called.later(days=3)
+
+    (call,) = [one for one in called.platform.sent if one.user == "new" and "Buy tents?" in one.text]
+    assert [button.label for button in call.buttons] == ["Object"]
+
+
+def test_an_objection_edits_no_message_about_an_earlier_one(called: Prompted) -> None:
+    called.does("ben", "object 1 They leak.")
+    called.later(hours=1)
+    called.does("ben", "retract 1")
+    called.later(hours=1)
+    called.does("cy", "object 1 Too dear.")
+    _, *earlier = read_inbox(called, "ana")
+
+    called.does("ben", "object 1 They still leak.")
+
+    _, withdrawn, retraction, standing, latest = read_inbox(called, "ana")
+    assert [withdrawn, retraction, standing] == earlier
+    assert "An objection was withdrawn." in withdrawn.text
+    assert "Nobody objects any more." in retraction.text
+    assert "Too dear." in standing.text
+    assert "They still leak." in latest.text
+
+
+def test_only_those_who_were_asked_hear_of_an_extension(with_ana: Prompted) -> None:
+    with_ana.person("al", "A", roles=("representative",))
+    with_ana.person("alt", "A", "alternate")
+    with_ana.opens("Buy tents?")
+    with_ana.later(hours=1)
+
+    with_ana.does("clerk", "extend 1 by 1 day because Floods")
+
+    assert [one.user for one in with_ana.later(days=1) if "closes later" in one.text] == ["ana"]

@@ -64,6 +64,14 @@ def test_a_published_note_has_the_hash_it_had(upgraded: Opened, version: Path) -
     assert hashlib.sha256(content.encode()).hexdigest() == known
 
 
+def test_a_search_finds_published_minutes(upgraded: Opened) -> None:
+    reader = upgraded.people["Maeve"]
+    assert isinstance(reader, Mailed)
+    reader.says("note 1")
+
+    assert "NR 2026/1" in reader.opens("/decisions?q=Low+Isle").whole.text
+
+
 def test_published_minutes_read_as_they_did_in_each_edition_and_language(
     upgraded: Opened, version: Path
 ) -> None:

@@ -122,8 +122,11 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "edit": {"own": Row((str(world.update), "Done twice."), frozenset({"person"}))},
         "withdraw": {"own": Row((str(world.update),), frozenset({"person"}))},
         "hide update": {"-": Row((str(world.update), "It names a person."), leads["training"])},
-        "preview-update": {g: Row((g, "Done."), CONFIRMED) for g in GROUPS},
-        **{command: {"-": Row(("1", "training"), CONFIRMED)} for command in ("post-update", "edit-preview")},
+        "preview-update": {g: Row((g, "Done."), EVERYONE) for g in GROUPS},
+        **{
+            command: {"-": Row(("1", "training"), CONFIRMED)}
+            for command in ("post-update", "join-and-post", "edit-preview")
+        },
         "drop-preview": {"-": Row(("1",), CONFIRMED)},
         "no-news": {g: Row((g,), CONFIRMED) for g in GROUPS},
         "report": {"read": Row(("training",), SEEING), **reports("Nothing to report")},
@@ -206,6 +209,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
                 "correct-parts": (str(world.meeting),),
                 "correct-passage": (str(world.meeting), "1"),
+                "edit-minutes": (str(world.meeting),),
+                "translate-minutes": (str(world.meeting),),
             }.items()
         },
         "correct-decision": {"-": Row((f"{world.meeting}.1", "Dakar."), frozenset({"chair", "secretary"}))},
@@ -213,6 +218,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             name: {"-": Row(args, frozenset({"chair", "secretary"}))}
             for name, args in {
                 "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
+                "withdraw-decision": (f"{world.meeting}.1",),
                 "save-notes": (str(world.items["Fleet"]), "Costs differ."),
                 "item-decision": (str(world.items["Fleet"]), "We meet in Dakar."),
                 "item-action": (str(world.items["Fleet"]), "Count", f"#{world.members['lead']}", "in 5d"),
@@ -474,6 +480,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "offer": {"-": Row(("sag-ngo-2",), frozenset({"secretary"}))},
         "call-election": {"-": Row(("sag", "governmental", "until", "2026-10-01"), frozenset({"secretary"}))},
+        "elect": {"-": Row(("Treasurer", "at", "now"), frozenset({"secretary"}))},
+        "close-nominations": {"-": Row((election,), frozenset({"secretary"}))},
         "cancel-election": {"-": Row((election, "Another day"), frozenset({"secretary"}))},
         "election": {"all": Row((), SEEING), "one": Row((election,), SEEING)},
         "nominate": {

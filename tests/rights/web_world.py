@@ -16,7 +16,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Member, Platform
 from bot.domain.votes.votes import VoteState
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.reply_json import encode_reply

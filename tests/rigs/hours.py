@@ -6,7 +6,7 @@ import re
 
 from bot.views import View
 
-_BARE_HOUR = re.compile(r"(?<![\dT:+])\d\d:\d\d(?![\d:]|[–-]\d| UTC| \(| in [A-Z])")
+_BARE_HOUR = re.compile(r"(?<![\dT:+])\d\d:\d\d(?![\d:]|[–-]\d| UTC| \(| in [A-Z]| to \d| for you)")
 _ARGUMENTS = re.compile(r"args=\(.*?\), style=")
 
 

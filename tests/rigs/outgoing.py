@@ -34,6 +34,7 @@ def deliver(tx: Transaction, *, only: str = "", language: str = "") -> list[tupl
         reader = tx.people.member(expect(delivery.prompt.member_id))
         if only in ("", reader.name):
             tx.deliveries.mark_sent(delivery, reader.id, "")
-            if card := render_prompt(tx, delivery.prompt, reader, WORDS(language or reader.language), ""):
+            speech = WORDS(language or reader.language).fit(tx.community)
+            if card := render_prompt(tx, delivery.prompt, reader, speech, ""):
                 messages.append((delivery.prompt.kind, reader.name, card))
     return messages

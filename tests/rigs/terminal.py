@@ -1,4 +1,4 @@
-"""Runs `plenary setup` on a terminal, where a test types the answers."""
+"""Runs `plenary setup` or another command on a terminal, where a test types the answers."""
 
 from __future__ import annotations
 
@@ -72,14 +72,16 @@ class Terminal:
 
 
 @contextmanager
-def terminal(folder: Path, *options: str, variables: Mapping[str, str] | None = None) -> Iterator[Terminal]:
+def terminal(
+    folder: Path, *options: str, variables: Mapping[str, str] | None = None, command: str = "setup"
+) -> Iterator[Terminal]:
     """With the variable CLOCK_OFFSET, the program has the clock in that file."""
     signal.signal(signal.SIGINT, signal.default_int_handler)  # shells start background jobs without it
     given = {**environment(folder), **(variables or {})}
     program = (str(ROOT / "tests" / "rigs" / "dated.py"),) if "CLOCK_OFFSET" in given else ("-m", "bot")
     screen, end = pty.openpty()
     with subprocess.Popen(
-        [sys.executable, *program, "setup", *options], cwd=folder, env=given, stdin=end, stdout=end,
+        [sys.executable, *program, command, *options], cwd=folder, env=given, stdin=end, stdout=end,
         stderr=end, start_new_session=True,
     ) as process:  # fmt: skip
         os.close(end)

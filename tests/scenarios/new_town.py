@@ -84,6 +84,8 @@ def describe_club(operator: Terminal, chat: str) -> None:
     operator.answers("Name of your community", NAME)
     operator.answers("Who votes", "")
     operator.answers("How often", "")
+    operator.answers("On which day", "")
+    operator.answers("At what hour", "")
     operator.answers("Time zone", "")
     operator.answers("Where do you talk", chat)
 

@@ -35,9 +35,7 @@ def test_a_choice_is_drafted_in_a_form_and_made_by_button_by_letter_and_by_name(
     stage.makes_lead(lead, group)
     assert "One per line" in (form := lead.says("motion")) or "Options" in form
 
-    draft = lead.fills(
-        group=group, question=question, options="Dakar\nNairobi\n\n  Panama  ", profile="group-choice"
-    )
+    draft = lead.fills(group=group, question=question, options="Dakar\nNairobi\n\n  Panama  ")
     assert "Choose one. The option with the most votes wins" in draft
     assert re.search(r"A\W+Dakar\W+B\W+Nairobi\W+C\W+Panama", draft), draft
     number = int(lead.presses("Open the vote", question).partition("Vote ")[2].split()[0])

@@ -139,16 +139,16 @@ def hold_the_meeting(club: Club) -> None:
         club.does(person, f"attend {club.meeting} in")
     club.does(club.ana, "report woodwork on track: The lathe has come.")
     club.does(club.sol, "motion plenary “Raise the fee?” as show-of-hands")
-    club.town.later(days=14)
+    club.town.later(days=18)
     told(club.ana, "Briefing for")
     for person in club.people:
         club.does(person, "briefing")
-    club.town.later(days=6, hours=1.5)
+    club.town.later(days=2, hours=1.5)
     club.does(club.sol, f"attendance {club.meeting} Sol Okafor, Ana Ruiz, Ben Okoro in")
     club.does(club.sol, "open 2")
-    for person in (club.ana, club.ben, club.cleo):
+    for person in (club.ana, club.ben, club.sol):
         club.does(person, "vote 2 yes")
-    club.town.later(hours=1)
+    club.town.later(hours=0.05)
     assert "assed" in club.notes(await_result(club.sol, 2))
 
 

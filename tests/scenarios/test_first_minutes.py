@@ -23,6 +23,8 @@ DRAWN = """\
 Name of your community (or a community file): Riverside Makers
 Who votes, [people] or organisations?
 How often do you all meet: monthly, [quarterly], twice a year, or not regularly?
+On which day of the month [second Thursday]:
+At what hour [18:00]:
 Time zone [Europe/Dublin]:
 Where do you talk: [slack], teams, both, or only mail? slack
 Public https address, if you have one:
@@ -36,7 +38,7 @@ Public https address, if you have one:
    App token (xapp-…):
    ✓ connected
 
-Your first meeting is on Thursday 11 March 2027. The secretary can move it.
+Your first meeting is on Thursday 11 March 2027 at 18:00. The secretary can move it.
 I wrote community.yaml and plenary.toml. Start Plenary with: plenary serve
 Then type this in Slack, to become the secretary: /wg start {code}
 """

@@ -83,5 +83,5 @@ def test_an_organisations_sheet_is_for_its_own_people_and_the_secretariat(stage:
 
     assert f"Nobody votes for {organisation} yet" in own.says(f"handover {organisation}")
     assert f"To start with: {organisation}" in stage.secretary.says(f"handover {organisation}")
-    assert "Only the organisation’s confirmed people" in other.says(f"handover {organisation}")
+    assert f"Only the confirmed people of {organisation}" in other.says(f"handover {organisation}")
     assert "I do not know yet who you work for" in stage.newcomer("slack").says("handover training")

@@ -70,3 +70,22 @@ def test_a_secretary_names_the_chair_and_marks_a_newcomer_with_buttons(stage: To
     clerk.presses("Mark who is there")
     assert "also signed up" in clerk.fills(called="#7", how="in")
     assert "How" in clerk.presses("Mark who is here")
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_secretary_ticks_all_who_have_signed_up(town: Town, platform: str) -> None:
+    clerk = town.member(platform, next(town.organisations))
+    sure(town.secretary, town.secretary.says(f"office {clerk.mail} as secretary"))
+    near, far, ill = (next(town.organisations) for _ in range(3))
+    for home, how in ((near, "in"), (far, "online"), (ill, "in")):
+        town.delegate("web", home).says(f"attend 1 {how}")
+    sure(clerk, clerk.says("meeting 1 date in 20min"))
+    clerk.says(f"attendance 1 “{ill}” absent")
+
+    clerk.presses("Mark who is here")
+    clerk.presses("Tick all signed up")
+    marked = " ".join(re.findall(r"Marked as [^.]*", clerk.fills()))
+
+    assert re.search(rf"in the room ?: [^:]*{near}", marked), marked
+    assert re.search(rf"online ?: [^:]*{far}", marked), marked
+    assert ill not in marked

@@ -141,6 +141,8 @@ def test_prompts_and_what_opens_with_the_meeting_move_with_it(stage: Town) -> No
 
     _moves(stage, meeting, LATE)
     told(lead, "New date for the meeting", f"Your drafts for it: {number}.")
+    stage.rests()
+    assert sum("New date for the meeting" in text for text in lead.reads()) == 1
 
     stage.later(days=56)
     assert f"Vote {number} is not open yet" in voter.says(f"vote {number} yes")
@@ -148,12 +150,15 @@ def test_prompts_and_what_opens_with_the_meeting_move_with_it(stage: Town) -> No
     assert _reminded(lead) == 1
     stage.later(days=2)
     until(lambda: _reminded(lead) == 2)
+    stage.rests()
+    assert sum("New date for the meeting" in text for text in lead.reads()) == 1
     stage.later(days=56)
     until(lambda: "You voted" in voter.says(f"vote {number} yes"))
     assert _reminded(lead) == 2  # after the meeting, the next one has reminders too
     stage.later(days=6)
     until(lambda: "voted." in voter.says(f"result {number}"))
-    assert sum("New date for the meeting" in text for text in lead.reads()) == 1
+    stage.rests()
+    assert not any("New date for the meeting" in text for text in lead.reads())  # the meeting is over
 
 
 def test_beside_the_running_bot_an_operator_reads_which_prompts_are_to_come(stage: Town) -> None:

@@ -75,6 +75,7 @@ def _copy(request: pytest.FixtureRequest, server: ForkedServer) -> Callable[[], 
     postgres: PostgresServer = request.getfixturevalue("postgres_server")
     dump = postgres.create(server.database_url)
     request.addfinalizer(lambda: postgres.drop(dump))
+    request.addfinalizer(server.stop)  # this runs first, because the server may still be drawing messages
 
     def put_back() -> None:
         server.database_url = dump
@@ -105,6 +106,7 @@ def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
     assert (code, found) == (1, {("copy", "database"), ("suspended", f"vote:{copied.kept}")})
 
     copied.town.secretary.says(f"resume {copied.kept}")
+    copied.town.rests()
     for platform in ("slack", "teams"):
         assert counted(copied.voters[platform].presses("No", "Is this one kept?"), "No")
 

@@ -50,7 +50,7 @@ def test_only_people_of_the_unit_and_the_secretariat_see_who_votes_for_it(stage:
     letter = "by Aline, 2026-04"
     stage.secretary.says(f"delegate “{parent}” {own.mail} letter “{letter}”")
 
-    assert "Only the organisation’s confirmed people" in stranger.says(f"delegates {north}")
+    assert f"Only the confirmed people of {north}" in stranger.says(f"delegates {north}")
     for seen in (own.says(f"delegates {south}"), stage.secretary.says(f"delegates {south}")):
         assert f"Letter of mandate: {letter}." in seen
         assert f"the delegate of {parent} votes for all of them" in seen

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
@@ -105,3 +106,16 @@ def test_an_author_with_only_mail_answers_with_its_button(
     assert all(words in mail for words in (NEWS, PRICES, "So can I"))
     assert "Your reply is posted" in rosa.fills(text="Thank you both")
     until(lambda: all("Thank you both" in thread for thread in read_threads(circle)))
+
+
+def test_a_reply_keeps_its_words_around_a_mention(stage: Town, circle: Circle) -> None:
+    circle.web.says(f"update {GROUP}: {NEWS}")
+    await_update(circle)
+    bot = stage.slack.world.workspaces[TEAM].bot_user
+
+    def write(payload: dict[str, Any]) -> None:
+        payload["event"]["text"] = f"The deadline is 3 May. <@{bot}> has the details"
+
+    circle.slack.client.mention(circle.slack.user, CHANNEL, "", thread=circle.in_slack(NEWS), alter=write)
+
+    assert until(lambda: circle.in_teams("The deadline is 3 May. Plenary has the details"))

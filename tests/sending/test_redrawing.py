@@ -11,6 +11,7 @@ import pytest
 from sqlalchemy import delete
 
 from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.groups import list_member_ids
 from bot.ports import Address, Transaction
 from bot.ports.outgoing import Drawing, Redrawn
 from bot.prompts import kinds
@@ -91,6 +92,22 @@ def test_the_request_for_a_report_knows_of_a_new_update(office: Watched) -> None
     office.ticks()
 
     assert "Nobody has posted an update" not in office.read("lea")
+
+
+def test_a_button_comes_back_as_soon_as_people_can_be_asked_again(office: Watched) -> None:
+    everybody = office.do(lambda tx: list_member_ids(tx, find_group(tx).id))
+    (lea,) = office.do(lambda tx: tx.people.find_by_name("lea"))
+    office.fills(
+        "lea", "ask for news", {"group": "training", "to": ",".join(map(str, {*everybody} - {lea.id}))}
+    )
+    office.rest(hours=7)
+    assert "[Ask for news]" not in office.read("lea")
+    office.do(lambda tx: tx.people.set(1, name="The clerk"))  # so that the daily check comes at another hour
+    office.rest()
+
+    office.until(office.now + timedelta(days=7, hours=-7))
+
+    assert "[Ask for news]" in office.read("lea")
 
 
 @pytest.mark.parametrize("days", [0, 100])
@@ -330,3 +347,47 @@ def test_an_unlinked_account_loses_what_it_has_read_as_a_member(office: Watched)
 
     assert "Are you coming" not in office.read("Mo Diallo")
     assert "only for members" in office.read("Mo Diallo")
+
+
+def test_two_replicas_that_draw_differently_come_to_rest(
+    office: Watched, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """They may have different versions, or without `PLENARY_URL` different addresses in their links."""
+    draw = redrawing.render_posted
+    monkeypatch.setattr(redrawing, "render_posted", lambda *given: replace(draw(*given), title="Other"))
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    office.later(minutes=15)
+    office.later(seconds=5)
+    assert office.edits
+    office.rest()
+
+    for _ in range(5):
+        office.later(seconds=5)
+
+    assert not office.edits
+
+
+def test_a_change_that_is_undone_while_an_edit_is_on_its_way_is_followed(
+    office: Watched, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    office.does("Mo Diallo", f"update training: {NEWS}")
+    office.rest()
+    (mo,) = office.do(lambda tx: tx.people.find_by_name("Mo Diallo"))
+    office.do(lambda tx: tx.people.set(mo.id, name="Mo Right"))
+    office.redraw()
+    office.do(lambda tx: tx.people.set(mo.id, name="Mo Wrong"))
+    edit = office.platform.edit
+
+    async def undo_meanwhile(address: Address, reference: str, card: Card) -> None:
+        await edit(address, reference, card)
+        office.now += timedelta(seconds=1)
+        await office.store.run(lambda tx: tx.people.set(mo.id, name="Mo Right"))
+        await office.duties.redrawer.finish()
+
+    with monkeypatch.context() as patch:
+        patch.setattr(office.platform, "edit", undo_meanwhile)
+        office._runner.run(office.duties.couriers.round())
+    assert "Mo Wrong" in office.read()
+    office.rest()
+
+    assert "Mo Wrong" not in office.read()

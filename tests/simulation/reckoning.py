@@ -76,7 +76,7 @@ class Reckoning:
                 matters += self._notices_before(person, date)
                 found += self._late_briefing(person, date)
             for meeting in self.script.calendar.meetings:
-                matters += self._notices_after(meeting)
+                matters += self._notices_after(person, meeting)
                 found += self._sessions(person, meeting)
             found += reader.list_messages(matters)
         within = (one for one in found if one.at <= self.script.end)
@@ -226,9 +226,11 @@ class Reckoning:
                 if (at := skip_outages(start - 15 * MINUTE, self.script.downs)) < start:
                     yield Expected(at, person.name, frozenset({"session"}), at_night=True)
 
-    def _notices_after(self, meeting: Meeting) -> Iterator[Matter]:
+    def _notices_after(self, person: Person, meeting: Meeting) -> Iterator[Matter]:
         if ("decides", str(meeting.number)) in self._acts:
             yield _announce("outcome", meeting.end + HOUR)
+        if person.secretary:  # the notice of the day before has told them of the minutes
+            return
         for act in self._acts.get(("circulates", str(meeting.number)), []):
             published = self._find_publication(act.at)
             yield replace(_announce("minutes", published), known=published)

@@ -7,6 +7,7 @@ from datetime import datetime
 import pytest
 
 from bot.domain.expecting import expect
+from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.meetings.minutes import Number, Version
 from bot.domain.people.people import Member
 from bot.ports import Transaction
@@ -68,3 +69,17 @@ def test_what_has_no_note_gets_no_number(database: Database) -> None:
     number = database.run(meeting)
     with pytest.raises(LookupError):
         database.run(lambda tx: tx.minutes.publish(number, 2027))
+
+
+def test_a_text_replaces_the_one_with_its_key_and_language(database: Database, ann: Member) -> None:
+    number = database.run(meeting)
+    french = MinuteText("report-7", "fr", "Tout va bien.", "abc")
+    taken_back = MinuteText("report-7", "", None)
+
+    def write(tx: Transaction) -> None:
+        for text in (MinuteText("report-7", "", "All is well."), french, taken_back):
+            tx.minute_texts.set(number, text, ann.id)
+
+    database.run(write)
+
+    assert database.read(lambda tx: list(tx.minute_texts.of_meeting(number))) == [taken_back, french]

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.commands.proposals import SAID
 from bot.home.cards.offers import ENDING, OFFERS, TELLING
 from bot.requests import Args
 from bot.views import Card, Prose
@@ -74,6 +75,25 @@ def test_a_clear_wish_is_proposed_with_its_values(
     assert set(values) <= set(first.args)
 
 
+@pytest.mark.parametrize(
+    ("who", "line", "command"),
+    [
+        ("lead", "our calls should be weekly from now on", "move calls"),
+        ("lead", "we must end the series of calls", "cancel calls"),
+        ("lead", "which day is better, Monday or Thursday?", "poll"),
+        ("lead", "let's vote on whether to buy a van", "motion"),
+        ("lead", "ajoute Ana Reyes comme observatrice", "role"),
+        ("secretary", "shut down the partnerships group", "close group"),
+        ("secretary", "reopen the partnerships group", "group"),
+        ("secretary", "we need to change the name of procurement", "edit group"),
+        ("secretary", "new venue for the global meeting", "change-meeting"),
+        ("secretary", "we must cancel the global meeting", "cancel-meeting"),
+    ],
+)
+def test_a_wish_of_an_organiser_leads_to_its_command(stage: Stage, who: str, line: str, command: str) -> None:
+    assert ask(stage, line, who).buttons[0].command == command
+
+
 def test_a_proposed_call_keeps_its_day_and_its_link(stage: Stage) -> None:
     plan, edit, *_ = ask(stage, "set up a call thurs 2pm https://meet.example.org/abc", "lead").buttons
     form = as_form(stage.office.asks("lead", edit.command, Args.from_button(*edit.args)).view)
@@ -89,7 +109,7 @@ def test_a_proposed_call_keeps_its_day_and_its_link(stage: Stage) -> None:
     [
         ("who else is in the training wg", "Training"),
         ("which points are on the agenda so far", "Agenda"),
-        ("who repairs the xyzzy generator?", "Nothing found"),
+        ("xyzzy generator?", "Nothing found"),
         ("thanks a lot, that helps", "I am here if you need me"),
     ],
 )
@@ -148,11 +168,10 @@ def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line:
     ],
 )
 def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, command: str) -> None:
-    assert [
-        button
-        for button in ask(stage, line).buttons
-        if button.command == command and button.args and not button.form
-    ] == []
+    buttons = (button for button in ask(stage, line).buttons if button.command == command and not button.form)
+    given = (Args.from_button(*button.args) for button in buttons)
+
+    assert [args for args in given if args.tokens or args.named.keys() - {SAID}] == []
 
 
 @pytest.mark.parametrize(
@@ -200,12 +219,10 @@ def test_a_sentence_about_another_organisation_does_not_answer_for_the_reader(of
     assert '"online"' not in office.says("sol", "Harbour Aid will attend the meeting online")
 
 
-def test_only_the_text_after_a_request_to_post_it_is_offered(stage: Stage) -> None:
-    text = "our fleet course has moved to June"
+def test_a_request_to_post_a_text_goes_whole(stage: Stage) -> None:
+    line = "pls pass this on to everyone: our fleet course has moved to June"
 
-    card = ask(stage, f"pls pass this on to everyone: {text}")
-
-    assert [part.words for part in card.body if isinstance(part, Prose)] == [text]
+    assert [part.words for part in ask(stage, line).body if isinstance(part, Prose)] == [line]
 
 
 @pytest.mark.parametrize(

@@ -16,30 +16,28 @@ def open_first_form(stage: Stage, line: str) -> dict[str, str]:
 
 
 @pytest.mark.parametrize(
-    ("line", "until", "reason"),
+    ("line", "until"),
     [
-        ("extend vote 1 until 20 September because many travel", "20", "many travel"),
-        ("prolonger le vote 1 jusqu'au 20 septembre parce que beaucoup voyagent", "20", "beaucoup voyagent"),
-        ("cancel vote 1 because it has a typo", "", "it has a typo"),
-        ("extend vote 1 by 2 days because he answers on Friday", "2 days", "he answers on Friday"),
-        (
-            "cancel vote 1, we had 3 complaints that it is unclear",
-            "",
-            "we had 3 complaints that it is unclear",
-        ),
-        ("cancel the charter vote because Eva gave us one", "", "Eva gave us one"),
-        ("give the charter vote 3 more days", "3 more days", ""),
-        ("extend vote 1 by 2 days because of the strike", "2 days", "the strike"),
-        ("close vote 1 because everyone has voted", "", "everyone has voted"),
+        ("extend vote 1 until 20 September because many travel", "20"),
+        ("prolonger le vote 1 jusqu'au 20 septembre parce que beaucoup voyagent", "20"),
+        ("cancel vote 1 because it has a typo", ""),
+        ("extend vote 1 by 2 days because he answers on Friday", "2 days"),
+        ("cancel vote 1, we had 3 complaints that it is unclear", ""),
+        ("cancel vote 1, nobody voted since Monday", ""),
+        ("cancel the charter vote because Eva gave us one", ""),
+        ("give the charter vote 3 more days", "3 more days"),
+        ("extend vote 1 by 2 days because of the strike", "2 days"),
+        ("extend vote 1 by 2 days parce qu’il pleut", "2 days"),
+        ("close vote 1 because everyone has voted", ""),
     ],
 )
-def test_a_sentence_about_a_vote_keeps_date_and_reason(
-    stage: Stage, line: str, until: str, reason: str
+def test_a_sentence_about_a_vote_keeps_its_date_and_is_the_reason(
+    stage: Stage, line: str, until: str
 ) -> None:
     fields = open_first_form(stage, line)
 
     assert fields["vote"] == "1"
-    assert fields["reason"] == reason
+    assert fields["reason"] == line
     assert until in fields.get("until", "").replace("2026", "")
 
 
@@ -125,50 +123,28 @@ def test_a_proposal_names_another_year(stage: Stage) -> None:
 
 
 @pytest.mark.parametrize(
-    ("ending", "reason"),
-    [
-        ("because of the cost", "the cost"),
-        ("because of course it is late", "of course it is late"),
-        ("parce qu’il pleut", "il pleut"),
-        ("because: nobody read it", "nobody read it"),
-        ("parce que c'est trop cher", "c'est trop cher"),
-    ],
+    "ending", ["because of the cost", "parce qu’il pleut", "because: nobody read it", "since nobody read it"]
 )
-def test_a_ballot_and_a_wish_have_the_same_reason(stage: Stage, ending: str, reason: str) -> None:
-    proposal = as_card(stage.types("delegate", f"I'm voting no on 1 {ending}").reply.view)
+def test_the_reason_of_a_proposed_ballot_is_the_whole_line(stage: Stage, ending: str) -> None:
+    line = f"I'm voting no on 1 {ending}"
 
-    assert proposal.buttons[1].args[-1] == reason
-    assert open_first_form(stage, f"cancel vote 1 {ending}")["reason"] == reason
-
-
-def test_since_begins_only_the_reason_of_a_ballot(stage: Stage) -> None:
-    proposal = as_card(stage.types("delegate", "I'm voting no on 1 since nobody read it").reply.view)
-    fields = open_first_form(stage, "cancel vote 1, nobody voted since Monday")
-
-    assert proposal.buttons[1].args[-1] == "nobody read it"
-    assert fields["reason"] == "nobody voted since Monday"
+    assert as_card(stage.types("delegate", line).reply.view).buttons[1].args[-1] == line
 
 
 @pytest.mark.parametrize("ending", ["parce qu'il pleut", "parce qu’il pleut"])
 def test_a_french_reason_may_begin_with_a_vowel(stage: Stage, ending: str) -> None:
     assert '"il pleut"' in stage.types("delegate", f"vote 1 no {ending}").text
-    fields = open_first_form(stage, f"extend vote 1 by 2 days {ending}")
-    assert fields["reason"] == "il pleut"
 
 
 @pytest.mark.parametrize(
-    ("line", "reason"),
-    [
-        ("je vote non parce qu’elle coûte trop", "elle coûte trop"),
-        ("je vote oui parce que le prix est bas", "le prix est bas"),
-    ],
+    "line", ["je vote non parce qu’elle coûte trop", "je vote oui parce que le prix est bas"]
 )
-def test_a_reason_does_not_hide_a_ballot(prepared: Office, line: str, reason: str) -> None:
+def test_a_reason_does_not_hide_a_ballot(prepared: Office, line: str) -> None:
     prepared.says("delegate", "language fr")
 
     proposal = as_card(prepared.asks("delegate", *split_command(line)).view)
 
-    assert ("vote", reason) in [(button.command, *button.args[-1:]) for button in proposal.buttons]
+    assert ("vote", line) in [(button.command, *button.args[-1:]) for button in proposal.buttons]
 
 
 def test_the_vote_of_another_organisation_is_not_proposed_as_ones_own(prepared: Office) -> None:

@@ -220,6 +220,18 @@ def test_a_text_that_is_not_posted_is_proposed_once_more(chatting: Prompted, the
     assert [NEWS in repr(sent.card) for sent in again] == [True] * times
 
 
+def test_several_lines_after_a_request_for_news_are_one_proposal(chatting: Prompted) -> None:
+    ask_for_news(chatting)
+    chatting.chats("mia", NEWS)
+
+    proposal = chatting.chats("mia", "12 were local")
+
+    (again,) = (sent.card for sent in chatting.later(days=4) if "not posted yet" in sent.text)
+    for card in (proposal, again):
+        assert NEWS in repr(card)
+        assert "12 were local" in repr(card)
+
+
 def test_a_statement_answers_the_form_for_an_update(prepared: Office) -> None:
     prepared.says("delegate", "join procurement")
     prepared.asks("delegate", "update", Args.from_button("procurement"))

@@ -58,7 +58,7 @@ def test_a_keyword_in_quotation_marks_is_an_option(staffed: Office, words: str) 
 
 
 def test_who_names_options_under_other_rules_is_offered_those_that_choose(staffed: Office) -> None:
-    answer = staffed.says("clerk", "motion training “Which way?” “North” “South”")
+    answer = staffed.says("clerk", "motion training “Which way?” “North” “South” as group-decision")
 
     assert '"motion","args":["training","Which way?","North","South","as","group-choice"]' in answer
     assert "seat-election" not in answer
@@ -162,7 +162,7 @@ def test_news_that_nearly_begins_with_a_command_is_offered_as_an_update(office: 
 
     reply = office.asks("ana", *split_command("hive 2 is dead, probably varroa."), is_addressed=False)
 
-    assert reply.view.buttons[0].label == "Post this as an update"
+    assert reply.view.buttons[0].label == "Post it"
     assert "hive 2 is dead, probably varroa." in repr(reply.view)
 
 

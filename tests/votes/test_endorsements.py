@@ -21,6 +21,7 @@ from bot.requests import Reply
 from bot.sending import PatientStore, Sender
 from bot.service.duties import Duties
 from bot.views import Actions, Card, Choice
+from store.schema.groups import updates
 from tests.rigs.office import WORDS, as_form, find_group
 from tests.rigs.reading import read_words
 from tests.votes.endorsing import Endorsing
@@ -333,7 +334,7 @@ def test_the_same_title_in_another_group_is_another_output(world: Endorsing) -> 
 # Earlier messages
 
 
-def test_the_message_of_a_vote_is_edited_when_its_endorsement_ends(world: Endorsing) -> None:
+def test_what_was_sent_is_renewed_when_an_endorsement_is_given_and_when_it_ends(world: Endorsing) -> None:
     duties = Duties(
         world.store, world.seals, Sender(PatientStore(world.store), {}, monotonic), WORDS,
         list_occurrences, "http://x.test", set,
@@ -352,7 +353,13 @@ def test_the_message_of_a_vote_is_edited_when_its_endorsement_ends(world: Endors
         world.loop.run_until_complete(duties.redrawer.finish())
         return world.run(sent)
 
+    world.says("lead", "follow training")
+    world.says("person", "update training Nothing to report")
+    world.run(lambda tx: tx._sql.update(updates, 1, markdown_from=None))  # as 0.1.0 has stored it
+    assert sends() == ["update:1"]
+    assert sends() == []
     number = world.decides("on training until 2028-12-31")
+    assert sends() == ["update:1"]
     world.run(lambda tx: tx.slots.show(f"vote:{number}", 1))
     assert sends() == [f"vote:{number}"]
     assert sends() == []
@@ -362,7 +369,7 @@ def test_the_message_of_a_vote_is_edited_when_its_endorsement_ends(world: Endors
     world.now = datetime(2028, 12, 31, 23, tzinfo=UTC)
     world.loop.run_until_complete(duties.fire())
 
-    assert sends() == [f"vote:{number}"]
+    assert sends() == ["update:1", f"vote:{number}"]
     assert state(world, "mandate:training:1") is EndorsementState.EXPIRED
     assert f"Endorsement ended on 31 Dec 2028: vote {number}" in read_words(
         world.says("person", "show training")

@@ -45,8 +45,9 @@ def test_without_a_number_the_only_open_vote_is_chosen_in_the_form(timely: Timel
     assert running.close(timely) == closes
 
 
-def test_everybody_else_on_the_roll_is_told_once_with_the_reason(timely: Timely, closes: datetime) -> None:
+def test_everybody_else_who_was_asked_is_told_once_with_the_reason(timely: Timely, closes: datetime) -> None:
     timely.delegate("ben", Rank.ALTERNATE)
+    timely.now = closes - DAY / 2  # an alternate is asked on the last day
     timely.told("ben")
 
     assert "Extend vote 1?" in timely.says("ana", EXTENSION)

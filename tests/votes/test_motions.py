@@ -131,7 +131,7 @@ def test_somebody_outside_a_group_is_not_offered_to_ask_it_in_a_quick_poll(led_g
 def test_the_form_in_a_chat_asks_only_what_most_votes_need(led_group: Office) -> None:
     form = as_form(led_group.chats_form("Ana", "motion"))
     shown = [field.name for field in form.inputs if field.name not in form.folded]
-    assert shown == ["group", "question", "options", "profile", "closes"]
+    assert shown == ["question", "options", "group"]
 
     led_group.chats("Ana", "motion training Adopt the timetable?")
     drafts = as_form(led_group.chats_form("Ana", "open"))
@@ -153,7 +153,7 @@ def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(led_group: Office) 
 
 
 def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(led_group: Office) -> None:
-    answer = led_group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru")
+    answer = led_group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru as group-decision")
 
     assert "there are no options to name" in answer
     assert "group-choice" in answer

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from adapters.web.api import schemas
-from adapters.web.public import is_for_all
+from adapters.web.public import is_for_all, is_settled
 from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
@@ -52,7 +52,7 @@ class Reader:
 
     def may_see(self, vote: Vote) -> bool:
         """Whether the token may read a vote. The rules are the same as on the pages."""
-        return self.is_member or (vote.state is VoteState.CERTIFIED and is_for_all(self.tx, vote))
+        return self.is_member or (is_settled(vote) and is_for_all(self.tx, vote))
 
     def translate(self, say: Callable[[Speech], str]) -> dict[str, str]:
         """Our own words in every language of the community."""

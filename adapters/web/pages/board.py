@@ -17,9 +17,9 @@ from adapters.web.visits import HERE, Content, Visit
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
 from bot.domain.votes.votes import LIVE_STATES
-from bot.facts.news import find_last_visit
+from bot.facts.news import collect_news, find_last_visit
 from bot.facts.page_parts import render_part
-from bot.meetings.cards import search
+from bot.home.cards import search
 from bot.ports import Transaction
 from bot.prompts.cards import news
 from bot.views import Element, Link, Spans
@@ -66,7 +66,7 @@ def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
     if visit.member is None or not visit.sees:
         return ()
     since = find_last_visit(tx, visit.member)
-    return news.render_news_lists(tx, visit.member, since, visit.speech)
+    return news.render_news_lists(tx, collect_news(tx, visit.member, since), visit.speech)
 
 
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:

@@ -74,10 +74,12 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
         return await _give_back(site, visit, notes, desk, failure)
     if is_script:
         return JSONResponse(await site.store.read(partial(_describe_saved, notes=notes, visit=visit)))
+    shown = own_path(form.get("back", "")) or desk
     if "press" not in form:
-        return site.redirect(own_path(form.get("go", "")) or desk)
+        return site.redirect(own_path(form.get("go", "")) or shown)
     asked = visit.request(forms.request_id(form), *forms.parse_button(form["press"]))
-    return await carry_out(site, request, replace(visit, back=desk), asked)
+    back = desk if asked.command == "item-step" else shown
+    return await carry_out(site, request, replace(visit, back=back), asked)
 
 
 def _check_sender(form: Mapping[str, str], visit: Visit) -> None:

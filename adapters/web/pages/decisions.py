@@ -19,8 +19,11 @@ from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
-from bot.meetings.cards import minutes, search
-from bot.phrases import Speech, Speeches, marked
+from bot.facts.usage import uses_outputs
+from bot.home.cards import search
+from bot.minutes.cards import minutes
+from bot.minutes.search import EDITIONS
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -35,6 +38,7 @@ _KINDS = {
     PieceKind.OUTPUT: marked("Outputs"),
     PieceKind.UPDATE: marked("Updates"),
     PieceKind.CALL: marked("Calls"),
+    PieceKind.MINUTES: marked("Minutes"),
 }
 
 
@@ -57,7 +61,7 @@ class Query:
         number = when.removeprefix("m")
         return cls(
             params.get("q", "").replace("\0", "").strip()[:LONGEST],
-            kind if kind in set(PieceKind) else "",
+            kind if kind in _KINDS else "",
             params.get("group", ""),
             when if len(number) <= 9 and number.isascii() and number.isdecimal() and int(number) else "",
             "yes" if params.get("endorsed") else "",
@@ -81,20 +85,18 @@ def routes(site: Site) -> list[Route]:
         if not visit.sees and not site.shows_board(visit):
             return site.refuse(request, visit)
         query = Query.read(request.query_params)
-        return await site.show(
-            visit, "decisions.html", lambda tx: _build_page(tx, query, visit, site.speeches)
-        )
+        return await site.show(visit, "decisions.html", lambda tx: _build_page(tx, query, visit, site))
 
-    # Votes and updates have pages of their own.
-    pieces = [kind for kind in PieceKind if kind not in (PieceKind.VOTE, PieceKind.UPDATE)]
+    pieces = (PieceKind.DECISION, PieceKind.OUTPUT, PieceKind.CALL)  # the others have pages of their own
     return [
         Route("/decisions", decisions),
         *(Route(f"/{kind}s/{{number:int}}", _show_piece(site, kind)) for kind in pieces),
     ]
 
 
-def _build_page(tx: Transaction, query: Query, visit: Visit, speeches: Speeches) -> Content:
-    speech, wanted = visit.speech, _read_search(tx, query, visit, speeches)
+def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Content:
+    speech = visit.speech
+    wanted = _read_search(tx, query, visit, site)
     pieces = tx.archive.find(wanted, AT_ONCE, (query.page - 1) * AT_ONCE)
     number = tx.archive.count(wanted)
     has_more = number > query.page * AT_ONCE and query.page < MOST_PAGES
@@ -105,7 +107,11 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, speeches: Speeches)
         "number": number,
         "summary": _describe_search(query, number, speech),
         "rows": list_rows(hits, visit),
-        "kinds": [(kind.value, speech.words(_KINDS[kind])) for kind in _KINDS],
+        "kinds": [
+            (kind.value, speech.words(_KINDS[kind]))
+            for kind in _KINDS
+            if kind is not PieceKind.OUTPUT or uses_outputs(tx)
+        ],
         "groups": [(group.slug, group.title_in(speech.language)) for group in tx.groups.all()],
         "times": _list_periods(tx, speech),
         "records": minutes.link_published(tx, speech, HERE) if query == Query() else (),
@@ -127,15 +133,18 @@ def _describe_search(query: Query, number: int, speech: Speech) -> str:
     return speech.words("Decisions, then outputs") if number else speech.words("Nothing yet.")
 
 
-def _read_search(tx: Transaction, query: Query, visit: Visit, speeches: Speeches) -> Wanted:
+def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Wanted:
     only = None if visit.sees else list_public_pieces(tx)
+    if only and site.board == "public":
+        only = {**only, PieceKind.PUBLIC_MINUTES: tx.minutes.list_published()}
     if query.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
-    wanted = replace(search.read_search(tx, query.q, speeches), only=only, begins_with_decided=True)
+    wanted = replace(search.read_search(tx, query.q, site.speeches), only=only, begins_with_decided=True)
     if not (query.q or query.is_narrowed):
         return replace(wanted, kinds=(*DECIDED, PieceKind.OUTPUT))
     if query.kind:
-        wanted = replace(wanted, kinds=(PieceKind(query.kind),))
+        kind = PieceKind(query.kind)
+        wanted = replace(wanted, kinds=tuple(EDITIONS) if kind in EDITIONS else (kind,))
     if group := tx.groups.find_by_slug(query.group):
         room = (NO_GROUP,) if group.kind is GroupKind.PLENARY else ()
         wanted = replace(wanted, groups=(group.id, *room))

@@ -13,6 +13,7 @@ from bot.domain.profiles import Profile
 from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.rights import MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import opens_with_meeting
 from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text
 from bot.votes import drafting
@@ -78,6 +79,8 @@ def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit
     """How long the vote will be open if it starts now or with its meeting."""
     speech = visit.speech
     if vote.opens_at is not None and vote.opens_at > tx.now:
+        if not opens_with_meeting(tx, vote):
+            return speech.say("Voting opens at its item")
         return speech.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
     closes_at = calculate_close(vote, profile, tx.now)
     at = format_near(closes_at, visit.zone, speech.language)

@@ -8,7 +8,7 @@ from starlette.routing import Route
 
 from adapters.text.times import format_weekday
 from adapters.web.pages import group_about
-from adapters.web.pages.new_vote import list_doors
+from adapters.web.pages.new_vote import ASK, DECIDE, list_doors
 from adapters.web.pages.report import describe_progress, find_working_group
 from adapters.web.parts.group_heading import describe_group
 from adapters.web.parts.posts import PAGE, list_posts, read_before
@@ -18,7 +18,7 @@ from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import can_have_outputs
 from bot.domain.instants import to_local
 from bot.domain.text_limits import LIMIT
-from bot.domain.votes.drafts import Door
+from bot.facts.usage import uses_outputs
 from bot.facts.votes import list_open_votes
 from bot.ports import Transaction
 
@@ -54,7 +54,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
         "report": describe_progress(tx, group, visit),
-        "has_outputs": can_have_outputs(group),
-        "starts": bool(doors - {Door.ASK}),
-        "asks": Door.ASK in doors,
+        "has_outputs": can_have_outputs(group) and uses_outputs(tx),
+        "starts": DECIDE in doors,
+        "asks": ASK in doors,
     }

@@ -15,6 +15,7 @@ from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import ENDED_STATES, Group, can_have_outputs
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
 from bot.domain.votes.endorsements import Subject
+from bot.facts.usage import uses_outputs
 from bot.groups.cards import lifecycle
 from bot.groups.cards.mandates import choose_text
 from bot.phrases import Speech
@@ -52,7 +53,7 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         return page
     return page | {
         "about": [*page["about"], *lifecycle.render_gaps(tx, group, speech)],
-        "publishes": page["runs"] and can_have_outputs(group),
+        "publishes": page["runs"] and can_have_outputs(group) and uses_outputs(tx),
         "edits": visit.runs and group.state not in ENDED_STATES,
         "outputs": _list_outputs(tx, group, visit, runs=page["runs"]),
         "report": describe_progress(tx, group, visit),

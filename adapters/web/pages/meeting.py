@@ -21,11 +21,10 @@ from adapters.web.sharing import share
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Progress, can_be_edited, find_progress, is_under_way
+from bot.domain.meetings.agenda import Progress, can_be_edited, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import Room, Session, Span, find_nights
 from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_background
-from bot.facts.meeting_day import list_organisations_then
 from bot.facts.meetings import (
     find_own_answer,
     find_phases,
@@ -38,16 +37,18 @@ from bot.facts.meetings import (
 )
 from bot.facts.minutes import find_meeting_at_hand
 from bot.facts.page_parts import render_part
+from bot.facts.proceedings import read_progress
 from bot.facts.to_do import find_open_duties
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
-from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.attendance import group_sign_ups, render_attendance, render_registrations
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
 from bot.meetings.cards.sign_ups import render_participation, render_registration
 from bot.meetings.cards.whereabouts import name_place
+from bot.minutes.cards import minutes as minutes_cards
+from bot.minutes.readers import find_members_version
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import VALUES
@@ -149,6 +150,7 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         "may_propose": is_next and is_held and (may_edit or (takes_part and not common["is_closed"])),
         "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
         "leads": visit.leads,
+        "minutes": _name_minutes(tx, meeting, visit) if visit.leads else common["minutes"],
         "link": meeting.link if hall else "",
         "taking_part": taking_part,
         "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
@@ -223,7 +225,7 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
 def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     registrations = tx.sign_ups.registrations(meeting.id)
     answers = Counter(registration.attendance for registration in registrations)
-    everybody = list_organisations_then(tx, meeting) | {one.organisation_id for one in registrations}
+    everybody = {*tx.days.list_organisations(meeting.id), *(one.organisation_id for one in registrations)}
     silent = list_unregistered(tx, meeting)
     ways = (f"{len(ids)} {way}" for way, ids in group_sign_ups(tx, meeting, visit.speech).items() if ids)
     return {
@@ -248,7 +250,7 @@ def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Conten
 
 def _describe_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Content]:
     items = share(tx, list_agenda_items, meeting)
-    progress = find_progress(items) if is_under_way(meeting, tx.now) else Progress(None, None, frozenset())
+    progress = share(tx, read_progress, meeting) if is_under_way(meeting, tx.now) else Progress()
     states = dict.fromkeys(progress.done, speech.words("finished"))
     states |= {progress.next.id: speech.words("next")} if progress.next else {}
     states |= {progress.now.id: speech.words("now")} if progress.now else {}
@@ -269,11 +271,9 @@ def _describe_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[C
 def _name_minutes(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
     """The title of the meeting's minutes, if the reader may see them. Visitors only see published minutes."""
     minutes = tx.minutes.get(meeting.id)
-    return (
-        minutes_cards.write_title(tx, minutes, visit.speech)
-        if minutes and (visit.sees or minutes.number)
-        else ""
-    )
+    if minutes and (minutes.number or visit.leads or (visit.sees and find_members_version(tx, minutes))):
+        return minutes_cards.write_title(tx, minutes, visit.speech)
+    return ""
 
 
 def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
@@ -281,7 +281,7 @@ def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Con
     rooms = find_rooms(tx, meeting)
     return [
         {
-            "name": sessions.name_session(session, number, visit.speech),
+            "name": sessions.name_session(tx, session, number, visit.speech),
             "id": session.id,
             "when": _format_period(session, visit),
             "asleep": sessions.render_night(session, rooms, visit.speech),

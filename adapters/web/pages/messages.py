@@ -13,6 +13,7 @@ from bot.facts.page_parts import render_part
 from bot.facts.prompts import REWRITTEN
 from bot.ports import Transaction
 from bot.prompts import kinds
+from bot.service import sent_cards
 
 MOST = 20
 
@@ -32,12 +33,11 @@ def _list_messages(tx: Transaction, visit: Visit, *, mails: bool) -> list[Conten
     for prompt, at in tx.messages.list_sent_to(member.id, MOST):
         key = (prompt.kind, prompt.subject_id, prompt.unit)
         if key not in messages and prompt.kind != REWRITTEN.name and kinds.may_read(tx, prompt, member):
+            draw = partial(sent_cards.render_part, tx, prompt, member, speech, HERE, mails=mails)
+            card, _ = render_part(draw, (None, False))
             messages[key] = {
                 "sent": speech.say("Sent {at}", at=at),
                 "about": kinds.name_topic(tx, prompt, member, speech),
-                "card": render_part(
-                    partial(kinds.render_prompt, tx, prompt, member, speech, HERE, mails=mails), None
-                )
-                or render_part(partial(kinds.render_afterwards, tx, prompt, member, speech, HERE), None),
+                "card": card,
             }
     return list(messages.values())

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -12,16 +12,18 @@ from adapters.documents import MEDIA, Document
 from adapters.documents.workshop import Order, make_order
 from adapters.text.addresses import is_local
 from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
-from adapters.web.site import NoSuchPage, Site, attach_file, say_missing_font
-from adapters.web.visits import Audience, Content
+from adapters.web.site import NoSuchPage, Site, attach_file, name_file, say_missing_font
+from adapters.web.visits import HERE, Audience, Content
 from bot.domain.community import Logo, choose_name
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Part
 from bot.facts.minutes import read_minutes_state
 from bot.facts.people import name_in_document
-from bot.meetings.cards import minutes as cards
-from bot.meetings.cards import minutes_versions
-from bot.meetings.cards.minutes_summary import read_summary
+from bot.minutes import content as minutes_versions
+from bot.minutes.cards import minutes as cards
+from bot.minutes.cards.steps import render_unsent
+from bot.minutes.cards.summary import read_summary
+from bot.minutes.readers import find_members_version, is_for_members
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Code, Link, Moment, Spans, Style, Table, Text, plain
@@ -30,6 +32,20 @@ CONTENT = "content.json"
 """The file with the exact bytes that are hashed."""
 _FORMATS = {"pdf": "PDF", "docx": "Word", "md": "Markdown"}
 _DETAILS = (Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE, Part.MEETING)
+
+
+@dataclass(frozen=True, slots=True)
+class _Download:
+    name: str
+    content: Order | bytes
+
+
+@dataclass(frozen=True, slots=True)
+class _Unsent:
+    """Minutes that a member may not read."""
+
+    card: Card
+    is_written: bool
 
 
 def routes(site: Site) -> list[Route]:
@@ -44,15 +60,18 @@ def routes(site: Site) -> list[Route]:
             return site.ask_to_sign_in(request)
         if content is None:
             raise NoSuchPage
+        if isinstance(content, _Unsent):
+            status = 403 if content.is_written and not name else 404
+            return await site.page(visit, "card.html", status=status, page=content.card)
         if isinstance(content, dict):
             template = "minutes_files.html" if name == "downloads" else "minutes.html"
             return await site.page(visit, template, is_long=True, page=content)
         if isinstance(content, Logo):
             return Response(content.image, media_type=content.media)
         ending = name.rpartition(".")[2]
-        file = content if isinstance(content, bytes) else await site.workshop.fetch(content)
-        file_name = f"minutes-{path['meeting']}-{path.get('version', 'draft')}-{name}"
-        return attach_file(file, MEDIA.get(ending, "application/json"), file_name)
+        file = content.content
+        written = file if isinstance(file, bytes) else await site.workshop.fetch(file)
+        return attach_file(written, MEDIA.get(ending, "application/json"), content.name)
 
     paths = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
     return [Route(f"/notes/{{meeting:int}}{path}", show) for path in paths]
@@ -60,10 +79,10 @@ def routes(site: Site) -> list[Route]:
 
 def _read(
     tx: Transaction, meeting_id: int, number: int | None, name: str, site: Site, visit: Audience
-) -> Content | Order | Logo | bytes | None:
+) -> Content | _Download | Logo | _Unsent | None:
     wanted = _find_minutes(tx, meeting_id, number, site, visit)
-    if wanted is None:
-        return None
+    if not isinstance(wanted, MinutesPage):
+        return wanted
     if name == "logo":
         return tx.community.logo
     if name == "downloads":
@@ -75,10 +94,10 @@ def _read(
 
 def _find_minutes(
     tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Audience
-) -> MinutesPage | None:
+) -> MinutesPage | _Unsent | None:
     """The chair and the secretariat have a draft from the start. Visitors only get what is published."""
     meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
-    if meeting is None or (minutes is None and not (visit.leads and meeting.starts_at <= tx.now)):
+    if meeting is None or (minutes is None and tx.now < meeting.starts_at):
         return None
     minutes = minutes or Minutes(meeting_id, ())
     state = read_minutes_state(tx, minutes)
@@ -87,8 +106,13 @@ def _find_minutes(
         return None
     if not number and state is not MinutesState.DRAFT:
         version = minutes.latest
+    if visit.leads:
+        return MinutesPage(meeting, minutes, state, version, tuple(Edition), reads_drafts=True)
     if visit.sees:
-        return MinutesPage(meeting, minutes, state, version, (Edition.MEMBERS, Edition.PUBLIC))
+        version = version or find_members_version(tx, minutes)
+        if version is None or not is_for_members(tx, minutes, version):
+            return _Unsent(render_unsent(tx, minutes, visit.speech, HERE), bool(minutes.versions))
+        return MinutesPage(meeting, minutes, state, version, tuple(Edition))
     is_public = state is MinutesState.PUBLISHED and version is minutes.latest and site.board == "public"
     return MinutesPage(meeting, minutes, state, version, (Edition.PUBLIC,)) if is_public else None
 
@@ -103,15 +127,16 @@ def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Au
         "formats": _FORMATS,
         "erasure": cards.render_erasure(wanted.minutes, wanted.version, wanted.editions[0], speech),
         "gives_content": wanted.gives_content(tx, speech),
-        "versions": _list_versions(tx, wanted.minutes, speech)
-        if visit.sees and wanted.minutes.versions
-        else None,
+        "versions": _list_versions(tx, wanted, speech) if visit.sees and wanted.minutes.versions else None,
     }
 
 
-def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
+def _list_versions(tx: Transaction, wanted: MinutesPage, speech: Speech) -> Table:
+    minutes = wanted.minutes
     rows: list[tuple[Spans, ...]] = []
-    for version in minutes.versions:
+    for version in (
+        one for one in minutes.versions if wanted.reads_drafts or is_for_members(tx, minutes, one)
+    ):
         member = tx.people.member(version.member_id) if version.member_id is not None else None
         by = name_in_document(member, speech) if member else "Plenary"
         link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
@@ -127,16 +152,19 @@ def _list_versions(tx: Transaction, minutes: Minutes, speech: Speech) -> Table:
 
 def _find_file(
     tx: Transaction, wanted: MinutesPage, name: str, site: Site, visit: Audience
-) -> Order | bytes | None:
+) -> _Download | None:
+    ending = f"v{wanted.version.number}-{name}" if wanted.version else f"draft-{name}"
     if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.speech):
-        return wanted.version.content.encode()
+        title = cards.write_title(tx, wanted.minutes, visit.speech)
+        return _Download(name_file(title, ending), wanted.version.content.encode())
     for edition in wanted.editions:
         for language in tx.community.languages:
-            if name in (f"{edition}.{language}.{ending}" for ending in MEDIA):
+            if name in (f"{edition}.{language}.{media}" for media in MEDIA):
                 document = _build_document(
                     tx, wanted, edition, site.speeches(language).fit(tx.community), site.url
                 )
-                return make_order(document, name.rpartition(".")[2])
+                order = make_order(document, name.rpartition(".")[2])
+                return _Download(name_file(document.footer, ending), order)
     return None
 
 

@@ -1,4 +1,4 @@
-"""The pages to ask quickly or start a vote: three short forms, drafts, and earlier votes to repeat."""
+"""The pages to ask quickly or start a vote: two short forms, drafts, and earlier votes to repeat."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
+from adapters.chat.form_values import is_folded
 from adapters.web import stored_answers
 from adapters.web.refused_forms import Fault, explain_refusal
 from adapters.web.site import Site
@@ -24,20 +25,26 @@ from bot.domain.instants import read_instant, to_local
 from bot.domain.people.people import Member
 from bot.domain.policy import ANYTHING, Action
 from bot.domain.refusal import Refusal
-from bot.domain.votes.drafts import Door, find_door
 from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
 from bot.votes import drafting, new_votes
-from bot.votes.cards.draft_forms import FOLDED, MEANS, TITLES
 from bot.votes.cards.questions import say_question
 
 MOST_PAST = 3
 LOOKED_AT = 30
 """Number of recent votes among which to look for some that can be repeated."""
+ASK = "ask"
+DECIDE = "decide"
+"""The addresses of the two forms. Older links have “choose” for the second."""
+_TITLES = {ASK: marked("Ask quickly"), DECIDE: marked("Decide formally")}
+_MEANS = {
+    ASK: marked("Learn what people think, within days. It decides nothing."),
+    DECIDE: marked("Yes or no, or one of several options. The result decides."),
+}
 _FORM = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})/change")
 
 
@@ -69,9 +76,8 @@ def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] 
     if address is None:
         return None
     if address["door"]:
-        return new_votes.build_start_form(
-            tx, visit.find_asker(tx), Door(address["door"]), visit.speech, values
-        )
+        build = new_votes.build_poll_form if address["door"] == ASK else new_votes.build_start_form
+        return build(tx, visit.find_asker(tx), values or {}, visit.speech)
     vote = tx.votes.get(int(address["draft"]))
     if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
         return None
@@ -86,16 +92,23 @@ def find_draft_number(reply: Reply) -> int:
     return next((parse_vote_number(button.args[0]) for button in buttons if button.command == "discard"), 0)
 
 
-def list_doors(tx: Transaction, visit: Visit) -> dict[Door, set[int]]:
+def list_doors(tx: Transaction, visit: Visit) -> dict[str, set[int]]:
     """The groups in which the reader may start a vote, for each form that they may use."""
     who = visit.find_asker(tx)
-    groups = {door: {offer.group.id for offer in new_votes.list_offers(tx, who, door)} for door in Door}
+    groups = {
+        ASK: {group.id for group in new_votes.list_askable_groups(tx, who)},
+        DECIDE: {offer.group.id for offer in new_votes.list_offers(tx, who)},
+    }
     return {door: offered for door, offered in groups.items() if offered}
 
 
-def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Container[int]]) -> str:
+def _find_door(vote: Vote) -> str:
+    return ASK if vote.rule.straw else DECIDE
+
+
+def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[str, Container[int]]) -> str:
     """The address of a form filled in from an earlier vote; empty if the reader may not start one there."""
-    door = find_door(vote.rule)
+    door = _find_door(vote)
     fits = vote.group_id in open_to.get(door, ()) and new_votes.can_be_repeated(tx, vote)
     return f"/start/{door}?like={vote.id}" if fits else ""
 
@@ -103,7 +116,7 @@ def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[Door, Cont
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     """Everything that the reader can start, and their drafts. The forms keep the group in the query."""
     member, speech, open_to = expect(visit.member), visit.speech, list_doors(tx, visit)
-    decides = not open_to.keys().isdisjoint({Door.DECIDE, Door.CHOOSE})
+    decides = DECIDE in open_to
     group = visit.query.get("group", "")
     come_from = f"?{urlencode({'group': group})}" if group else ""
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
@@ -111,7 +124,7 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     past = ((vote, find_repeat_address(tx, vote, open_to)) for vote in closed)
     return {
         "doors": [
-            (f"/start/{door}{come_from}", speech.words(TITLES[door]), speech.words(MEANS[door]))
+            (f"/start/{door}{come_from}", speech.words(_TITLES[door]), speech.words(_MEANS[door]))
             for door in open_to
         ],
         "who": () if decides else _explain_who_may_start(tx, visit),
@@ -126,10 +139,11 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
 
 
 def _list_item(tx: Transaction, vote: Vote, address: str, speech: Speech) -> Content:
-    group, door = tx.groups.get(vote.group_id).title_in(speech.language), find_door(vote.rule)
+    group = tx.groups.get(vote.group_id).title_in(speech.language)
+    door = _find_door(vote)
     return {
         "number": vote.id,
-        "over": f"{speech.words(TITLES[door])} · {group}",
+        "over": f"{speech.words(_TITLES[door])} · {group}",
         "question": say_question(vote.rule, speech),
         "address": address,
     }
@@ -162,7 +176,7 @@ def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
     if form is None:
         return None
     fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())
-    folded = [field.name for field in form.inputs if field.name in FOLDED]
+    folded = [field.name for field in form.inputs if is_folded(form, field)]
     return {
         "at": at,
         "form": _fill_pickers(form, tx.now, visit),

@@ -19,10 +19,12 @@ from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
+from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.profiles import Kind
 from bot.domain.prose import quote_plain
 from bot.domain.votes.votes import Result, Vote
-from bot.facts.votes import find_shown_figures
+from bot.facts.hall import is_show_of_hands
+from bot.facts.votes import find_shown_figures, read_vote
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards.questions import say_question
@@ -49,6 +51,9 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     visit = replace(visit, zone=meeting.zone)
     hall = build_hall(tx, meeting, visit)
     item, vote, counted = (hall["item"], hall["vote"], hall["counted"]) if hall else (None, None, None)
+    held = read_vote(tx, vote["number"]) if vote else None
+    if held and not item and has_night_passed(expect(held.opened_at), tx.now, tx.sessions.of_meeting(number)):
+        vote = held = None
     address = visit.url + (f"/votes/{vote['number']}" if vote else f"/meetings/{meeting.id}")
     is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
     topic = build_topic(tx, meeting, item, visit) if item else None
@@ -59,6 +64,8 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "title": visit.speech.title(meeting),
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
         "hall": hall,
+        "panel": vote,
+        "is_welcome": hall and not (item or counted or (held and is_show_of_hands(tx, held))),
         "room": describe_gathering(tx, meeting, visit.speech) if hall else None,
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
@@ -96,7 +103,7 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     ]
     return result | {
         "caption": "" if is_motion else chart.title,
-        "bars": bars[:MOST_BARS],
+        "bars": bars if len(bars) <= MOST_BARS else sorted(bars, key=lambda bar: -bar[1])[:MOST_BARS],
         "turnout": speech.words(
             "{cast} of {eligible} have voted", cast=figures.cast, eligible=figures.eligible
         ),

@@ -19,7 +19,7 @@ from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.agenda import was_discarded_unseen
-from bot.meetings.cards.minutes_persons import hide_persons, keep_voters
+from bot.minutes.cards.persons import hide_persons, keep_voters
 from bot.ports import Transaction
 from bot.views import Card, Element, Style, Text, plain
 from bot.votes.cards import (

@@ -175,10 +175,8 @@ def _describe_vote(tx: Transaction, vote_id: int, speech: Speech) -> State:
         return State(label, "info", link=speech.words("See the vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:
         return State(label, "info", speech.words("opens with the meeting"))
-    if not will_plenary_take(tx, Routine.OPEN, vote.id):
-        note = speech.words("the chair or the secretariat opens it")
-    elif vote.opens_at:
-        note = speech.words("opens with the meeting")
-    else:
+    if will_plenary_take(tx, Routine.OPEN, vote.id):
         note = speech.words("opens at this item")
+    else:
+        note = speech.words("the chair or the secretariat opens it")
     return State(label, "info", note, speech.words("See the draft"), f"/drafts/{vote.id}")

@@ -18,19 +18,22 @@ from bot.commands.access import has_right
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Progress, SourceKind, find_progress, is_under_way
-from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.attendance import list_present
+from bot.domain.meetings.decisions import join_notes
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import find_timetable
+from bot.facts.early_close import is_answered
 from bot.facts.hall import find_hands_profile, is_show_of_hands
-from bot.facts.proceedings import Proceedings, read_proceedings
-from bot.facts.shows_of_hands import count_awaited, is_answered
+from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.actions import render_action
 from bot.meetings.cards.agenda import name_item
+from bot.meetings.cards.course import build_next_buttons, name_arrival, will_open_vote
 from bot.meetings.cards.decisions import render_text
+from bot.meetings.cards.room_votes import build_closing_buttons, render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
@@ -55,9 +58,10 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     hall = expect(build_hall(tx, meeting, visit))
     timetable = find_timetable(tx, meeting)
     items = [item for item, _ in timetable]
-    progress = find_progress(items)
-    item = progress.now
-    place = items.index(item) if item else 0
+    progress = read_progress(tx, meeting)
+    item = next((one for one in items if str(one.id) == visit.query.get("item")), progress.now)
+    is_current = item == progress.now
+    name = name_item(tx, item, visit.speech) if item else ""
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
     held = proceedings.votes if item else ()
     in_room, others = _split_open_votes(tx, meeting, held)
@@ -69,8 +73,11 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "hall": hall,
         "room": describe_gathering(tx, meeting, visit.speech),
         "item": item,
-        "heading": f"{place + 1}. {hall['now']}" if item else "",
-        "left": describe_time_left(tx, item, visit) if item else "",
+        "name": name,
+        "heading": f"{items.index(item) + 1}. {name}" if item else "",
+        "is_current": is_current,
+        "opens_vote": item and will_open_vote(tx, item),
+        "left": describe_time_left(tx, item, visit) if item and is_current else "",
         "topic": build_topic(tx, meeting, item, visit) if item else None,
         "carried": [
             render_action(tx, action, visit.speech) for action in tx.actions.list_carried_over(meeting)
@@ -87,9 +94,9 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
             for vote in _list_results(tx, meeting, held)
         ],
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
-        "can_ask": find_hands_profile(tx) is not None,
-        "previous": (items[place - 1].id, name_item(tx, items[place - 1], visit.speech)) if place else None,
-        "next": progress.next,
+        "can_ask": is_current and find_hands_profile(tx) is not None,
+        "previous": _describe_previous(tx, items, progress, visit),
+        "next": build_next_buttons(tx, meeting, visit.speech, names_item=item is not None)[0],
         "today": _list_today(tx, meeting, timetable, progress, visit),
         "own_lines": [part for part in taking_part if not isinstance(part, Actions)],
         "own_buttons": [
@@ -97,6 +104,16 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         ],
         "answer": _list_answer_texts(visit),
     }
+
+
+def _describe_previous(
+    tx: Transaction, items: Sequence[Item], progress: Progress, visit: Visit
+) -> tuple[int, str] | None:
+    """The item before the current one; in the morning, the one that the room was at last."""
+    item = find_progress(items).now
+    if progress.now:
+        item = dict(zip(items[1:], items, strict=False)).get(progress.now)
+    return (item.id, name_arrival(tx, item, visit.speech)) if item else None
 
 
 def _list_answer_texts(visit: Visit) -> list[Element]:
@@ -107,18 +124,14 @@ def _list_answer_texts(visit: Visit) -> list[Element]:
 
 def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:
     """The stored notes on an item, and when they were saved."""
-    notes = tx.decisions.find_notes(item.id)
-    text = notes.text if notes else ""
-    saved_at = to_local(notes.saved_at, visit.zone) if notes and notes.saved_at else None
+    notes = tx.decisions.list_notes(item.id)
+    text = join_notes(notes)
+    saved_at = to_local(notes[0].saved_at, visit.zone) if notes and notes[0].saved_at else None
     return {
         "text": text,
-        "digest": _digest_notes(item, notes),
+        "digest": hash_text(f"{item.id} {text}")[:8],
         "saved": visit.speech.words("saved at {time}", time=f"{saved_at:%H:%M}") if saved_at else "",
     }
-
-
-def _digest_notes(item: Item, notes: Entry | None) -> str:
-    return hash_text(f"{item.id} {notes.text if notes else ''}")[:8]
 
 
 def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[Row]:
@@ -128,16 +141,9 @@ def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[
         return speech.button("Change", command, reference)
 
     rows: list[Row] = [
-        (speech.words("Discussion"), "", render_text(point, speech), change("discussion", point.reference))
-        for point in proceedings.discussion
-        if point.saved_at is None
-    ]
-    if not visit.runs:
-        rows = [(label, tone, text, None) for label, tone, text, _ in rows]
-    rows += (
         (speech.words("Decided"), "good", render_text(decision, speech), change("decide", decision.reference))
         for decision in proceedings.decisions
-    )
+    ]
     for action in proceedings.actions:
         button = None if action.done_at else change("change-action", str(action.id))
         rows.append(
@@ -168,13 +174,12 @@ def _split_open_votes(
 
 
 def _build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
-    closing = {"can_close": is_answered(tx, vote), "awaited": _count_awaited(tx, vote)}
-    return build_panel(tx, vote, visit) | closing
-
-
-def _count_awaited(tx: Transaction, vote: Vote) -> int:
-    """The ballots that are missing before the chair can close a show of hands; 0 for other votes."""
-    return count_awaited(tx, vote) if vote.state is VoteState.OPEN and is_show_of_hands(tx, vote) else 0
+    present = list_present(tx.attendance.of_meeting(expect(vote.meeting_id)))
+    return build_panel(tx, vote, visit) | {
+        "latecomers": tuple(render_latecomers(tx, vote, present, visit.speech)),
+        "can_close": is_answered(tx, vote),
+        "closing": tuple(build_closing_buttons(tx, vote, visit.speech)),
+    }
 
 
 def _list_results(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:

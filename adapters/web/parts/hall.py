@@ -11,16 +11,17 @@ from adapters.web.parts.vote_panel import build_panel
 from adapters.web.sharing import share
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Item, Source, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.agenda import Item, Source, SourceKind, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.time_spent import measure_time_spent
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
-from bot.facts.agenda import list_agenda_items, read_background
+from bot.facts.agenda import read_background
 from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
+from bot.facts.proceedings import read_progress
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.phrases import Speech
@@ -74,7 +75,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
 def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     """The part that is the same for all readers. It has votes in place of their panels."""
     speech = visit.speech
-    progress = find_progress(share(tx, list_agenda_items, meeting))
+    progress = share(tx, read_progress, meeting)
     running = [
         (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
     ]
@@ -95,7 +96,9 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     others = [vote for vote in votes if vote != current]
     gathering = share(tx, count_present, meeting)
     return {
-        "session": " · ".join(sessions.name_session(session, number, speech) for number, session in running),
+        "session": " · ".join(
+            sessions.name_session(tx, session, number, speech) for number, session in running
+        ),
         "now": agenda.name_item(tx, progress.now, speech) if progress.now else "",
         "since": f"{to_local(progress.now.begun_at, visit.zone):%H:%M}"
         if progress.now and progress.now.begun_at

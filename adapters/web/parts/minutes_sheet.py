@@ -5,25 +5,25 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from adapters.web.parts.minutes_editors import list_editors
 from adapters.web.visits import Audience, Content
-from bot.commands.seen_values import write_seen
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Part, Version, can_take
-from bot.facts.decisions import list_decisions
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Version, can_take
+from bot.facts.usage import shows_codes
 from bot.groups.cards.reports import name_state
-from bot.meetings.cards import minutes as cards
-from bot.meetings.cards import minutes_versions
-from bot.meetings.cards.minutes_corrections import read_item_number, write_hint, write_part
-from bot.meetings.cards.minutes_languages import build_translation_buttons, render_uncorrected
-from bot.meetings.cards.minutes_parts import list_minuted_items, write_item_heading
-from bot.meetings.cards.minutes_public import select_edition
-from bot.meetings.cards.minutes_steps import find_next_step
-from bot.meetings.cards.minutes_summary import read_summary
-from bot.meetings.cards.minutes_typed_names import list_possible_names
+from bot.minutes import content as minutes_versions
+from bot.minutes import drafts
+from bot.minutes.cards import minutes as cards
+from bot.minutes.cards.editors import render_replaced
+from bot.minutes.cards.steps import find_next_step
+from bot.minutes.cards.summary import read_summary
+from bot.minutes.public import select_edition
+from bot.minutes.references import read_item_number
+from bot.minutes.typed_names import list_possible_names
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Element, Spans, Style, Text, plain
+from bot.views import Divider, Element, Spans, Style, Text, plain
 
 _STATES = {
     MinutesState.DRAFT: (marked("Draft"), "soon"),
@@ -43,30 +43,34 @@ class MinutesPage:
     version: Version | None
     """None for a draft, which follows the facts"""
     editions: tuple[Edition, ...]
+    reads_drafts: bool = False
 
     @property
     def address(self) -> str:
         return f"/notes/{self.meeting.id}" + (f"/{self.version.number}" if self.version else "")
 
     def choose_public_edition(self) -> MinutesPage:
-        """Before publication it follows the facts, because publishing brings the text up to date."""
-        version = self.version if self.minutes.number else None
+        """For the secretariat it follows the facts, because publishing brings the text up to date."""
+        version = None if self.reads_drafts and not self.minutes.number else self.version
         return replace(self, version=version, editions=(Edition.PUBLIC,))
 
     def read_content(self, tx: Transaction, speech: Speech) -> minutes_versions.Content:
         if self.version:
             return minutes_versions.read_content(self.version.content)
-        return minutes_versions.draft_content(
+        return drafts.draft_content(
             tx, self.meeting, self.minutes if self.minutes.versions else None, (speech,)
         )
 
     def gives_content(self, tx: Transaction, speech: Speech) -> bool:
-        """Whether the reader may have the bytes that are hashed. Visitors may not if these say more."""
+        """Whether the reader may have the bytes that are hashed. Those may say more than the edition."""
         if self.version is None:
             return False
         content = self.read_content(tx, speech)
         if Edition.MEMBERS not in self.editions and content.hides_words:
             return False
+        is_published = self.minutes.number and self.version == self.minutes.latest
+        if content.corrections and not (self.reads_drafts or is_published):
+            return False  # the drafted words are stored next to their correction
         return select_edition(tx, self.meeting.id, content, self.editions[0], speech) == content
 
 
@@ -98,9 +102,8 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     )
     is_preview = visit.sees and edition is Edition.PUBLIC
     runs = visit.runs and is_present and not is_preview
-    edits = runs and wanted.version is None
-    corrects = runs and bool(minutes.versions) and can_take(MinutesStep.DRAFT, wanted.state)
-    items = {str(one.number): one for one in list_minuted_items(tx, wanted.meeting)} if edits else {}
+    edits = runs and can_take(MinutesStep.DRAFT, wanted.state)
+    editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, speech) if edits else []
     printed = {section.item for section in sections}
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
@@ -115,28 +118,12 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(speech.language))),
         "badge": (speech.words(word), tone),
         "sections": sections,
-        "parts": [
-            {
-                "name": part.value,
-                "card": one,
-                "text": write_part(one),
-                "hint": write_hint(speech, has_decisions=part is Part.DECISIONS),
-            }
-            for part, one in (content.list_parts(speech.language) if corrects else ())
-        ],
-        "items": items,
-        "empty_items": [
-            (write_item_heading(tx, one, speech), one) for key, one in items.items() if key not in printed
-        ],
-        "decisions": list_decisions(tx, wanted.meeting) if edits else (),
-        "actions": tx.actions.of_meeting(wanted.meeting.id) if edits else (),
-        "edits": edits,
-        "write_seen": write_seen,
-        "corrects": corrects,
-        "uncorrected": render_uncorrected(content, speech) if corrects else (),
-        "translations": build_translation_buttons(wanted.meeting.id, content.uncorrected, speech),
+        "editors": {str(one.passage.number): one for one in editors},
+        "other_editors": [one for one in editors if str(one.passage.number) not in printed],
+        "replaced": render_replaced(content, speech) if edits else (),
         "step": find_next_step(tx, wanted.meeting, speech) if runs else None,
         "is_preview": is_preview,
+        "shows_codes": shows_codes(tx),
         "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),
         "call": minutes.calls[-1] if has_call else None,
         "files": f"{wanted.address}/{edition}.{_choose_language(visit)}",
@@ -156,6 +143,9 @@ def _split_sections(body: Sequence[Element], speech: Speech) -> Iterator[Section
         if isinstance(element, Text) and element.style is Style.HEADING:
             yield section
             section = _begin_section(element.spans, tones)
+        elif isinstance(element, Divider):  # a day begins, after the buttons of the last item
+            yield section
+            section = Section(body=[element])
         else:
             section.body.append(element)
     yield section

@@ -12,14 +12,16 @@ from adapters.web.sharing import share
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind
+from bot.domain.votes.drafts import is_secret
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
+from bot.facts.early_close import LAST_MINUTE
 from bot.facts.page_parts import render_part
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
-from bot.views import Button, Element, Form, Strong, Style, Text, plain
+from bot.views import Button, Element, Form, Strong, Style, Text, join_sentences, plain
 from bot.votes.cards import backgrounds, ballot_forms, consensus
 from bot.votes.cards.ballots import (
     build_ballot_buttons,
@@ -29,7 +31,7 @@ from bot.votes.cards.ballots import (
 )
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.own_ballots import render_own_ballot
-from bot.votes.cards.questions import name_vote, say_question
+from bot.votes.cards.questions import name_vote, say_end, say_question, say_voters
 from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
 from bot.votes.cards.results import render_running_tally
@@ -97,12 +99,14 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
             *render_withdrawn(tx, vote, speech),
         ),
         "options": render_options(mark_withdrawn(tx, vote, speech), speech),
-        "means": say_effect(vote.rule, group, speech),
+        "means": join_sentences(say_voters(tx, vote, speech), say_effect(vote.rule, group, speech)),
+        "is_secret": is_secret(vote.rule),
         "turnout": None if vote.rule.kind is Kind.CONSENSUS else turnout,
         "said": counts["said"],
         "tally": render_running_tally(tx, vote, speech),
         "missing": counts["missing"],
-        "until": visit.describe_time_left(ends, tx.now),
+        "until": say_end(vote, speech, visit.describe_time_left(ends, tx.now)),
+        "is_ending": ends - tx.now <= LAST_MINUTE,
         "soon": ends - tx.now < SOON,
         "secrecy": say_secrecy(vote.rule, speech),
         "rules": _render_rules(vote, turnout, visit),

@@ -94,9 +94,14 @@
   const resumed = copies.find(([, draft]) => draft.item === item);
   for (const copy of copies) if (copy !== resumed) rescue(...copy);
 
+  // The news of the reader's own press can arrive before its answer, and must not cancel that.
+  let isLeaving = false;
+  addEventListener("submit", (event) => (isLeaving ||= !event.defaultPrevented));
+  addEventListener("pageshow", () => (isLeaving = false));
+
   const stored = find("stored");
   if (!area) {
-    if (stored) new MutationObserver(() => location.reload()).observe(stored, { childList: true });
+    if (stored) new MutationObserver(() => isLeaving || location.reload()).observe(stored, { childList: true });
     return;
   }
 
@@ -169,6 +174,7 @@
 
   // page.js keeps this part up to date: the current item, and a digest of its notes.
   new MutationObserver(() => {
+    if (isLeaving) return;
     const hasMoved = stored.textContent.split(" ")[0] !== item;
     find("moved").hidden = !hasMoved;
     if (hasMoved && isSaved(draft) && document.activeElement !== area) location.replace(location.pathname);

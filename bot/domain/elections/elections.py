@@ -11,6 +11,8 @@ from bot.domain.community import Names
 from bot.domain.profiles import ElectionRules
 from bot.domain.votes.votes import UNOPENED_STATES, VoteState
 
+NOMINATING_FOR = timedelta(hours=1)
+"""How long people can stand in an election that is held now."""
 REOPENED_FOR = timedelta(days=5)
 """Voting period if an election is repeated after a missed quorum."""
 RUN_OFF_FOR = timedelta(days=7)
@@ -45,6 +47,10 @@ class Election:
     state: ElectionState
     meeting_id: int | None = None
     settled_at: datetime | None = None
+    office: str | None = None
+    """the name of a club's office. Its vote does not wait for the start of a meeting"""
+    item_id: int | None = None
+    """the item of the meeting at which it is held. `closes_at` is then only the latest time"""
 
 
 def is_nominating(election: Election, now: datetime) -> bool:

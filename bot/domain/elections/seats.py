@@ -19,6 +19,11 @@ from bot.domain.profiles import ElectionRules, Unopposed
 RUNNERS_UP_FOR = timedelta(days=183)
 """For this long after an election, runners-up fill vacant seats."""
 
+LONGEST_OFFICE = 40
+"""Of the name of an office, in code points."""
+MOST_HOLDERS = 20
+"""Of one office."""
+
 ENDING = timedelta(days=90)
 """A term counts as ending this long before its end, because meeting dates vary by weeks."""
 

@@ -122,6 +122,10 @@ class UpdateDraft:
     update_id: int | None = None
     """the update that it has become"""
 
+    @property
+    def is_question(self) -> bool:
+        return self.text.rstrip("*_ ").endswith("?")
+
 
 def check_objective(number: str, objectives: Collection[int]) -> int | None:
     """The number of one of the group's objectives; None if nothing was typed."""

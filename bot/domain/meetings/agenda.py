@@ -53,6 +53,8 @@ USUAL_MINUTES = {
     SourceKind.VOTE: 15,
     SourceKind.OTHER_BUSINESS: 15,
 }
+_LIMITS = (20, 15, 12, 10, 8, 6, 5, 4, 3, 2, 1)
+"""The minutes to which usual items can be shortened."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +97,8 @@ class Item:
     """None in the store until somebody chooses one; `assign_sessions` fills it in"""
     placed_at: datetime | None = None
     """when somebody last ordered it by hand"""
+    timed_at: datetime | None = None
+    """when somebody last changed its length"""
 
     @property
     def source_kind(self) -> SourceKind | None:
@@ -103,6 +107,11 @@ class Item:
     @property
     def is_waiting(self) -> bool:
         return self.state is ItemState.PROPOSED
+
+    @property
+    def has_usual_length(self) -> bool:
+        """Whether it still has the length with which it was added automatically."""
+        return bool(self.source and not self.timed_at and self.minutes == USUAL_MINUTES[self.source.kind])
 
     @property
     def length(self) -> timedelta:
@@ -161,6 +170,21 @@ def order_as_usual(items: Sequence[Item], troubled: Container[int]) -> list[Item
         return ranks.index(item.source_kind), not needs_help, item.id
 
     return sorted(items, key=rank)
+
+
+def fit_usual_items(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
+    """Shortens the longest of the usual items until all of them fit into the sessions.
+
+    Lengths that people have chosen stay, and do not change those of other items.
+    """
+    room = sum((session.ends_at - session.starts_at for session in sessions), timedelta(0))
+    usual = [USUAL_MINUTES[item.source.kind] for item in items if item.source and not item.is_waiting]
+    needed = {limit: timedelta(minutes=sum(min(length, limit) for length in usual)) for limit in _LIMITS}
+    limit = next((limit for limit in _LIMITS if needed[limit] <= room), _LIMITS[-1])
+    return [
+        replace(item, minutes=min(item.minutes or 0, limit)) if item.has_usual_length else item
+        for item in items
+    ]
 
 
 def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
@@ -232,17 +256,28 @@ SLIP = timedelta(minutes=1)
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """The current and the next item. Both are None before the first item and after the last."""
+    """How far a meeting has come."""
 
-    now: Item | None
-    next: Item | None
-    done: frozenset[int]
+    now: Item | None = None
+    """None until the first item of a day begins"""
+    ahead: Sequence[Item] = ()
+    """the items that have not begun, and come after the one that began last"""
+    done: frozenset[int] = frozenset()
+
+    @property
+    def next(self) -> Item | None:
+        return next((item for item in self.ahead if not item.is_waiting), None)
 
 
 def is_under_way(meeting: Meeting, now: datetime) -> bool:
     """Whether the meeting takes place now: from check-in until it is ended, or well after its end."""
     is_held = meeting.dropped_at is None and meeting.adjourned_at is None
     return is_held and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
+
+
+def find_latest_end(meeting: Meeting) -> datetime:
+    """When a meeting is no longer under way."""
+    return meeting.adjourned_at or meeting.ends_at + OVERRUN
 
 
 def can_be_edited(meeting: Meeting, now: datetime) -> bool:
@@ -253,9 +288,9 @@ def find_progress(items: Sequence[Item]) -> Progress:
     """The progress through these items, some of which may have been removed from the agenda."""
     begun = [(item.begun_at, place) for place, item in enumerate(items) if item.begun_at]
     place = max(begun)[1] if begun else -1
-    ahead = (item for item in items[place + 1 :] if item.begun_at is None and not item.is_waiting)
+    ahead = [item for item in items[place + 1 :] if item.begun_at is None]
     done = frozenset(items[other].id for _, other in begun if other != place)
-    return Progress(items[place] if begun else None, next(ahead, None), done)
+    return Progress(items[place] if begun else None, ahead, done)
 
 
 def is_going_back(items: Sequence[Item], left: Item, begun: Item, *, was_visited: bool) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
@@ -31,7 +32,7 @@ class Entry:
     markdown_from: int | None = None
     """its first version that is Markdown. Decisions are plain text, and so are notes from earlier releases"""
     saved_at: datetime | None = None
-    """when the notes on the chair's desk were last saved; None for all other entries"""
+    """when notes were last saved; None for a decision"""
 
     def is_markdown(self, version: int) -> bool:
         return self.markdown_from is not None and version >= self.markdown_from
@@ -47,10 +48,14 @@ class Entry:
 
     @property
     def is_withdrawn(self) -> bool:
-        """Whether it is a decision whose line was deleted from the minutes."""
         return self.is_decision and not self.text
 
     @property
     def reference(self) -> str:
         """Its name when typed: "1.3" is number 3 of meeting 1."""
         return f"{self.meeting_id}.{self.number}"
+
+
+def join_notes(notes: Iterable[Entry]) -> str:
+    """The Markdown of an item's notes. Earlier releases stored an entry for each point that was typed."""
+    return "\n\n".join(entry.editable_text for entry in notes if entry.text)

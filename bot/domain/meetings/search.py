@@ -1,4 +1,4 @@
-"""Search in decisions, votes, outputs, updates and calls, ignoring case and accents."""
+"""Search in decisions, votes, outputs, updates, calls and minutes, ignoring case and accents."""
 
 from __future__ import annotations
 
@@ -32,6 +32,10 @@ class PieceKind(StrEnum):
     OUTPUT = "output"
     UPDATE = "update"
     CALL = "call"
+    MINUTES = "note"
+    """published minutes in the members' edition, with the number of their meeting"""
+    PUBLIC_MINUTES = "public-note"
+    """their public edition, which a search finds only if its `only` names it"""
 
 
 DECIDED = (PieceKind.VOTE, PieceKind.DECISION)

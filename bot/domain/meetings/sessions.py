@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 
 from bot.domain.instants import from_local, to_local
 from bot.domain.meetings.meetings import Meeting, shift_instant
@@ -67,9 +67,19 @@ class Sitting:
     sites: tuple[int, ...] = ()
     """ids of its sites; all sites of the meeting if empty"""
 
+    @property
+    def times(self) -> tuple[datetime, datetime, str]:
+        return self.starts_at, self.ends_at, self.zone
+
 
 PLANNED = "calendar:"
 """How the key of a meeting from the calendar rule begins."""
+
+
+def read_planned_day(key: str) -> date | None:
+    """The day for which the calendar has planned the meeting with this key, if it has."""
+    planned = re.fullmatch(rf"{PLANNED}(\d{{4}}-\d\d-\d\d)", key)
+    return date.fromisoformat(planned[1]) if planned else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +90,14 @@ class Occurrence:
     title: str
     sittings: tuple[Sitting, ...]
     """at least one, in order"""
+
+    @property
+    def starts_at(self) -> datetime:
+        return self.sittings[0].starts_at
+
+    @property
+    def day(self) -> date:
+        return to_local(self.starts_at, self.sittings[0].zone).date()
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,6 +28,10 @@ def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Ses
     return spent
 
 
+def has_night_passed(since: datetime, now: datetime, sessions: Sequence[Session]) -> bool:
+    return measure_time_spent(since, now, sessions) is None
+
+
 def _list_breaks(sessions: Sequence[Session]) -> Iterator[Span]:
     """The periods between sessions. Sessions in different rooms can overlap."""
     busy_until = None

@@ -129,7 +129,7 @@ class NameList:
     """The full names of many people. The names of `others` stay, also if they contain one of these."""
 
     def __init__(self, names: Iterable[str], others: Iterable[str]) -> None:
-        self._words = {name: _list_words(_BRACKETS.sub("", name)) for name in filter(_is_full_name, names)}
+        self._words = {name: fold_name(name) for name in filter(_is_full_name, names)}
         frequency = Counter(word for words in self._words.values() for word in words)
         self._finder = _WordFinder(frequency)
         self._by_rarest_word: dict[str, list[str]] = defaultdict(list)
@@ -143,11 +143,11 @@ class NameList:
         self._spellings: dict[str, Spellings] = {}
 
     def find(self, text: str) -> list[str]:
-        return [name for name in self._list_likely(text) if self._spell(name).is_in(text)]
+        return [name for name in self._list_likely(text) if self.spell(name).is_in(text)]
 
     def replace(self, text: str, label: str) -> str:
         for name in self._list_likely(text):
-            text = self._spell(name).replace(text, label)
+            text = self.spell(name).replace(text, label)
         return text
 
     def _list_likely(self, text: str) -> list[str]:
@@ -157,7 +157,7 @@ class NameList:
         likely = (name for name in names if found.issuperset(self._words[name]))
         return sorted(likely, key=lambda name: (-len(name), name))
 
-    def _spell(self, name: str) -> Spellings:
+    def spell(self, name: str) -> Spellings:
         if name not in self._spellings:
             others = self._others_by_word.get(max(self._words[name], key=len), ())
             self._spellings[name] = Spellings((name,), (), others)
@@ -277,6 +277,11 @@ def _is_spaced_letter(character: str) -> bool:
 
 def _list_words(name: str) -> list[str]:
     return "".join(c if _is_letter(c) else " " for c in _outline(name)).split()
+
+
+def fold_name(name: str) -> tuple[str, ...]:
+    """The same for all names that a text does not tell apart, as “José Díaz (ICRC)” and “Diaz, Jose”."""
+    return tuple(sorted(_list_words(_BRACKETS.sub("", name))))
 
 
 def _is_full_name(name: str) -> bool:

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
-from enum import StrEnum
 
-from bot.domain.profiles import BallotForm, Kind, Profile
+from bot.domain.profiles import BallotForm, Kind, Profile, Secrecy
 from bot.domain.votes.rule import Option, Rule
 from bot.domain.votes.votes import Vote
 
@@ -19,27 +18,23 @@ LONGEST_OPTION = 75
 """In code points, so that an option fits a button on every platform."""
 
 
-class Door(StrEnum):
-    """The purpose with which somebody starts a vote."""
-
-    ASK = "ask"
-    """hear what people think: a straw poll"""
-    DECIDE = "decide"
-    CHOOSE = "choose"
+def takes_options(rules: Profile | Rule) -> bool:
+    """Whether the mover names the options."""
+    return rules.kind is not Kind.MOTION and rules.kind.ballot_form is not BallotForm.NOTHING
 
 
-def find_door(rules: Profile | Rule) -> Door:
-    """The purpose that these rules serve."""
-    if rules.straw:
-        return Door.ASK
-    has_options = rules.kind is not Kind.MOTION and rules.kind.ballot_form is not BallotForm.NOTHING
-    return Door.CHOOSE if has_options else Door.DECIDE
+def is_secret(rules: Profile | Rule) -> bool:
+    return rules.secrecy is not Secrecy.OPEN
 
 
-def find_usual_profile(possible: Sequence[Profile], door: Door) -> Profile | None:
-    """The default rules for a purpose. Yes or no comes before consensus."""
-    fit = [profile for profile in possible if find_door(profile) is door and profile.election is None]
-    return min(fit, key=lambda profile: profile.kind is Kind.CONSENSUS, default=None)
+def choose_profile(possible: Iterable[Profile], *, options: bool, secret: bool) -> Profile | None:
+    """The first rules that fit the answers of the form. A secret vote never gets open rules.
+
+    Yes or no comes before consensus. Straw polls, endorsements and elections must be asked for by name.
+    """
+    plain = (one for one in possible if not (one.straw or one.endorses or one.election))
+    fit = (one for one in plain if takes_options(one) == options and (is_secret(one) or not secret))
+    return min(fit, key=lambda one: (one.kind is Kind.CONSENSUS, is_secret(one) != secret), default=None)
 
 
 def has_chosen_close(vote: Vote, profile: Profile) -> bool:

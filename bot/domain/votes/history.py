@@ -32,6 +32,7 @@ class StepKind(StrEnum):
     SUSPENDED = "suspended"
     RESUMED = "resumed"
     EXTENDED = "extended"
+    SHORTENED = "shortened"
     CLOSED = "closed"
     TIE_BROKEN = "tie-broken"
     LOT_DRAWN = "lot-drawn"

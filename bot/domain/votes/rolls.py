@@ -27,8 +27,13 @@ def build_plenary_roll(
     registrations: Iterable[Registration], organisations: Mapping[int, Organisation]
 ) -> tuple[Unit, ...]:
     """The organisations that are registered for the meeting and whose class may vote."""
-    coming = (organisations[number] for number in list_coming(registrations))
-    tops = {find_top_organisation(o.id, organisations).id for o in coming if o.votes and not o.unlisted}
+    return build_members_roll(list_coming(registrations), organisations)
+
+
+def build_members_roll(ids: Iterable[int], organisations: Mapping[int, Organisation]) -> tuple[Unit, ...]:
+    """The units of those among these organisations that have a vote in the plenary."""
+    among = (organisations[number] for number in ids)
+    tops = {find_top_organisation(o.id, organisations).id for o in among if o.votes and not o.unlisted}
     return _sort_units(organisations[top] for top in tops)
 
 

@@ -10,7 +10,7 @@ from fractions import Fraction
 from typing import Any
 
 from bot.domain.community import Names, read_names
-from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
+from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Roll, Secrecy, Share, Threshold
 from bot.domain.spelling import canonical_json, hash_salted, hash_text
 
 
@@ -66,6 +66,8 @@ class Rule:
     veils: tuple[Veil, ...] = ()
     people: bool = False
     """whether the members on its roll are people, and not organisations"""
+    roll: Roll = Roll.SIGNED_UP
+    closes_when_all_voted: bool = False
 
     @property
     def last_day(self) -> date | None:
@@ -129,6 +131,11 @@ class Rule:
         names = (*self.question, *(name for option in told for name in option.names))
         return "\n".join(text for _, text in names)
 
+    @property
+    def is_choice_of_two(self) -> bool:
+        """Whether a club ranks two options for one place, so that the first choice says everything."""
+        return bool(self.people) and self.kind.draws_lots and len(self.options) == 2 and self.seats == 1
+
     def option(self, key: str) -> Option:
         """The option with this key. Raises LookupError if there is none."""
         for option in self.options:
@@ -166,6 +173,21 @@ def draft_rule(profile: Profile, question: Names, options: tuple[Option, ...], s
         recorded=profile.recorded,
         recusal=profile.recusal,
         people=profile.people,
+        roll=profile.roll,
+        closes_when_all_voted=profile.closes_when_all_voted,
+    )
+
+
+def follow_profile(rule: Rule, profile: Profile) -> Rule:
+    """The rule of a draft whose profile has got another roll or close since. It then also ends that way."""
+    if (rule.roll, rule.closes_when_all_voted) == (profile.roll, profile.closes_when_all_voted):
+        return rule
+    return replace(
+        rule,
+        roll=profile.roll,
+        closes_when_all_voted=profile.closes_when_all_voted,
+        certified=profile.certified,
+        challenge=profile.challenge,
     )
 
 
@@ -189,6 +211,8 @@ def read_rule(stored: str) -> Rule:
     later = {name: data[name] for name in _LATER if name in data}
     if "challenge" in later:
         later["challenge"] = timedelta(seconds=later["challenge"])
+    if "roll" in later:
+        later["roll"] = Roll(later["roll"])
     if "veils" in later:
         later["veils"] = tuple(Veil(**veil) for veil in later["veils"])
     return Rule(

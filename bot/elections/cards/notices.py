@@ -19,7 +19,7 @@ from bot.domain.votes.votes import VoteState
 from bot.elections.cards.candidates import render_election
 from bot.elections.cards.elections import (
     build_answer_buttons,
-    build_nominate_button,
+    build_nomination_buttons,
     build_see_button,
     name_election,
     render_overview,
@@ -28,7 +28,7 @@ from bot.elections.cards.seats import name_seats
 from bot.facts import elections as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Strong, Style
+from bot.views import Card, Element, Strong, Style, Text
 from bot.votes.cards.winners import SECRET_RANKING, say_seat
 
 
@@ -45,7 +45,7 @@ def render_call(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech
         name_election(tx, election, speech),
         *render_overview(tx, election, speech),
         build_see_button(election, speech),
-        build_nominate_button(election, speech),
+        *build_nomination_buttons(election, speech),
     )
 
 
@@ -92,6 +92,8 @@ _CONSENTS = {
     Consent.DECLINED: marked("You have declined."),
     Consent.WITHDRAWN: marked("You have withdrawn."),
 }
+_OFFER_ENDINGS = {**_CONSENTS, Consent.DECLINED: marked("The seat is not offered to you any more.")}
+"""A runner-up whom the secretariat has skipped is stored as having declined."""
 
 
 def render_nomination_over(
@@ -100,18 +102,19 @@ def render_nomination_over(
     """Somebody on the ballot has accepted, whatever they answer to the later offer of a seat."""
     candidate = tx.elections.candidate(prompt.subject_id)
     has_stood = candidate.key and candidate.consent is not Consent.WITHDRAWN
-    return _render_consent(tx, candidate, Consent.ACCEPTED if has_stood else candidate.consent, speech)
+    consent = Consent.ACCEPTED if has_stood else candidate.consent
+    return _render_ending(tx, candidate, speech.text(_CONSENTS[consent]), speech)
 
 
 def render_offer_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
     candidate = tx.elections.candidate(prompt.subject_id)
-    return _render_consent(tx, candidate, candidate.consent, speech)
+    return _render_ending(tx, candidate, speech.text(_OFFER_ENDINGS[candidate.consent]), speech)
 
 
-def _render_consent(tx: Transaction, candidate: Candidate, consent: Consent, speech: Speech) -> Card:
+def _render_ending(tx: Transaction, candidate: Candidate, ending: Text, speech: Speech) -> Card:
     election = _read_election(tx, candidate)
     is_cancelled = election.state is ElectionState.CANCELLED
-    fate = speech.text("This election is cancelled.") if is_cancelled else speech.text(_CONSENTS[consent])
+    fate = speech.text("This election is cancelled.") if is_cancelled else ending
     return speech.card(name_election(tx, election, speech), fate)
 
 

@@ -87,9 +87,30 @@ def describe_topic(call: Call, speech: Speech) -> Text:
     return speech.paragraph(*join_facts(topic, name_length(call.length, speech)))
 
 
+def _name_link(call: Call) -> Spans:
+    return (Link(urlsplit(call.link).netloc, call.link),) if call.link else ()
+
+
 def describe_with_link(call: Call, speech: Speech) -> Text:
-    link = (Link(urlsplit(call.link).netloc, call.link),) if call.link else ()
-    return speech.paragraph(*join_facts(describe_call(call, speech).spans, link))
+    return speech.paragraph(*join_facts(describe_call(call, speech).spans, _name_link(call)))
+
+
+def describe_proposed(call: Call, zone: str, reader: Member, speech: Speech) -> list[Text]:
+    """Its hours in the `zone` that was typed, and when it begins for the reader."""
+    start = to_local(call.starts_at, zone)
+    own = to_local(call.starts_at, reader.zone)
+    hours = speech.say(
+        "{day}, {start} to {end} in {place}",
+        day=speech.weekday(start.date()),
+        start=f"{start:%H:%M}",
+        end=f"{to_local(call.ends_at, zone):%H:%M}",
+        place=speech.place(zone),
+    )
+    topic = (Strong(call.topic),) if call.topic else ()
+    time = speech.paragraph(*join_facts(hours, topic, _name_link(call)))
+    day = "" if own.date() == start.date() else f"{speech.weekday(own.date())}, "
+    for_reader = speech.text("That is {hour} for you.", Style.MUTED, hour=f"{day}{own:%H:%M}")
+    return [time] if zone == reader.zone else [time, for_reader]
 
 
 def render_channels(tx: Transaction, call: Call, speech: Speech) -> Text | None:

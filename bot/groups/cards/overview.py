@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from bot.domain.community import GroupKind
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.mandates import sort_deliverables
 from bot.domain.groups.memberships import Membership, find_represented
@@ -59,10 +60,9 @@ def render_mandate(tx: Transaction, group: Group, speech: Speech, url: str) -> l
 
 
 def _list_facts(group: Group, memberships: Iterable[Membership], speech: Speech) -> list[tuple[str, str]]:
-    return [
-        (speech.words("State"), speech.name("group state", group.state)),
-        (speech.words("Organisations"), str(len(find_represented(memberships)))),
-    ]
+    state = (speech.words("State"), speech.name("group state", group.state))
+    size = (speech.words("Organisations"), str(len(find_represented(memberships))))
+    return [state] if group.kind is GroupKind.PLENARY else [state, size]  # nobody joins the plenary
 
 
 def render_outputs(tx: Transaction, group: Group, speech: Speech, url: str) -> list[Element]:

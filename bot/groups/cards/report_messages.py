@@ -57,6 +57,24 @@ def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, s
     return speech.words("{group}’s report is due on {day}", group=group, day=day)
 
 
+def render_deadline(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card:
+    """When a meeting's reports are due, with a button for each group of the reader that still owes one."""
+    due = find_report_deadline(tx, meeting)
+    day = speech.weekday(to_local(due, member.zone).date())
+    own = tx.memberships.list_group_ids(member.id)
+    owing = [group for group in reports.list_groups_without_report(tx, meeting) if group.id in own]
+    if due < tx.now:
+        title = speech.words("Reports were due on {day}", day=day)
+    else:
+        title = speech.words("Reports are due on {day}", day=day)
+    return speech.card(
+        title,
+        speech.text("Deadline: {at}. Late reports are accepted until the meeting begins.", at=due),
+        *(speech.button("Report of {group}", "report", group.slug, group=group) for group in owing),
+        speech.button("Reports", "digest", str(meeting.id)),
+    )
+
+
 def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> Text:
     if tx.report_drafts.get(group.id, meeting.id):
         return speech.text("Your draft is not sent yet.")

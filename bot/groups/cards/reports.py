@@ -219,6 +219,4 @@ def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str)
 
 
 def offer_nothing(group: Group, speech: Speech) -> Button:
-    return speech.button(
-        "Nothing to report", "report", group.slug, speech.name("update", "nothing to report")
-    )
+    return speech.button("Nothing to report", "report", group.slug, "nothing to report")

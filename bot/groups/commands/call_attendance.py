@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.commands.command import Effect
+from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
@@ -26,6 +26,7 @@ from bot.groups.call_requests import (
     plan_coming_call,
 )
 from bot.groups.cards import calls as cards
+from bot.groups.cards.call_attendance import count_expected, render_expected
 from bot.groups.cards.call_series import describe_pattern, offer_dates
 from bot.groups.forms import list_run_groups
 from bot.groups.joining import build_outsider_refusal
@@ -36,9 +37,10 @@ from bot.views import Actions, Element, Style
 router = Router()
 
 MOST_LISTED = 5
+EXPECTED = Param("expected", Takes.FLAG, "Who is expected", optional=True, after="expected", typed_only=True)
 
 OWN_CALL = replace(
-    CALL, options=lambda ctx: describe_calls(ctx, ctx.tx.calls.list_coming(list_own_groups(ctx)))
+    CALL, options=lambda ctx: describe_calls(ctx, ctx.tx.calls.list_coming(list_own_groups(ctx))), dated=False
 )
 
 
@@ -48,7 +50,7 @@ OWN_CALL = replace(
     effect=Effect.READS,
     summary="The next calls of your groups, or of one group",
     example="calls {group}",
-    params=(replace(GROUP, optional=True),),
+    params=(replace(GROUP, optional=True), EXPECTED),
 )
 def list_calls(ctx: Context) -> Reply:
     """The title says when the next call is. Only a group's own list has all calls of a series."""
@@ -64,9 +66,23 @@ def list_calls(ctx: Context) -> Reply:
     listed = coming if group else keep_next_of_series(coming)
     shown = listed[: MOST_LISTED if ctx.in_chat else None]
     more = ctx.speech.count_more(len(listed) - len(shown))
+    if EXPECTED.name in ctx.values:
+        return _show_expected(ctx, shown, *more)
     title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.speech)
     reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech) if group else None
     return ctx.show(title, *_describe_calls(ctx, shown, is_whole=group is not None), *more, plan, reminders)
+
+
+def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply:
+    body: list[Element] = []
+    for call in shown:
+        body += (
+            ctx.speech.paragraph(count_expected(ctx.tx, call, ctx.speech), style=Style.HEADING),
+            cards.describe_call(call, ctx.speech),
+            render_expected(ctx.tx, call, ctx.speech, is_host=ctx.may_run(call.group_id)),
+        )
+    title = count_expected(ctx.tx, shown[0], ctx.speech)
+    return ctx.show(title, *body[1:], *more, ctx.button("See calls", "calls"))
 
 
 def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> Iterator[Element]:
@@ -201,17 +217,6 @@ def take_back_excuse(ctx: Context) -> Reply:
     submit="No reminders of these calls",
     hidden=True,
 )
-def stop_reminders(ctx: Context) -> Reply:
-    group = ctx.group()
-    _require_membership(ctx, group)
-    ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=True)
-    return ctx.show(
-        ctx.speech.words("You get no reminders of {group}’s calls", group=group),
-        ctx.speech.text("You still hear when a call is planned, changed or cancelled."),
-        ctx.button("Undo", "call-reminders-on", group.slug),
-    )
-
-
 @router.command(
     "call-reminders-on",
     Action.TAKE_PART,
@@ -222,21 +227,26 @@ def stop_reminders(ctx: Context) -> Reply:
     submit="Turn reminders on",
     hidden=True,
 )
-def resume_reminders(ctx: Context) -> Reply:
+def switch_reminders(ctx: Context) -> Reply:
     group = ctx.group()
     _require_membership(ctx, group)
-    ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=False)
+    is_muted = ctx.command.name == "call-reminders-off"
+    ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
     replan_prompts(ctx.tx)
+    switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech)
+    if is_muted:
+        return ctx.show(
+            ctx.speech.words("You get no reminders of {group}’s calls", group=group),
+            ctx.speech.text("You still hear when a call is planned, changed or cancelled."),
+            switch,
+        )
     if ctx.member.wants_fewer:
         return ctx.show(
             ctx.speech.words("You get fewer messages"),
             ctx.speech.text("Reminders of calls only come if you get all messages."),
             ctx.button("Get all messages", "fewer", "back"),
         )
-    return ctx.show(
-        ctx.speech.words("You get reminders of {group}’s calls again", group=group),
-        cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech),
-    )
+    return ctx.show(ctx.speech.words("You get reminders of {group}’s calls again", group=group), switch)
 
 
 def _require_membership(ctx: Context, group: Group) -> None:

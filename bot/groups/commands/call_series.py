@@ -39,10 +39,22 @@ def _list_series(ctx: Context) -> list[tuple[str, str]]:
     return describe_calls(ctx, keep_next_of_series(call for call in list_changeable(ctx) if call.series_id))
 
 
-FIRST = Param("call", Takes.NUMBER, "From which call on", options=_list_series, key=True)
+FIRST = Param(
+    "call", Takes.NUMBER, "From which call on", options=_list_series, key=True, dated=True, comes_from="call"
+)
+
+
+def _skip_to_rest(ctx: Context) -> None:
+    """If the named call is over or cancelled, the request means the next one of its series."""
+    named = find_call(ctx)
+    series = ctx.tx.calls.get_series(named.series_id)
+    if series and not named.is_ahead(ctx.now):
+        rest = (call for call in cards.list_coming(ctx.tx, series) if call.starts_at >= named.starts_at)
+        ctx.exact["call"] = str(next(rest, named).id)
 
 
 def _read_saved_series(ctx: Context) -> Saved:
+    _skip_to_rest(ctx)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=find_call(ctx).group_id))
     call = find_coming_call(ctx)
     series = ctx.tx.calls.get_series(call.series_id)
@@ -64,6 +76,7 @@ def _read_saved_series(ctx: Context) -> Saved:
     form=build_change_form,
 )
 def move_calls(ctx: Context) -> Reply:
+    _skip_to_rest(ctx)
     first = lock_coming_call(ctx)
     if ctx.words.keys() == {"call"} or not (first.series_id or ctx.text("repeat")):
         return Reply(open_form(ctx, ctx.words))
@@ -116,6 +129,7 @@ def _apply_time(series: Series, first: Call, time: CallTime, *, is_new: bool) ->
     submit="Cancel the series",
 )
 def cancel_calls(ctx: Context) -> Reply:
+    _skip_to_rest(ctx)
     first = lock_coming_call(ctx)
     series = ctx.tx.calls.get_series(first.series_id)
     if series is None:

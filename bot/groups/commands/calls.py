@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.commands.command import Saved
 from bot.commands.context import Context
+from bot.commands.days import measure_day
 from bot.commands.forms import open_form
 from bot.commands.periods import write_period
 from bot.commands.registry import Router
@@ -80,7 +81,7 @@ def plan_call(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     ask_about_topic(ctx)
     link, topic = read_link_and_topic(ctx, "", "")
-    return _plan(ctx, group, time if time.rhythm else replace(time, zone=ctx.member.zone), link, topic)
+    return _plan(ctx, group, time, link, topic)
 
 
 def _guess_group(ctx: Context) -> Group | None:
@@ -122,7 +123,7 @@ def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str)
         ctx.member.id,
         starts_at=time.starts_at,
         ends_at=time.starts_at + (time.length or USUAL),
-        zone=time.zone,
+        zone=time.zone if time.rhythm or not ctx.text("date") else ctx.member.zone,
         link=link,
         topic=topic,
     )
@@ -130,16 +131,16 @@ def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str)
     if time.rhythm:
         call = begin_series(ctx.tx, call, time.rhythm)
     announce_call(ctx.tx, call, ctx.member.id)
-    keep_exact(ctx, call, time.rhythm)
+    keep_exact(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
     series = ctx.tx.calls.get_series(call.series_id)
+    title = ctx.speech.words("Plan a call of {group}?", group=group)
+    yes = ctx.speech.words("Plan the call")
+    pattern = describe_pattern(series, ctx.speech) if series else None
+    channels = cards.render_channels(ctx.tx, call, ctx.speech)
+    # The buttons of earlier versions have agreed to these words.
+    ctx.propose(title, cards.describe_with_link(call, ctx.speech), pattern, channels, yes=yes)
     ask = ctx.confirm if time.is_later else ctx.propose
-    ask(
-        ctx.speech.words("Plan a call of {group}?", group=group),
-        cards.describe_with_link(call, ctx.speech),
-        describe_pattern(series, ctx.speech) if series else None,
-        cards.render_channels(ctx.tx, call, ctx.speech),
-        yes=ctx.speech.words("Plan the call"),
-    )
+    ask(title, *cards.describe_proposed(call, time.zone, ctx.member, ctx.speech), pattern, channels, yes=yes)
     return call
 
 
@@ -203,7 +204,7 @@ def _read_saved_call(ctx: Context) -> Saved:
 def move_call(ctx: Context) -> Reply:
     before = lock_coming_call(ctx)
     if ctx.words.keys() == {"call"}:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, {"call": ctx.exact["call"]}))
     time = read_call_time(ctx, before)
     if time.rhythm:
         return change_series(ctx, before, time)
@@ -212,8 +213,10 @@ def move_call(ctx: Context) -> Reply:
     call = _change_call(
         ctx, before, replace(before, starts_at=time.starts_at, ends_at=ends_at, link=link, topic=topic)
     )
-    if call.starts_at != before.starts_at and ctx.tx.deliveries.planned:
-        ctx.confirm(
+    may_name_day = measure_day(ctx, ctx.request.args.tokens) > 0  # “move call 1 April 10” can mean two calls
+    ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
+    if call.starts_at != before.starts_at:
+        ask(
             ctx.speech.words("Move the call?"),
             cards.describe_with_link(call, ctx.speech),
             ctx.muted("So far it is planned for {at}.", at=before.starts_at),
@@ -239,7 +242,7 @@ def cancel_call(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.speech.words("Cancel the call?"),
         ctx.speech.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at),
-        ctx.button("Cancel the series", "cancel calls", ctx.text("call")) if call.series_id else None,
+        ctx.button("Cancel the series", "cancel calls", ctx.exact["call"]) if call.series_id else None,
         yes=ctx.speech.words("Cancel the call"),
     )
     return Reply(cards.render_call(ctx.tx, call, ctx.speech))
@@ -250,7 +253,7 @@ def cancel_call(ctx: Context) -> Reply:
     Action.RUN_GROUP,
     summary="Plan a call again four weeks later",
     example="repeat call 1",
-    params=(replace(CALL, options=None, key=False),),
+    params=(replace(CALL, options=None, key=False, dated=False),),
     title="Plan a call",
     submit="Plan the call",
     hidden=True,

@@ -12,7 +12,8 @@ from bot.domain.text_limits import check_text
 from bot.facts.groups import list_postable_groups
 from bot.facts.people import find_account
 from bot.groups.chat_updates import suggest_draft
-from bot.groups.commands.new_update import ANY_GROUP, TEXT, preview_text, show_posted, suggest_writing
+from bot.groups.commands.new_update import ANY_GROUP, TEXT, revise_text, show_posted, suggest_writing
+from bot.groups.previews import preview_text
 from bot.requests import Reply
 
 router = Router()
@@ -21,6 +22,7 @@ router = Router()
 @router.command(
     "preview-update",
     Action.TAKE_PART,
+    Action.BASICS,
     hidden=True,
     summary="See a text before it is posted as an update",
     example="preview-update {group} The module was tested in Dakar.",
@@ -30,13 +32,17 @@ router = Router()
 )
 def preview_update(ctx: Context) -> Reply:
     """The menu of a message leads here too. Only its author can post it, and only once."""
+    ctx.authorise(Action.BASICS)
     request = ctx.request
+    if request.is_edit:
+        return revise_text(ctx, ctx.text("text"), "")
     if request.author is None:
         return preview_text(ctx, ctx.text("text"), "")
     _refuse_own_message(ctx)
     author = _find_author(ctx, request.author)
     posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
     if author.id != ctx.member.id:
+        ctx.authorise(Action.TAKE_PART)
         return _ask_author(ctx, author, posted)
     if posted and posted.withdrawn_at is None:
         return show_posted(ctx, posted)

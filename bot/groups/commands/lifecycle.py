@@ -19,8 +19,9 @@ from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups, uses_mandates
+from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups
 from bot.facts.prompts import replan_prompts
+from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, mandates
 from bot.groups.decisions import DECISION, read_decision, read_long_text
 from bot.groups.forms import build_group_form

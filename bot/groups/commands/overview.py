@@ -11,13 +11,14 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
-from bot.facts.groups import list_held_roles, uses_mandates
+from bot.facts.groups import list_held_roles
 from bot.facts.standing import list_groups_with_standing
+from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
 from bot.groups.commands.groups import offer_changes
-from bot.groups.commands.new_update import list_postable
+from bot.groups.destinations import list_postable
 from bot.requests import Reply
 from bot.views import Button, Element, Style
 

@@ -30,7 +30,14 @@ from bot.votes.prompts import HIDDEN
 
 router = Router()
 
-REMARK = Param("remark", Takes.NUMBER, "Comment or reason", hint="Its button carries its number.", key=True)
+REMARK = Param(
+    "remark",
+    Takes.NUMBER,
+    "Comment or reason",
+    hint="Its button carries its number.",
+    key=True,
+    comes_from="comments",
+)
 
 
 def _read_remark(ctx: Context) -> Saved:

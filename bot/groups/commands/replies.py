@@ -26,7 +26,9 @@ router = Router()
 PAGE = 10
 """Replies in one answer."""
 
-UPDATE = Param("update", Takes.NUMBER, "Update", hint="Its button carries its number.", key=True)
+UPDATE = Param(
+    "update", Takes.NUMBER, "Update", hint="Its button carries its number.", key=True, comes_from="updates"
+)
 
 
 def _find_update(ctx: Context) -> Update:

@@ -27,14 +27,8 @@ from bot.groups.cards.replies import offer_reply
 from bot.groups.cards.reports import name_state, render_copy_warning, render_saved
 from bot.groups.cards.update_lists import ROOM, weigh_in_chat
 from bot.groups.cards.updates import offer_all, render_update
-from bot.groups.commands.new_update import (
-    DRAFT,
-    find_draft,
-    is_nothing,
-    list_postable,
-    show_posted,
-    suggest_writing,
-)
+from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, show_posted, suggest_writing
+from bot.groups.destinations import list_postable
 from bot.groups.forms import find_named_group
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Form
@@ -79,7 +73,7 @@ def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.REPORT,
     summary="Write your group’s report for the next meeting, or read it",
     example="report {group} on track: The module was tested in Dakar.",
-    params=(replace(GROUP, optional=True), TEXT),
+    params=(replace(REPORTED, optional=True), TEXT),
     title="Finish the report",
     submit="Send the report",
     form=_build_typed_form,

@@ -11,7 +11,6 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.params import I_AM_SURE
 from bot.commands.proposals import CONFIRMED, SURE
 from bot.commands.registry import Router
-from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
@@ -19,13 +18,19 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
-from bot.facts.groups import find_objectives
 from bot.facts.prompts import tell
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
 from bot.groups.commands import reports
-from bot.groups.commands.new_update import OBJECTIVE, TEXT, offer_changes, offer_writing, read_update
+from bot.groups.commands.new_update import (
+    OBJECTIVE,
+    TEXT,
+    list_objectives,
+    offer_changes,
+    offer_writing,
+    read_update,
+)
 from bot.groups.commands.updates import find_update
 from bot.groups.report_drafts import list_copying_reports
 from bot.requests import IN_PLACE, Args, Reply
@@ -62,11 +67,10 @@ def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
 def _list_objectives(ctx: Context) -> list[tuple[str, str]]:
     """The objectives of the group whose update is edited."""
     update = ctx.tx.updates.get(ctx.number("update"))
-    stated = find_objectives(ctx.tx, ctx.tx.groups.get(update.group_id), ctx.now) if update else {}
-    return [(str(n), f"{n}. {choose_name(goal.texts, ctx.language)}") for n, goal in stated.items()]
+    return list_objectives(ctx, ctx.tx.groups.get(update.group_id)) if update else []
 
 
-OWN_UPDATE = Param("update", Takes.WORD, "Which update?", options=_list_own)
+OWN_UPDATE = Param("update", Takes.WORD, "Which update?", options=_list_own, comes_from="update")
 EDITED_OBJECTIVE = replace(OBJECTIVE, hint="", options=_list_objectives)
 
 

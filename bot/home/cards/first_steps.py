@@ -8,22 +8,40 @@ from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.desk import render_task
 from bot.prompts.cards.first_tasks import find_people_task, lacks_groups
+from bot.requests import ConversationKey
 from bot.views import Button, Card, Style, Text
 
 
 def render_first_steps(
-    tx: Transaction, platform: Platform, speech: Speech, more: Button | None = None
+    tx: Transaction, here: ConversationKey, speech: Speech, more: Button | None = None
 ) -> Card:
     community = choose_name(tx.community.names, speech.language)
     title = speech.words("You are the secretary of {community}", community=community)
     plan = speech.button("Plan a meeting", "plan-meeting", form=True)
+    channel = _offer_channel(tx, here, speech)
     if not lacks_groups(tx):
         desk = speech.button("Secretariat", "desk", style=Style.PRIMARY)
-        return speech.card(title, desk, speech.button("See groups", "groups"), plan)
+        return speech.card(title, desk, speech.button("See groups", "groups"), plan, channel)
     if task := find_people_task(tx, speech):
-        return speech.card(title, *render_task(task.highlight(), tx.now, speech), more)
+        return speech.card(title, *render_task(task.highlight(), tx.now, speech), channel, more)
     create = speech.button("Create a group", "new group", style=Style.PRIMARY, form=True)
-    return speech.card(title, _explain_new_group(platform, speech), create, plan, more)
+    return speech.card(title, _explain_new_group(here.platform, speech), create, plan, channel, more)
+
+
+def _offer_channel(tx: Transaction, here: ConversationKey, speech: Speech) -> Button | Text | None:
+    """How to show the meetings in a channel, unless one shows them. A button works only in that channel."""
+    plenary = tx.groups.plenary
+    if here.platform is Platform.WEB or tx.conversations.followers(plenary.id):
+        return None
+    if here.personal:
+        return speech.text(
+            "To show the meetings in a channel, add me to it and write {command} there.",
+            command=speech.write_command("follow", plenary.slug),
+        )
+    conversation = tx.conversations.get(here)
+    if conversation and conversation.follows:  # a channel shows only one group
+        return None
+    return speech.button("Show meetings here", "follow", plenary.slug)
 
 
 def _explain_new_group(platform: Platform, speech: Speech) -> Text:

@@ -6,15 +6,17 @@ from collections.abc import Mapping, Sequence
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.fitting import CHOSEN, FREE
+from bot.commands.proposals import EDIT, SAID
 from bot.commands.rich_text import shape_words
+from bot.domain.policy import Action, Target, can_be_allowed, depends_on_group, depends_on_people
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.home.cards.offers import Offer
+from bot.home.listed_commands import is_in_use
 from bot.phrases import Speech
 from bot.requests import Args, Reply
 from bot.views import Button
 
-_MOST_GUESSES = 3
 _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "group": (Takes.GROUP,),
     "person": (Takes.PERSON,),
@@ -23,11 +25,10 @@ _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "date": (Takes.PERIOD, Takes.MOMENT, Takes.WHEN),
     "link": (),
     "repeat": (),
-    "told": (Takes.TEXT, Takes.LINE),
 }
 """What a proposal or a form keeps of a sentence, with the kinds of parameters that can take it."""
-_FILLED: Mapping[str, tuple[Takes, ...]] = {**_KEPT, "vote": (), "reason": ()}
-"""The same with what a command may do without: “I am away until Friday because of a mission”."""
+_FILLED: Mapping[str, tuple[Takes, ...]] = {**_KEPT, "vote": ()}
+"""The same with what a command may do without."""
 _SAME = {
     "own": ("group",),
     "other": ("group",),
@@ -40,12 +41,39 @@ _SAME = {
 """Placeholders that stand for one of these."""
 
 
+def can_use(offer: Offer, ctx: Context, group_id: int | None = None) -> bool:
+    """Whether the community has a use for it, and the reader may do it in this group or else anywhere."""
+    command = ctx.commands[offer.command]
+    meant = ctx.commands.get(offer.args, command) if offer.command == "help" else command
+    is_in_club = ctx.tx.community.is_of_people and ctx.member.organisation_id is not None
+    if not is_in_use(ctx.tx, meant) or (is_in_club and meant.name == "organisation"):  # there it asks to join
+        return False
+    actions = (offer.action,) if offer.action else command.actions
+    return any(_may_do(action, ctx, group_id) for action in actions)
+
+
+def _may_do(action: Action, ctx: Context, group_id: int | None) -> bool:
+    if group_id and depends_on_group(action) and not depends_on_people(action):
+        return ctx.is_allowed(action, Target(group_id=group_id))
+    return can_be_allowed(ctx.actor, action)
+
+
+def _takes_values(offer: Offer, command: Command) -> bool:
+    """An offer with words of its own takes no further ones."""
+    return not command.answers_questions and offer.args in ("", "{group}", "{date}", "{vote}")
+
+
+def _list_kinds(values: Mapping[str, str]) -> set[str]:
+    """A deadline and a new date are dates too, although only some commands can take them."""
+    return {"date" if kind in ("deadline", "new date") else kind for kind in values}
+
+
 def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, Param]:
-    """The parameter for each value of the sentence. An offer with words of its own takes no further ones."""
-    if command.answers_questions or offer.args not in ("", "{group}", "{date}", "{vote}"):
+    """The parameter for each value of the sentence."""
+    if not _takes_values(offer, command):
         return {}
     found = {}
-    kinds = _FILLED.keys() & values.keys()
+    kinds = _FILLED.keys() & _list_kinds(values)
     if "number" not in values and "vote" not in offer.placeholders:
         kinds -= {"vote"}  # it was guessed among the open votes, and the command may need a closed one
     for kind in kinds:
@@ -66,7 +94,7 @@ def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> d
 def list_lost(offer: Offer, command: Command, values: Mapping[str, str]) -> set[str]:
     """What the sentence names and the offer has no place for."""
     kept = {kind for name in offer.placeholders for kind in _SAME.get(name, (name,))}
-    return _KEPT.keys() & values.keys() - kept - _find_params(offer, command, values).keys()
+    return _KEPT.keys() & _list_kinds(values) - kept - _find_params(offer, command, values).keys()
 
 
 def build_button(
@@ -80,36 +108,46 @@ def build_button(
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
     label = ctx.speech.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
     command = ctx.commands[offer.command]
-    if any(param.shaped for param in command.params):
-        values = {**values, **{kind: shape_words(ctx, values[kind]) for kind in {"text", "told"} & {*values}}}
     params = _find_params(offer, command, values)
     named = {
         param.name: _choose_value(kind, param, command, values) for kind, param in sorted(params.items())
     }
-    has_text = "told" in params or "reason" in params
-    words = _fill_text(offer, command, values) if opens_form and not has_text else {}
-    if params.keys() <= offer.placeholders - {"date"} and not words:
+    texts = _fill_text(command, values, ctx) if _takes_values(offer, command) and opens_form else {}
+    is_written = any(param.takes not in CHOSEN for param in command.params)
+    has_form = _takes_values(offer, command) and is_written and not command.lists
+    said = {SAID: values["text"]} if has_form and "text" in values else {}
+    if params.keys() <= offer.placeholders - {"date"} and not texts:
+        if said:
+            return Button(label, offer.command, Args.from_names({**named, **said}).to_button())
         return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))
-    args = Args.from_names({**named, **words, EDIT: "yes"} if opens_form else named)
-    return Button(label, offer.command, args.to_button(), form=opens_form)
+    args = {**named, **texts, **({EDIT: "yes"} if opens_form else {})}
+    is_in_field = values.get("text") in args.values()
+    size = sum(map(len, (*args.values(), *said.values())))
+    if not is_in_field and size <= LONGEST_ARGUMENT:
+        args |= said
+    return Button(label, offer.command, Args.from_names(args).to_button(), form=opens_form)
 
 
 def _choose_value(kind: str, param: Param, command: Command, values: Mapping[str, str]) -> str:
     if kind != "date":
         return values[kind]
     if command.stored and param.moves:  # “to 3pm” keeps the stored day
-        return values.get("new date", values[kind])
+        return values.get("new date", "")
     if param.takes is Takes.WHEN:  # “book the bus for 14 March by 1 February”
-        return values.get("deadline", values[kind])
-    return values["period"] if param.takes is Takes.PERIOD else values[kind]
+        return values.get("deadline") or values.get(kind, "")
+    return values.get(kind, "")
 
 
-def _fill_text(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, str]:
-    """A long sentence as the text of something new, so that its writer need only shorten it."""
-    words = values.get(f"after {command.name}") or values.get("words", "")
-    is_new = not (command.answers_questions or command.stored) and offer.args in ("", "{group}")
-    texts = [p for p in command.required if p.takes in _KEPT["told"] and not (p.options or p.after)]
-    return {texts[0].name: words} if is_new and texts and words else {}
+def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dict[str, str]:
+    """A text or a reason gets the whole sentence, and a short field what is quoted or follows a colon."""
+    free = (p for p in command.params if p.takes in FREE and not p.options)
+    param = next((p for p in free if p.name == "reason" or not (p.optional or p.after)), None)
+    if param is None or (command.stored and param.name != "reason"):
+        return {}
+    if param.takes is not Takes.TEXT and param.name not in ("text", "reason"):
+        return {param.name: values["marked"]} if "marked" in values else {}
+    text = values.get(f"after {command.name}") or values.get("content")
+    return {param.name: shape_words(ctx, text) if param.shaped else text} if text else {}
 
 
 def offer_secretariat(typed: str, speech: Speech) -> Button:
@@ -120,6 +158,6 @@ def offer_secretariat(typed: str, speech: Speech) -> Button:
 
 
 def ask_what_is_meant(buttons: Sequence[Button], typed: str, speech: Speech) -> Reply:
-    """The first guesses, and a way to reach a person."""
+    """The guesses, and a way to reach a person."""
     title = speech.words("What would you like to do?")
-    return Reply(speech.card(title, *buttons[:_MOST_GUESSES], offer_secretariat(typed, speech)), refused=True)
+    return Reply(speech.card(title, *buttons, offer_secretariat(typed, speech)), refused=True)

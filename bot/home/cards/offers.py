@@ -45,6 +45,7 @@ _UPDATES = (
     Offer(marked("Updates: {group}"), "updates", "{group}"),
     Offer(marked("Read updates"), "updates"),
 )
+POST = Offer(marked("Post this as an update"), "preview-update", "{text}")
 _WRITE = Offer(marked("Write an update"), "update")
 _REPORT = Offer(marked("Report of {group}"), "report", "{group}")
 _CALLS = Offer(marked("See the next calls"), "calls")
@@ -55,6 +56,12 @@ _ACTIONS = Offer(marked("See the actions"), "actions")
 _DELEGATES = Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}")
 _MY_DATA = Offer(marked("See my data"), "my data")
 _SEARCH = Offer(marked("Search for these words"), "find", "{text}")
+_ASK_FOR_NEWS = (
+    Offer(marked("Ask {group} for news"), "ask for news", "{group}"),
+    Offer(marked("Ask for news"), "ask for news"),
+)
+_DESK = Offer(marked("What is missing"), "desk")
+_QUIET = Offer(marked("Quiet hours"), "quiet")
 _FEWER = Offer(marked("Fewer messages"), "unsubscribe")
 
 # The reader sees the first offer of an intention that fits the sentence.
@@ -64,9 +71,17 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "vote": _VOTE,
     "votes": (_VOTES,),
     "result": (Offer(marked("Result of vote {number}"), "result", "{vote}"), *_also(_VOTE[0]), _VOTES),
+    "turnout": (
+        Offer(marked("How many have voted"), "result", "{vote} turnout"),
+        Offer(marked("How many have voted"), "votes", "turnout"),
+    ),
+    "who has not voted": (
+        Offer(marked("Who has not voted"), "result", "{vote} missing"),
+        Offer(marked("Who has not voted"), "votes", "missing"),
+    ),
     "comment": (Offer(marked("Comment on vote {number}"), "comment", "{vote}"), *_also(_VOTE[0]), _VOTES),
     "motion": (
-        Offer(marked("Prepare this vote in {group}"), "motion", "{group} {told}", acts=True),
+        Offer(marked("Prepare this vote in {group}"), "motion", "{group} {marked}", acts=True),
         Offer(marked("Prepare a vote"), "motion"),
     ),
     "drafts": (Offer(marked("My drafts"), "drafts"),),
@@ -97,6 +112,11 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _GROUP,
         Offer(marked("Join a group"), "join"),
     ),
+    "observe": (
+        Offer(marked("Follow {group} as an observer"), "join", "{other} as observer"),
+        Offer(marked("Join a group"), "join"),
+        *_also(_UPDATES[0]),
+    ),
     "leave": (
         Offer(marked("Leave {group}"), "leave", "{own}", acts=True),
         _GROUP,
@@ -106,31 +126,51 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Mandate: {group}"), "mandate", "{group}"),
         Offer(marked("See a mandate"), "mandate"),
     ),
-    "propose": (Offer(marked("Propose a group"), "propose"),),
+    "propose": (Offer(marked("New group"), "new group"), *_also(Offer(marked("Propose a group"), "propose"))),
+    "edit group": (Offer(marked("Edit the group"), "edit group"),),
+    "pause group": (Offer(marked("Change a group"), "group"),),
+    "close group": (
+        Offer(marked("Close {group}"), "close group", "{group}", action=Action.ADMINISTER),
+        Offer(marked("Close a group"), "close group", action=Action.ADMINISTER),
+    ),
     "role": (
         Offer(marked("Make {person} {role} in {group}"), "role", "{group} {person} as {role}", acts=True),
         Offer(marked("Give a role"), "role"),
     ),
+    "add to group": (
+        Offer(marked("Add somebody to {group}"), "role", "{group}", action=Action.ADMINISTER),
+        Offer(marked("Give a role"), "role", action=Action.ADMINISTER),
+    ),
+    "hand over": (Offer(marked("Give a role"), "role", action=Action.ADMINISTER),),
     "end role": (
         Offer(marked("End {person}’s role"), "end role", "{group} {person} as {role}", acts=True),
         Offer(marked("Remove {person} from {group}"), "end role", "{group} {person}", acts=True),
         Offer(marked("Change a role"), "role", "{group}"),
         Offer(marked("Change a role"), "role"),
     ),
+    "standing": (
+        Offer(marked("Taking part"), "standing", "{group}"),
+        Offer(marked("Taking part"), "standing"),
+    ),
     "outputs": (_OUTPUTS,),
     "output": (Offer(marked("Publish an output"), "output"), *_also(_OUTPUTS)),
+    "endorse": (
+        Offer(marked("Outputs: {group}"), "outputs", "{group}"),
+        _OUTPUTS,
+        *_also(Offer(marked("Publish an output"), "output"), Offer(marked("Prepare a vote"), "motion")),
+    ),
     "links": (
         Offer(marked("Links: {group}"), "links", "{group}"),
         Offer(marked("Links of a group"), "links"),
     ),
     # updates, reports and calls
-    "news": (Offer(marked("Post this as an update"), "preview-update", "{text}"), _WRITE),
+    "news": (POST, _WRITE),
     "update": (_WRITE,),
-    "tell": (
-        Offer(marked("Post this to {group}"), "update", "{own} {told}", acts=True),
-        Offer(marked("Post this to {group}"), "preview-update", "{group} {told}"),
-        Offer(marked("Post this as an update"), "preview-update", "{told}"),
-        Offer(marked("Post this as an update"), "preview-update", "{text}"),
+    "tell": (POST, _WRITE),
+    "late": (
+        Offer(marked("Check in"), "attend", "{running}"),
+        *_also(Offer(marked("I am here"), "in call", "{live}")),
+        POST,
         _WRITE,
     ),
     "no news": (
@@ -145,12 +185,22 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _REPORT,
         Offer(marked("The group’s report"), "report"),
     ),
+    "report due": (Offer(marked("When reports are due"), "digest", "due"),),
     "read report": (_REPORT, _BRIEFING),
-    "ask for news": (
-        Offer(marked("Ask {group} for news"), "ask for news", "{group}"),
-        Offer(marked("Ask for news"), "ask for news"),
+    "progress": (POST, *_also(Offer(marked("The group’s report"), "report", action=Action.REPORT))),
+    "ask for news": _ASK_FOR_NEWS,
+    "who has no news": (
+        _DESK,
+        Offer(marked("Who has sent no news"), "ask for news", "{group}"),
+        Offer(marked("Who has sent no news"), "ask for news"),
+        *_UPDATES,
     ),
     "calls": (Offer(marked("Calls: {group}"), "calls", "{group}"), _CALLS),
+    "who comes to call": (
+        Offer(marked("Who is expected"), "calls", "{group} expected"),
+        Offer(marked("Who is expected"), "calls", "expected"),
+    ),
+    "call notes": (*_UPDATES, *_also(_MINUTES)),
     "call": (
         Offer(marked("Plan a call: {date}"), "call", "{date}", acts=True),
         Offer(marked("Plan a call: {group}"), "call", "{group}"),
@@ -161,11 +211,21 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Change the call"), "move call"),
         *_also(Offer(marked("Change the series"), "move calls", "{series}"), _CALLS),
     ),
+    "move calls": (
+        Offer(marked("Change the series"), "move calls"),
+        *_also(Offer(marked("Change the call"), "move call"), Offer(marked("Plan a call"), "call"), _CALLS),
+    ),
     "cancel call": (
         Offer(marked("Cancel the call"), "cancel call", "{dated}", acts=True),
         Offer(marked("Cancel the call"), "cancel call", "{dated}"),
         Offer(marked("Cancel the call"), "cancel call"),
         *_also(Offer(marked("Cancel the series"), "cancel calls", "{series}"), _CALLS),
+    ),
+    "cancel calls": (Offer(marked("Cancel the series"), "cancel calls"), *_also(_CALLS)),
+    "rejoin call": (
+        Offer(marked("Coming to {group}’s call"), "rejoin call", "{call}"),
+        Offer(marked("Coming to {group}’s call"), "rejoin call", "{soon}"),
+        *_also(_SIGN_UP, _CALLS),
     ),
     # meetings
     "meeting": (_MEETING,),
@@ -174,6 +234,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _MEETING,
         *_also(Offer(marked("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
     ),
+    "change-meeting": (Offer(marked("Change the details"), "change-meeting", "{meeting}"), *_also(_MEETING)),
+    "cancel-meeting": (Offer(marked("Cancel the meeting"), "cancel-meeting", "{meeting}"), *_also(_MEETING)),
     "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
     "sign up": (_SIGN_UP,),
     "in the room": (
@@ -207,7 +269,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "decide": (Offer(marked("Record a decision"), "decide"),),
     "minutes": (_MINUTES,),
     "correct": (
-        Offer(marked("Correct the minutes"), "correct"),
+        Offer(marked("Correct the minutes"), "edit-minutes"),
         Offer(marked("Object"), "object"),
         *_also(_MINUTES),
     ),
@@ -221,6 +283,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("People at {organisation}"), "people", "{organisation}"),
         Offer(marked("People"), "people"),
     ),
+    "contact details": (Offer(marked("People"), "people", action=Action.ADMINISTER),),
     "organisations": (Offer(marked("Organisations and their people"), "people"),),
     "organisation": (
         Offer(marked("I work for {organisation}"), "organisation", "{organisation}", acts=True),
@@ -245,7 +308,9 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Somebody has left"), "left"),
     ),
     "nudge": (Offer(marked("Send reminders"), "nudge"),),
-    "desk": (Offer(marked("What is missing"), "desk"), *_VOTE),
+    "nudge reports": (Offer(marked("Remind the leads"), "nudge", "for update"), *_ASK_FOR_NEWS),
+    "nudge sign-ups": (Offer(marked("Remind to sign up"), "nudge", "for registration"),),
+    "desk": (_DESK, Offer(marked("Reports"), "digest"), *_also(_MEETING)),
     # oneself
     "home": (Offer(marked("My to-do list"), "home"),),
     "help": (Offer(marked("Help"), "help"),),
@@ -275,25 +340,53 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "fewer": (_FEWER,),
     "quiet": (
         Offer(marked("No messages {hours}"), "quiet", "{hours}", acts=True),
-        Offer(marked("Quiet hours"), "quiet"),
+        _QUIET,
+    ),
+    "quiet weekends": (
+        Offer(marked("No messages {hours}"), "quiet", "{hours} weekends", acts=True),
+        Offer(marked("Not at weekends"), "quiet", "weekends", acts=True),
+        Offer(marked("Not at weekends"), "quiet", "weekends"),
+        *_also(_QUIET),
     ),
     "my data": (_MY_DATA,),
     "why": (Offer(marked("Why?"), "why", "{vote}"), Offer(marked("Why?"), "why")),
     "forget": (Offer(marked("Forget me"), "forget", acts=True), _MY_DATA),
     "tools": (Offer(marked("Other tools"), "tools"),),
+    # `impossible.py` answers these
+    "proxy": (),
+    "secrecy": (),
+    "call reminder": (),
+    "tell all": (),
+    "own reminder": (),
+    "export people": (),
+    "change vote": (),
+    "private message": (),
+    "translate text": (),
+    "record call": (),
+    "errand": (),
+    "send file": (),
+    # no button
+    "ask colleagues": (),
+    "arrangements": (),
     "contact": (),
     "other": (),
 }
 ENDING = frozenset({
     "leave", "withdraw", "forget", "left", "somebody left", "end membership", "close", "void",
     "recuse", "discard", "cancel call", "cancel-election", "hide update", "freeze", "signoff", "refuse",
-    "unlink", "unfollow", "end role",
+    "unlink", "unfollow", "end role", "close group", "cancel calls", "cancel-meeting",
 })  # fmt: skip
 """Intentions that end or remove something. They get a button only if the guess is sure."""
-TELLING = frozenset({"tell", "contact", "report", "decide", "item", "motion", "poll", "comment", "action"})
+TELLING = frozenset({
+    "tell", "tell all", "contact", "report", "decide", "item", "motion", "poll", "comment", "action",
+})  # fmt: skip
 """Intentions whose sentences may go on with any text."""
-WITH_REASON = frozenset({"extend", "close", "void", "rerun", "challenge", "recuse"})
-"""Intentions about a vote whose sentences may end with a reason."""
+TEXTS = frozenset({"news", "tell", "report", "progress", "late"})
+"""Intentions of lines that are themselves the text."""
+ASKING_TO_WRITE = frozenset({"contact", "report"})
+"""Intentions whose sentences begin with their command's word, and have no text: “contact the secretariat”."""
+SEARCHES = frozenset({"find", "decisions"})
+"""Intentions of questions about the past."""
 
 
 def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer, ...]:

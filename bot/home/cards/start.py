@@ -20,6 +20,7 @@ from bot.meetings.cards import meetings
 from bot.meetings.cards.sign_ups import render_participation
 from bot.people.cards import absences
 from bot.people.cards.delegates import render_vacancy
+from bot.people.cards.offices import list_seat_fields
 from bot.phrases import Cell, Speech, Speeches
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Divider, Element, Strong, Style, Text
@@ -154,6 +155,7 @@ def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Elem
     pairs: list[tuple[str, Cell]] = [
         (speech.words("You"), Strong(member.name)),
         *_list_organisation(tx, member, speech),
+        *list_seat_fields(tx, member, speech),
         (speech.words("Language"), speech.name("language", member.language)),
         (speech.words("Time zone"), member.zone),
         *absences.render_absence(tx, member, speech),

@@ -22,6 +22,7 @@ from bot.facts.meetings import list_coming_meetings
 from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim, find_voted_for
 from bot.facts.to_do import list_waiting_votes
+from bot.facts.usage import uses_outputs
 from bot.home.commands.start import explain_admission
 from bot.home.listed_commands import is_in_use, is_listed, list_params
 from bot.phrases import Speech, marked
@@ -148,9 +149,10 @@ def _advise_lead(ctx: Context, group: str) -> list[Text]:
         if list_coming_meetings(ctx.tx)
         else speech.text("Read updates: {command}", command=to_type("updates", group)),
         speech.text("Prepare a vote: {command}", command=to_type("motion", group)),
-        speech.text("Share a link: {command}", command=to_type("output", group)),
-        speech.text("Propose an agenda item: {command}", command=to_type("item")),
     ]
+    if uses_outputs(ctx.tx):
+        advice.append(speech.text("Share a link: {command}", command=to_type("output", group)))
+    advice.append(speech.text("Propose an agenda item: {command}", command=to_type("item")))
     if has_organisations(ctx.tx):
         advice.append(speech.text("See who takes part: {command}", command=to_type("standing", group)))
     return advice
@@ -171,6 +173,7 @@ SUBJECTS = {
     "elections": marked("Elections"),
     "groups": marked("Groups"),
     "meetings": marked("Meetings"),
+    "minutes": marked("Minutes"),
     "people": marked("People"),
     "prompts": marked("Secretariat"),
     "tools": marked("Other tools"),

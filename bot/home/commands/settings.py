@@ -17,6 +17,7 @@ from bot.domain.zones import read_zone
 from bot.facts.organisations import name_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
+from bot.people.cards.offices import list_seat_fields
 from bot.phrases import Cell
 from bot.prompts.cards import reminders
 from bot.requests import Reply
@@ -65,6 +66,7 @@ def show_profile(ctx: Context) -> Reply:
     pairs: tuple[tuple[str, Cell], ...] = (
         (ctx.speech.words("You"), Strong(member.name)),
         *belonging,
+        *list_seat_fields(ctx.tx, member, ctx.speech),
         (ctx.speech.words("Groups"), groups or "—"),
         (ctx.speech.words("Language"), ctx.speech.name("language", member.language)),
         (ctx.speech.words("Time zone"), member.zone),

@@ -83,7 +83,7 @@ def _show_start(ctx: Context) -> Reply:
     if not _needs_first_steps(ctx):
         return Reply(card)
     more = Button(card.title, "home", style=Style.MUTED) if tasks or own else None
-    return Reply(render_first_steps(ctx.tx, ctx.identity.key.platform, ctx.speech, more))
+    return Reply(render_first_steps(ctx.tx, ctx.request.conversation, ctx.speech, more))
 
 
 def _needs_first_steps(ctx: Context) -> bool:
@@ -107,7 +107,7 @@ def _needs_first_steps(ctx: Context) -> bool:
 def enter_start_code(ctx: Context) -> Reply:
     """People type it as `start CODE`. The code is the permission, because no workspace is admitted yet."""
     use_start_code(ctx.tx, ctx.text("code"), ctx.identity.key, ctx.member)
-    return Reply(render_first_steps(ctx.tx, ctx.identity.key.platform, ctx.speech))
+    return Reply(render_first_steps(ctx.tx, ctx.request.conversation, ctx.speech))
 
 
 @router.command(
@@ -226,6 +226,7 @@ def drop_question(ctx: Context) -> Reply:
     summary="Get fewer messages, or leave",
     example="unsubscribe",
     title="Fewer messages",
+    labels=("Stop all mails",),
 )
 def unsubscribe(ctx: Context) -> Reply:
     """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""

@@ -61,6 +61,7 @@ STAGES: Mapping[Stage, str] = {
     summary="Why you may or may not do something, who may, and why a message came to you",
     example="why 12",
     params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING),
+    title="Why?",
 )
 def explain_why(ctx: Context) -> Reply:
     """Explains whether the reader can vote in a vote, why messages came, or what they cannot do."""

@@ -2,17 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import re
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from functools import cached_property
 
-from bot.commands.params import list_own_groups
+from bot.commands.command import Command
+from bot.commands.rich_text import shape_words
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import find_group
-from bot.domain.policy import Action, can_be_allowed
-from bot.home.cards.guesses import ask_what_is_meant, build_button, list_lost, offer_secretariat
-from bot.home.cards.offers import ENDING, OFFERS, TELLING, WITH_REASON, Offer, list_offers
-from bot.home.listed_commands import is_in_use
-from bot.home.reading.particulars import Particulars
+from bot.domain.policy import Action
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.facts.groups import list_postable_groups
+from bot.groups.previews import offer_without
+from bot.home.cards.guesses import ask_what_is_meant, build_button, can_use, list_lost, offer_secretariat
+from bot.home.cards.offers import (
+    ASKING_TO_WRITE,
+    ENDING,
+    OFFERS,
+    POST,
+    SEARCHES,
+    TELLING,
+    TEXTS,
+    Offer,
+    list_offers,
+)
+from bot.home.reading.sentence import Sentence
+from bot.reading.commands import begins_with_command
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, read_as_press
 from bot.reading.wishes import find_names
@@ -28,13 +44,23 @@ _SURE = 0.45
 """The least probability of a guess that is answered at once, or that offers to end something."""
 _CERTAIN = 0.7
 """The least probability of a guess that is proposed."""
+_MOST_GUESSES = 3
 _MOST_OTHERS = 2
-_SHORTEST_REQUEST = 4
-"""Fewer words before a colon are a heading and part of the text: “Bad news: …”."""
-_TEXTS = frozenset({"news", "tell", "report"})
-"""Intentions of lines that are themselves the text."""
+_LONGEST_WISH = 6
+"""In words. A longer sentence also says what a new thing is about, or why."""
+_LONGEST_OPENING = 9
+SHORTEST_POST = 4
+"""In words."""
+_MARKED = re.compile(r":\s+(\S.*)|[“«\"„]([^“”«»\"]+)[”»\"“]", re.DOTALL)
+"""What follows a colon, or is in quotation marks."""
 _STATEMENT = 6
 """From this many words on, a statement may be news."""
+
+
+def offer_without_opening(line: Line, group: str, told: str) -> tuple[Button, ...]:
+    """The button that posts only the end of the line."""
+    opening = line.between(line.locate(0, line.text.rfind(told)))
+    return offer_without(line.ctx, opening, shape_words(line.ctx, told), group)
 
 
 class Guess:
@@ -46,43 +72,57 @@ class Guess:
         self._typed = typed
 
     @cached_property
-    def _particulars(self) -> Particulars:
-        """Of the first words only, if they clearly introduce a text: “please post: …”, “tell them that …”."""
-        if wish := self._read_before_reason():
-            return wish
-        whole = Particulars(self._line, self._typed, tells=False)
-        opening = Particulars(self._line, self._typed, tells=True)
+    def _sentence(self) -> Sentence:
+        """The whole line, unless its first words clearly say what is wanted: “please post: …”."""
+        line = self._line
+        whole = Sentence(line)
         plain, least = whole.ranked[0]
-        telling, chance = opening.ranked[0]
-        is_told = telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least)
-        is_heading = (
-            telling == "tell" and opening.opening < _SHORTEST_REQUEST and not self._is_to_own_group(opening)
-        )
-        return opening if is_told and not is_heading else whole
+        if line.before_reason and line.votes:
+            wish = Sentence(line.before_reason)
+            if wish.ranked[0][1] >= _SURE and wish.ranked[0][0] not in TEXTS:
+                return wish
+        at, told = line.split_text()
+        is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
+        if is_opened and at <= _LONGEST_OPENING and len(told.split()) > 2:
+            opening = Sentence(line, at)
+            telling, chance = opening.ranked[0]
+            if telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least):
+                return opening
+        return whole
 
-    def _read_before_reason(self) -> Particulars | None:
-        """The wish in “cancel vote 5, we got one”. Dates and numbers in its reason are none of its values."""
-        if not self._line.votes or len(self._typed) > LONGEST_READ:
-            return None
-        words, reason = self._line.split_reason()
-        if not (words and reason):
-            return None
-        wish = Particulars(Line(words, self._line.fitter), self._typed, tells=False)
-        intention, chance = wish.ranked[0]
-        if chance < _SURE or intention not in WITH_REASON:
-            return None
-        wish.values["reason"] = reason
-        return wish
+    @cached_property
+    def _values(self) -> dict[str, str]:
+        return {**self._sentence.values, **self._texts}
 
-    def _is_to_own_group(self, particulars: Particulars) -> bool:
-        """Whether the opening ends with one of the writer's groups: “report to Training: …”."""
-        is_last = any(group.places.stop == particulars.opening for group in self._line.groups)
-        return is_last and "own" in particulars.values
+    @cached_property
+    def _texts(self) -> dict[str, str]:
+        """The line, and those of its parts that the writer has marked. None if they fit into no button."""
+        line = self._line
+        if max(len(self._typed), len(shape_words(self._ctx, self._typed))) > LONGEST_ARGUMENT:
+            return {}
+        texts = {"text": self._typed}
+        if marked := _MARKED.search(self._typed):
+            texts["marked"] = (marked[1] or marked[2]).strip()
+        if marked or line.before_reason or len(self._typed.split()) > _LONGEST_WISH:
+            texts["content"] = self._typed
+        if line.attempt and begins_with_command(line, line.attempt):
+            texts[f"after {line.attempt.command.name}"] = line.attempt.args.source.lstrip(": ")
+        return texts
+
+    @property
+    def numbers_are_dates(self) -> bool:
+        """Whether the line's numbers all say when, and so name no vote: “between 3 and 4pm”."""
+        return bool(self._line.numbers) and not self._line.votes and "number" not in self._values
+
+    @property
+    def means_call(self) -> bool:
+        """Whether “meeting” more likely means a group's call."""
+        return self._sentence.events.prefers_call
 
     @cached_property
     def _chances(self) -> dict[str, float]:
         """The possible intentions, the most likely first."""
-        return {name: chance for name, chance in self._particulars.ranked if chance >= _POSSIBLE}
+        return {name: chance for name, chance in self._sentence.ranked if chance >= _POSSIBLE}
 
     def _find_first(self, least: float) -> str:
         return next((name for name, chance in self._chances.items() if chance >= least), "")
@@ -97,7 +137,7 @@ class Guess:
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
-        words = self._particulars.sentence.split()
+        words = self._sentence.pattern.split()
         is_word = self._line.vocabulary.is_word
         odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_capital = "".join(self._line.text.split()[1:2]).istitle()
@@ -108,7 +148,7 @@ class Guess:
         is_weak = (self.certain if fits else self.sure) in ("", "other")
         if is_formal or is_weak or len(odd) > max(1, len(words) // 3):
             return False
-        if self.sure != command or command in ("contact", "report"):  # “contact the secretariat” is no text
+        if self.sure != command or command in ASKING_TO_WRITE:
             return True
         return not fits and any(offer.args for offer in self._choose_offers(command))
 
@@ -118,65 +158,99 @@ class Guess:
         return bool(offers) and self.certain != command and offers[0].command != command
 
     @cached_property
+    def can_post(self) -> bool:
+        is_long = len(self._typed.split()) >= SHORTEST_POST
+        return is_long and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
+
+    @cached_property
     def may_be_news(self) -> bool:
         line = self._line
         is_long = len(line.words) >= _STATEMENT and not (line.has("personal") or line.is_unclear)
         is_news = "news" in self._chances or (is_long and not self.sure)
-        is_statement = len(line.words) > 3 and not line.text.endswith("?")
-        return is_news and is_statement and bool(list_own_groups(self._ctx))
-
-    def may_run(self, intention: str) -> bool:
-        return any(map(self._is_allowed, list_offers(intention, self._ctx.commands)))
+        return is_news and self.can_post and not line.text.endswith("?")
 
     def find_unknown_name(self) -> Reading | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
         line = self._line
         known = line.vocabulary
-        name = self.sure
+        name = self._find_first(_LIKELY)
         param = {"join": "group", "language": "language"}.get(name)
         before_kind = {at - 1 for at, word in enumerate(line.texts) if word in known.words("group")}
         unknown = (at for at, word in enumerate(line.texts) if word.isalpha() and not known.is_known(word))
         odd = [at for at in unknown if at in before_kind or not known.is_word(line.texts[at])]
-        if not param or param in self._particulars.values or len(odd) != 1 or line.is_unclear:
+        if not param or param in self._values or len(odd) != 1 or line.is_unclear:
             return None
         group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
         return None if group else Reading(name, Args.from_names({param: line.between(odd)}))
 
     def read(self) -> Reading | None:
-        """The best guess, if it only shows something or has all its values. Another question is a search."""
-        if self.may_be_news and (self.certain == "news" or len(self._typed) > LONGEST_READ):
-            return self.read_as_news()
+        """The best guess, if it only shows something or has all its values. Otherwise an update."""
         is_question = self._line.is_question
-        offers = self._list_offers(_PLAUSIBLE)
-        least = (_CERTAIN if self._has_topic() else _LIKELY) if is_question else _SURE
-        intention = self._find_first(least)
+        intention = self._find_asked() if is_question else self.sure
         best = self._choose_offers(intention) if intention in OFFERS or intention == self.certain else []
-        others = self._build_buttons(offer for offer in offers if offer not in best[:1])[:_MOST_OTHERS]
-        first = best or offers
-        if first and first[0].command == "preview-update" and (best or len(self._build_buttons(offers)) == 1):
-            return replace(self._read_as_command(first[0]), others=others if best else ())  # it proposes
+        others = self._list_others(best[:1])
         is_statement = self.may_be_news and not (is_question or self._line.has("personal"))
+        if len(self._typed) > LONGEST_READ or best[:1] == [POST]:
+            group = self._values.get("own") if "{told}" in self._sentence.pattern else None
+            shorter = offer_without_opening(self._line, group, self._line.split_text()[1]) if group else ()
+            return replace(self.read_as_news(), others=(*shorter, *others))
         if best and self._only_shows(best[0]) and (intention == self.certain or not is_statement):
             return replace(self._read_as_shown(best[0]), others=others)
         if best and not is_question and self._can_propose(best[0]):
             return replace(self._read_as_command(best[0]), others=others)
-        if is_question and not best and self._ctx.is_allowed(Action.SEE):
+        if is_question and (not best or intention == "find"):
+            return self._read_question()
+        return None if best else self._read_statement()
+
+    def _find_asked(self) -> str:
+        """The intention of a question. One about a vote is for Plenary, and one with a topic seldom is."""
+        if self._line.votes:
+            return self._find_first(_PLAUSIBLE)
+        return self._find_first(_CERTAIN if self.has_topic else _LIKELY)
+
+    def _read_question(self) -> Reading | None:
+        """A question that is not about Plenary is for colleagues, unless it asks for a search."""
+        secretariat = offer_secretariat(self._typed, self._ctx.speech)
+        if self.can_post and self._find_first(_LIKELY) not in SEARCHES:
+            search = self._ctx.button("Search instead", "find", self._typed)
+            other = (secretariat,) if self.sure == "contact" else self._list_others(OFFERS["find"])
+            return replace(self.read_as_news(), others=(search, *other))
+        if self._ctx.is_allowed(Action.SEE):
             guesses = self._build_buttons(self._list_offers(_POSSIBLE))[:_MOST_OTHERS]
-            others = (*guesses, offer_secretariat(self._typed, self._ctx.speech))
-            return Reading("find", Args.from_button(self._typed), others=others)
+            return Reading("find", Args.from_button(self._typed), others=(*guesses, secretariat))
         return None
 
-    def _has_topic(self) -> bool:
-        """Whether several long words are none of Plenary's own, so that a search may beat a guess."""
-        words = self._particulars.sentence.rstrip("?").split()
+    def _read_statement(self) -> Reading | None:
+        """A statement is for colleagues, unless it is likely to be for Plenary."""
+        likely = self._find_first(_LIKELY)
+        is_for_plenary = likely == "contact" or (likely not in TEXTS and self._choose_offers(likely))
+        if self.can_post and not is_for_plenary:
+            return replace(self.read_as_news(), others=self._list_others())
+        return None
+
+    def _list_others(self, besides: Collection[Offer] = ()) -> tuple[Button, ...]:
+        """The buttons for the other plausible guesses."""
+        offers = (offer for offer in self._list_offers(_PLAUSIBLE) if offer not in (*besides, POST))
+        return (*self._offer_farther_event(), *self._build_buttons(offers))[:_MOST_OTHERS]
+
+    def _offer_farther_event(self) -> tuple[Button, ...]:
+        """If “meeting” can mean a call and the meeting, the button for the one that comes later."""
+        if not self._sentence.events.is_doubtful or self.sure in TEXTS:
+            return ()
+        farther = Guess(self._line, self._typed)
+        farther._sentence = Sentence(self._line, is_farther=True)
+        return farther.offer_commands()[:1]
+
+    @property
+    def has_topic(self) -> bool:
+        """Whether several long words are none of Plenary's own."""
+        words = self._sentence.pattern.rstrip("?").split()
         known = self._line.vocabulary
         return sum(word.isalpha() and len(word) > 4 and not known.is_known(word) for word in words) > 1
 
     def _read_as_command(self, offer: Offer) -> Reading:
-        particulars = self._particulars
-        return read_as_press(
-            build_button(offer, particulars.values, particulars.labels, self._ctx, opens_form=False)
-        )
+        labels = self._sentence.labels
+        return read_as_press(build_button(offer, self._values, labels, self._ctx, opens_form=False))
 
     def _read_as_shown(self, offer: Offer) -> Reading:
         """An offer without arguments shows the meeting or group that the line names, not the usual one."""
@@ -196,7 +270,7 @@ class Guess:
 
     def _can_propose(self, offer: Offer) -> bool:
         """Whether the offer is a whole command that keeps every date, link, person and group of the line."""
-        values = self._particulars.values
+        values = self._values
         return offer.acts and not list_lost(offer, self._ctx.commands[offer.command], values)
 
     def ask(self) -> Reply:
@@ -205,70 +279,91 @@ class Guess:
         offers = self._list_offers(_PLAUSIBLE if best in ("", "other", "contact") else _POSSIBLE)
         if not offers and best != "contact":
             offers = [*OFFERS["help"]]
-        return ask_what_is_meant(self._build_buttons(offers), self._typed, self._ctx.speech)
+        guesses = self._build_buttons(offers)
+        buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MOST_GUESSES]
+        every = dict.fromkeys((*buttons, *self.offer_as_news()))
+        return ask_what_is_meant([*every], self._typed, self._ctx.speech)
 
     @property
     def asks_for_command(self) -> bool:
         """Whether the line surely asks Plenary for something, and is no text for others."""
-        return self.sure not in _TEXTS and bool(self._choose_offers(self.sure))
+        return self.sure not in TEXTS and bool(self._choose_offers(self.sure))
 
     def offer_commands(self) -> tuple[Button, ...]:
         """The buttons for what a text may ask for instead."""
         offers = self._choose_offers(self.sure) if self.asks_for_command else ()
         return self._build_buttons(offers)[:_MOST_OTHERS]
 
-    def offer_as_news(self) -> tuple[Button, ...]:
-        """The button that proposes the whole line as an update, if the reader is in a group."""
-        fits = self.read_as_news() and "text" in self._particulars.values
-        return self._build_buttons(OFFERS["news"][:1]) if fits else ()
+    def offer_instead_of(self, command: Command) -> tuple[Button, ...]:
+        """The same next to a command that plain words have named."""
+        buttons = self.offer_commands()
+        return () if any(button.command == command.name for button in buttons) else buttons[:1]
 
-    def read_as_news(self) -> Reading | None:
-        if not list_own_groups(self._ctx):
-            return None
-        return Reading("preview-update", Args.from_names({"text": self._typed}))
+    def offer_as_news(self) -> tuple[Button, ...]:
+        """The button that proposes the whole line as an update."""
+        if not (self.can_post and self._texts):
+            return ()
+        text = shape_words(self._ctx, self._typed)
+        return (self._ctx.button(POST.label, POST.command, *self._name_update(text).to_button()),)
+
+    def read_as_news(self) -> Reading:
+        return Reading(POST.command, self._name_update(self._typed))
+
+    def _name_update(self, text: str) -> Args:
+        """A group that the writer is not in counts only if they ask to tell it."""
+        named = {group.value for group in self._line.groups}
+        own = {group.slug for group in list_postable_groups(self._ctx.tx, self._ctx.member)}
+        if len(named) == 1 and (named <= own or self.sure == "tell"):
+            return Args.from_names({"group": named.pop(), "text": text})
+        return Args.from_names({"text": text})
 
     def _list_offers(self, least: float) -> list[Offer]:
-        names = [name for name, chance in self._chances.items() if chance >= least]
-        offers = [offer for name in names for offer in self._choose_offers(name)]
-        if self.sure not in ("other", "contact"):  # the last of three, unless it is a better guess
-            offers[2:2] = self._choose_offers("news")
-        return offers
+        """If the reader cannot use the offers of a likely intention, the others become more likely."""
+        chosen = {name: self._choose_offers(name) for name in self._chances}
+        barred = (name for name in chosen if list_offers(name, self._ctx.commands) and not chosen[name])
+        left = 1 - sum(self._chances[name] for name in barred)
+        return [offer for name in chosen if self._chances[name] >= least * left for offer in chosen[name]]
 
     def _build_buttons(self, offers: Iterable[Offer]) -> tuple[Button, ...]:
         """One button for each label."""
         labelled: dict[str, Button] = {}
         for offer in offers:
-            button = build_button(offer, self._particulars.values, self._particulars.labels, self._ctx)
-            labelled.setdefault(button.label, button)
+            if offer is POST:
+                buttons = self.offer_as_news()
+            else:
+                buttons = (build_button(offer, self._values, self._sentence.labels, self._ctx),)
+            for button in buttons:
+                labelled.setdefault(button.label, button)
         return tuple(labelled.values())
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""
-        values = self._particulars.values
+        values = self._values
         line = self._line
         needed = {"person"} if "somebody" in values and not line.has("personal") else set()  # “Ana is away”
         needed |= {"organisation"} if len(line.organisations) > len(line.own) else set()
         is_hedged = None in line.vocabulary.blank_phrases("hedging", line.texts)
         is_quoting = line.has_quotes and intention not in TELLING
         may_end = intention == self.sure and not (is_hedged or is_quoting)
-        if (intention in ENDING and not may_end) or (intention == "news" and not self.may_be_news):
+        if (intention in ENDING and not may_end) or (intention == "news" and not self.can_post):
             return []
-        may_act = may_end and intention == self.certain and not self._particulars.is_ambiguous
+        may_act = may_end and intention == self.certain and not self._sentence.is_ambiguous
         fitting = [
             offer
             for offer in list_offers(intention, self._ctx.commands)
             if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.acts or (may_act and ("told" in offer.placeholders or needed <= offer.placeholders))
+            if not offer.acts or (may_act and needed <= offer.placeholders)
         ]
         return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
 
     def _is_allowed(self, offer: Offer) -> bool:
-        command = self._ctx.commands[offer.command]
-        meant = self._ctx.commands.get(offer.args, command) if offer.command == "help" else command
-        if not is_in_use(self._ctx.tx, meant):
-            return False
-        is_confirmed = self._ctx.member.organisation_id is not None
-        if meant.name == "organisation" and is_confirmed and self._ctx.tx.community.is_of_people:
-            return False  # there it asks to join
-        actions = (offer.action,) if offer.action else command.actions
-        return any(can_be_allowed(self._ctx.actor, action) for action in actions)
+        if offer is POST:
+            return len(self._typed.split()) >= SHORTEST_POST
+        return can_use(offer, self._ctx, self._find_group_id(offer))
+
+    def _find_group_id(self, offer: Offer) -> int | None:
+        """The group that the offer is about."""
+        if "group" in offer.placeholders:
+            return expect(self._ctx.tx.groups.find_by_slug(self._values["group"])).id
+        call = self._sentence.events.call
+        return call.group_id if call and offer.placeholders & {"series", "dated"} else None

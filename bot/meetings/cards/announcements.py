@@ -15,13 +15,12 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.domain.zones import name_zone
 from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
-from bot.facts.calendar_buttons import offer_calendar
 from bot.facts.meetings import find_own_answer, find_session_number, read_meeting
 from bot.meetings.cards import agenda
-from bot.meetings.cards import minutes as minutes_cards
 from bot.meetings.cards.briefing_message import build_briefing_button, describe_own_part
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons, must_sign_up
+from bot.minutes.cards import minutes as minutes_cards
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
@@ -98,8 +97,7 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech
     return speech.card(
         title,
         describe_own_part(tx, meeting, member, how, speech),
-        build_briefing_button(meeting, speech),
-        offer_calendar(meeting, tx.now, speech),
+        build_briefing_button(meeting, speech, Style.PRIMARY),
     )
 
 
@@ -136,7 +134,7 @@ def render_session(
     if session.dropped_at or meeting.dropped_at:
         return speech.card(speech.words("This session is cancelled"), see_agenda)
     number = find_session_number(tx, session)
-    name = name_session(session, number, speech)
+    name = name_session(tx, session, number, speech)
     if session.ends_at <= tx.now:
         return speech.card(speech.words("{session} is over", session=name), see_agenda)
     if has_moved:

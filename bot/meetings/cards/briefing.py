@@ -19,6 +19,7 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
 from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.elections.cards.elections import say_close
 from bot.facts import briefing as facts
 from bot.facts.agenda import find_timetable, read_background
 from bot.facts.briefing import list_nominating, list_votes_to_hold
@@ -107,7 +108,7 @@ class Briefing:
 def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Briefing:
     votes = [
         *(_build_vote(tx, vote, speech, url) for vote in facts.list_votes_to_read(tx, meeting)),
-        *(_build_election(election, speech) for election in facts.list_nominating(tx, meeting)),
+        *(_build_election(tx, election, speech) for election in facts.list_nominating(tx, meeting)),
     ]
     reports = list(_build_reports(tx, meeting, speech, url))
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
@@ -167,20 +168,16 @@ def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     if vote.state is VoteState.SCHEDULED:
         return speech.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
     if will_plenary_take(tx, Routine.OPEN, vote.id):
-        return (
-            speech.say("Voting opens {at}", at=vote.opens_at)
-            if vote.opens_at
-            else speech.say("Voting opens at its item")
-        )
+        return speech.say("Voting opens at its item")
     return speech.say("The chair or the secretariat opens this vote")
 
 
-def _build_election(election: Election, speech: Speech) -> Topic:
+def _build_election(tx: Transaction, election: Election, speech: Speech) -> Topic:
     return Topic(
         f"election-{election.id}",
         choose_name(election.question, speech.language),
         label=speech.words("Election"),
-        byline=speech.say("Nominations close {at}", at=election.closes_at),
+        byline=speech.say("Nominations close {at}", at=say_close(tx, election, speech)),
     )
 
 

@@ -22,7 +22,7 @@ from bot.groups.cards.updates import render_body
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import (
     Button,
@@ -43,6 +43,10 @@ MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
 OPENING = 160
 """Characters of each report that a mail shows."""
+_JOINS_AND_VOTES = {
+    Attendance.IN: marked("You join in the room, and vote for {organisation}."),
+    Attendance.ONLINE: marked("You join online, and vote for {organisation}."),
+}
 
 
 def _render_summary(
@@ -58,6 +62,12 @@ def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
     """For whom a member votes at a meeting, and what they present. Nothing if they do not come."""
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
+    for name in _list_voted_for(tx, meeting, member):
+        yield speech.text("You vote for {organisation}.", organisation=Strong(name))
+    yield from _describe_presentations(tx, meeting, member, speech)
+
+
+def _list_voted_for(tx: Transaction, meeting: Meeting, member: Member) -> Iterator[str]:
     for delegation in tx.delegations.of_member(member.id):
         organisation = tx.organisations.get(delegation.organisation_id)
         if (
@@ -65,7 +75,12 @@ def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
             and organisation.votes
             and is_signed_up(tx, meeting, organisation.id)
         ):
-            yield speech.text("You vote for {organisation}.", organisation=Strong(organisation.name))
+            yield organisation.name
+
+
+def _describe_presentations(
+    tx: Transaction, meeting: Meeting, member: Member, speech: Speech
+) -> Iterator[Text]:
     for group, at in list_presentations(tx, meeting, member):
         if at:
             yield speech.text("You present the report of {group}: {at}.", group=group, at=at)
@@ -173,8 +188,10 @@ def adapt_briefing(
 def describe_own_part(
     tx: Transaction, meeting: Meeting, member: Member, how: Attendance, speech: Speech
 ) -> Text:
-    part = (
-        describe_own_answer(how, speech),
-        *describe_tasks(tx, meeting, member, speech),
-    )
+    answer = describe_own_answer(how, speech)
+    if how is Attendance.NO:
+        return answer
+    if names := ", ".join(_list_voted_for(tx, meeting, member)):
+        answer = speech.text(_JOINS_AND_VOTES[how], organisation=names)
+    part = (answer, *_describe_presentations(tx, meeting, member, speech))
     return speech.paragraph(*join_sentences(*(text.spans for text in part)))

@@ -61,14 +61,14 @@ def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, 
 
     def build_event(session: Session) -> Event:
         number = numbers.get(session.id)
-        name = sessions.name_session(session, number, speech) if number else session.sitting.title
+        name = sessions.name_session(tx, session, number, speech) if number else session.sitting.title
         if not name and session.dropped_at and not meeting.dropped_at:  # the meeting itself takes place
             name = speech.words("Session")
         return Event(
             session.uid,
             session.revision,
             session.changed_at,
-            f"{title}: {name}" if name else title,
+            title if name in ("", title) else f"{title}: {name}",
             session.starts_at,
             session.ends_at,
             ", ".join(list_places(meeting, sites, session)) or online,

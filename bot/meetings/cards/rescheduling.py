@@ -38,8 +38,9 @@ def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
     """A cancelled session has no number any more, so it may have only the meeting's name."""
     name = session.sitting.title
     if not name and not session.dropped_at:
-        name = name_session(session, find_session_number(tx, session), speech)
-    return ", ".join(filter(None, (speech.title(read_meeting(tx, session.meeting_id)), name)))
+        name = name_session(tx, session, find_session_number(tx, session), speech)
+    title = speech.title(read_meeting(tx, session.meeting_id))
+    return title if name in ("", title) else f"{title}, {name}"
 
 
 def render_open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:

@@ -10,7 +10,7 @@ from bot.domain.votes.votes import Result, Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import is_announced
 from bot.facts.votes import read_vote
-from bot.meetings.cards.minutes import link_public_edition
+from bot.minutes.cards.minutes import link_public_edition
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Text

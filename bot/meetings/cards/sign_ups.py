@@ -30,7 +30,7 @@ def render_participation(
     marks = tx.attendance.of_organisation(meeting.id, member.organisation_id)
     elements: list[Element] = []
     for number, session in current:
-        name = sessions.name_session(session, number, speech)
+        name = sessions.name_session(tx, session, number, speech)
         session_args = ("session", str(number)) if len(current) > 1 else ()
         presence = find_own_presence(marks, session.id, member.id)
         elements += [
@@ -79,7 +79,7 @@ def render_registration(
         how = speech.name("attendance", registration.attendance.value)
         said = speech.text("Your organisation said: {how}.", Style.MUTED, how=how)
         lines.append(_describe_unattended(tx, registration, speech) or said)
-    elif registration is None and organisation.votes:
+    elif registration is None and organisation.votes and tx.community.needs_sign_up:
         lines.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
     not_coming = "" if is_subject else name_not_coming(tx, speech)
     return [*lines, build_registration_buttons(meeting, speech, not_coming)]
@@ -136,7 +136,8 @@ def _warn_of_lost_vote(tx: Transaction, meeting: Meeting, member: Member, speech
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:
     """Whether an organisation has a vote that it would lose without a sign-up."""
     related = list_related(tx, organisation)
-    return organisation.votes and not any(is_signed_up(tx, meeting, other.id) for other in related)
+    is_at_stake = organisation.votes and tx.community.needs_sign_up
+    return is_at_stake and not any(is_signed_up(tx, meeting, other.id) for other in related)
 
 
 def render_registration_over(

@@ -27,7 +27,7 @@ from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.tasks import Task, join_names
 from bot.facts.votes import find_draft_command
 from bot.meetings.cards import agenda
-from bot.meetings.cards.minutes_steps import find_next_step
+from bot.minutes.cards.steps import find_next_step
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, plain
@@ -229,10 +229,8 @@ def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> It
     about = (speech.title(meeting), ". ", *step.text)
     read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
     if step.fails_at:
-        correct = speech.button("Correct it", "correct", str(meeting.id))
+        correct = speech.button("Correct it", "edit-minutes", str(meeting.id))
         yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
-    elif step.is_stuck:
-        yield Task(Need.MINUTES, step.title, about, buttons=(read,))
     elif step.button and step.button.command != "certify":
         buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
         yield Task(Need.MINUTES, step.title, about, buttons=buttons)

@@ -14,6 +14,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import choose_editing_right, list_agenda_items
+from bot.facts.routine import wake_routine
 from bot.meetings.agenda import keep_in_sessions, place_items
 from bot.meetings.agenda_edits import NewItem, Row, read_edits, read_rows
 from bot.meetings.commands.item_form import rename_item
@@ -53,7 +54,7 @@ def save_agenda(ctx: Context) -> Reply:
         if item.id in edits.titles:
             rename_item(ctx, item, edits.titles[item.id])
         if item.id in edits.minutes:
-            ctx.tx.agenda.change(item.id, minutes=edits.minutes[item.id])
+            ctx.tx.agenda.set_length(item.id, edits.minutes[item.id])
     _add_items(ctx, meeting, _drop_repeated(edits.new, before, rows))
     for row in rows:
         if place := fields.get(f"p{row.id}"):
@@ -64,6 +65,7 @@ def save_agenda(ctx: Context) -> Reply:
         _take_step(ctx, meeting, rows, read_number(number), -1 if step == "up" else 1)
     if list_agenda_items(ctx.tx, meeting) == before:
         return ctx.done("Nothing changed")
+    wake_routine(ctx.tx)
     ctx.log("agenda-saved", Key.MEETING.of(meeting.id))
     return ctx.done("The agenda is saved")
 

@@ -18,13 +18,16 @@ from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import can_edit_agenda, list_agenda_items, settle_item
+from bot.elections.stages import hold_at_item
+from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_as_listed
 from bot.facts.meetings import find_current_meeting, read_meeting
-from bot.facts.proceedings import find_current_item
+from bot.facts.proceedings import find_current_item, read_progress
 from bot.facts.routine import wake_routine
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
+from bot.meetings.cards.course import build_start_button
 from bot.meetings.commands.agenda import show_agenda, show_item
+from bot.meetings.course import show_progress
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.meetings.routine import open_at_item
 from bot.phrases import marked
@@ -34,6 +37,8 @@ from bot.views import Text
 router = Router()
 
 STEPS = ("accept", "order", "drop", "now")
+_MOVES = ("start", "next")
+"""Steps that only buttons send. “Start this item” goes anywhere; “Next” only works while its item is next."""
 _AT_ITEM = "at-item"
 _NUMBER = r"#?\d{1,9}"
 AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
@@ -170,7 +175,7 @@ def _list_items(ctx: Context) -> list[tuple[str, str]]:
     return [(str(item.id), cards.name_item(ctx.tx, item, ctx.speech)) for item in items]
 
 
-ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items)
+ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_from="item")
 
 
 @router.command(
@@ -198,7 +203,6 @@ _ACTS = {
     "accept": marked("Accept the item"),
     "order": marked("Move the item"),
     "drop": marked("Take the item off"),
-    "now": marked("Start this item"),
 }
 
 
@@ -211,7 +215,7 @@ _ACTS = {
     summary="Change the agenda",
     example="item-step 1 accept",
     params=(
-        Param("item", Takes.WORD, "Item", key=True),
+        Param("item", Takes.WORD, "Item", key=True, comes_from="agenda"),
         Param("step", Takes.WORD, "Step", key=True, options=offer_names("item step", STEPS)),
         Param("place", Takes.NUMBER, "Number", optional=True, key=True),
         replace(AT, key=True),
@@ -220,11 +224,11 @@ _ACTS = {
 )
 def take_step(ctx: Context) -> Reply:
     """Accepts, orders, drops or starts an item, or accepts several. Repeating a step does no harm."""
-    step = ctx.choose("item step", STEPS, ctx.text("step"), marked("I do not understand “{word}” here."))
-    if step == "now":
-        item, meeting = _find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
-        propose_change(ctx, [item], step)
-        return _begin_item(ctx, item, meeting)
+    step = ctx.text("step")
+    if step not in _MOVES:
+        step = ctx.choose("item step", STEPS, step, marked("I do not understand “{word}” here."))
+    if step in (*_MOVES, "now"):
+        return _go_to_item(ctx, step)
     numbers = ctx.text("item").split(",") if step == "accept" else [ctx.text("item")]
     found = [find_to_handle(ctx, number) for number in numbers]
     propose_change(ctx, [item for item, _ in found], step)
@@ -248,8 +252,9 @@ def take_step(ctx: Context) -> Reply:
     return show_agenda(ctx, meeting, whole=step == "order")
 
 
-def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
+def _go_to_item(ctx: Context, step: str) -> Reply:
     """Makes an item the current one. Starting it again does not change its start."""
+    item, meeting = _find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
     ctx.authorise(Action.DECIDE)
     if not rules.is_under_way(meeting, ctx.now):
         raise Refusal(
@@ -257,35 +262,39 @@ def _begin_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
             meeting=meeting,
             remedy="Its items begin with its first session.",
         ).offer("Agenda", "agenda", str(meeting.id))
-    items = list_agenda_items(ctx.tx, meeting)
-    before = rules.find_progress(items).now
-    if before is None or before.id != item.id:
-        if before and _comes_again(ctx, meeting, items, before, item):
-            ctx.tx.agenda.change(before.id, begun_at=None)
-        ctx.tx.agenda.change(item.id, begun_at=ctx.now)
-        wake_routine(ctx.tx)
-        ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
-        open_at_item(ctx.tx, item, ctx.seals)
-    return ctx.done(
-        "Now in the room",
-        *cards.render_progress(ctx.tx, meeting, ctx.speech),
-        *cards.build_next_buttons(ctx.tx, meeting, ctx.speech),
-        ctx.button("Record a decision", "decide", str(meeting.id)),
-        *(cards.build_desk_buttons(ctx.tx, ctx.actor, item, ctx.speech) if ctx.in_chat else ()),
-        ctx.button("See agenda", "agenda", str(meeting.id)),
-    )
+    ctx.exact["item"] = str(item.id)
+    act = build_start_button(ctx.tx, item, ctx.speech).label
+    ctx.propose(ctx.speech.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.speech), yes=act)
+    progress = read_progress(ctx.tx, meeting)
+    before = progress.now
+    if (before and before.id == item.id) or _is_outdated(ctx, step, item, progress):
+        return show_progress(ctx, meeting)
+    if before and step != "next" and _comes_again(ctx, meeting, before, item):
+        ctx.tx.agenda.change(before.id, begun_at=None)
+    ctx.tx.agenda.change(item.id, begun_at=ctx.now)
+    wake_routine(ctx.tx)
+    ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
+    open_at_item(ctx.tx, item, ctx.seals)
+    hold_at_item(ctx.tx, item, ctx.speeches, ctx.seals)
+    return show_progress(ctx, meeting)
 
 
-def _comes_again(
-    ctx: Context, meeting: Meeting, items: Sequence[rules.Item], left: rules.Item, begun: rules.Item
-) -> bool:
+def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: rules.Progress) -> bool:
+    """Released buttons send “now” for both “Next item” and “Start this item”, so they only go forward."""
+    if step == "next":
+        return progress.next is None or progress.next.id != item.id
+    is_released = step == "now" and ctx.request.args.pressed
+    return is_released and all(other.id != item.id for other in progress.ahead)
+
+
+def _comes_again(ctx: Context, meeting: Meeting, left: rules.Item, begun: rules.Item) -> bool:
     """Whether the item that the meeting leaves is not finished."""
     if rules.is_slip(left, ctx.now):
         return True
     # Only the log remembers an item that was left within a minute.
     starts = ctx.tx.log.list_since(meeting.starts_at - EARLY, "item-begun")
     was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
-    return rules.is_going_back(items, left, begun, was_visited=was_visited)
+    return rules.is_going_back(list_agenda_items(ctx.tx, meeting), left, begun, was_visited=was_visited)
 
 
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
@@ -375,4 +384,4 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
         item = ctx.tx.agenda.get(number)
     if item is None:
         raise Refusal("I cannot find item {number}.", number=words).offer("Agenda", "agenda")
-    return settle_item(ctx.tx, item)
+    return read_as_listed(ctx.tx, item)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -13,17 +14,19 @@ from bot.commands.forms import build_form, name_act
 from bot.commands.registry import Router
 from bot.commands.values import resolve_values
 from bot.domain.keys import Key
-from bot.domain.meetings.attendance import PRESENCES, Presence, list_coming, list_present
+from bot.domain.meetings.attendance import PRESENCES, Presence, find_expected, list_coming, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text, read_number
-from bot.facts.hall import list_marks_with_voters
+from bot.facts.hall import find_session_presences, list_marks_with_voters
 from bot.facts.meetings import find_session_number, list_attendees
+from bot.facts.votes import list_open_votes
 from bot.meetings.cards.attendance import list_roll_options, render_roll
 from bot.meetings.cards.meetings import MOST_NAMED
+from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
@@ -44,6 +47,10 @@ _ROLL_CALL = "roll-call"
 _WAYS = {presence: way for way, presence in PRESENCES.items()}
 _PART = "part"
 """The hidden field that says which part of the list a form shows."""
+_TICK = "tick"
+"""The hidden field of the button that ticks all who have signed up."""
+_AS_SIGNED_UP = "signed-up"
+"""Marks each organisation as in the room or online, as its sign-up says."""
 
 _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
 
@@ -82,8 +89,28 @@ def attendance(ctx: Context) -> Reply:
         return Reply(_ask_for_marks(ctx, meeting, session, (), Presence.IN.value))
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session, [])
-    names, how = _read_marks(ctx)
-    organisations = _find_organisations(ctx, names)
+    news = []
+    for how, organisations in _group_by_presence(ctx, meeting).items():
+        news += _mark(ctx, meeting, session, organisations, how)
+    ctx.exact["session"] = str(find_session_number(ctx.tx, session))
+    return _show_roll(ctx, meeting, session, news)
+
+
+def _group_by_presence(ctx: Context, meeting: Meeting) -> Mapping[Presence, list[Organisation]]:
+    if ctx.text("how") != _AS_SIGNED_UP:
+        names, how = _read_marks(ctx)
+        return {how: _find_organisations(ctx, names)}
+    expected = find_expected(ctx.tx.sign_ups.registrations(meeting.id))
+    groups: defaultdict[Presence, list[Organisation]] = defaultdict(list)
+    for organisation in _find_organisations(ctx, ctx.text("called")):
+        groups[expected.get(organisation.id, Presence.IN)].append(organisation)
+    return groups
+
+
+def _mark(
+    ctx: Context, meeting: Meeting, session: Session, organisations: Sequence[Organisation], how: Presence
+) -> list[Text]:
+    """Marks organisations, and returns what has happened."""
     for organisation in organisations:
         ctx.tx.attendance.mark(session.id, organisation.id, how, ctx.member.id)
         ctx.log(
@@ -94,8 +121,11 @@ def attendance(ctx: Context) -> Reply:
             how=how.value,
         )
     changed = _follow_marks(ctx, meeting, organisations, how)
-    ctx.exact["session"] = str(find_session_number(ctx.tx, session))
-    return _show_roll(ctx, meeting, session, _describe_marks(ctx, organisations, changed, how))
+    lines = _describe_marks(ctx, organisations, changed, how)
+    present = [organisation.id for organisation in organisations if how is not Presence.ABSENT]
+    for vote in list_open_votes(ctx.tx):
+        lines += render_latecomers(ctx.tx, vote, present, ctx.speech)
+    return lines
 
 
 def _follow_marks(
@@ -151,7 +181,7 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, news: list[Text
     number = find_session_number(ctx.tx, session)
     more = _build_form_button(ctx, ctx.speech.words("Mark who is here"), meeting, session, _read_part(ctx))
     heading = ctx.speech.text(
-        "Who is there: {session}", Style.HEADING, session=name_session(session, number, ctx.speech)
+        "Who is there: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.speech)
     )
     title, *body = (*news, heading)
     return ctx.show(
@@ -164,14 +194,16 @@ def _show_roll(ctx: Context, meeting: Meeting, session: Session, news: list[Text
     )
 
 
-def _build_form_button(ctx: Context, label: str, meeting: Meeting, session: Session, part: int) -> Button:
+def _build_form_button(
+    ctx: Context, label: str, meeting: Meeting, session: Session, part: int, **more: str
+) -> Button:
     values = {
         "meeting": str(meeting.id),
         "called": "form",
         "session": str(find_session_number(ctx.tx, session)),
         _PART: str(part),
     }
-    return Button(label, "attendance", Args.from_names(values).to_button())
+    return Button(label, "attendance", Args.from_names(values | more).to_button())
 
 
 def _read_part(ctx: Context) -> int:
@@ -187,14 +219,29 @@ def _ask_for_marks(
         raise Refusal("Nobody is on the list yet.").offer("People", "people")
     parts = [everybody[at : at + MOST_IN_FORM] for at in range(0, len(everybody), MOST_IN_FORM)]
     shown = min(_read_part(ctx), len(parts) - 1)
+    awaited = _list_awaited(ctx, meeting, session, parts[shown])
+    others = [
+        _build_form_button(ctx, _name_part(part), meeting, session, index)
+        for index, part in enumerate(parts)
+        if index != shown
+    ]
+    if _TICK in ctx.request.args.by_name:
+        ticked = awaited
+        chosen = _AS_SIGNED_UP
+    elif awaited:
+        tick = ctx.speech.words("Tick all signed up")
+        others.insert(0, _build_form_button(ctx, tick, meeting, session, shown, tick="yes"))
     listed = list(dict.fromkeys((*ticked, *parts[shown])))
     options = list_roll_options(ctx.tx, meeting, session, listed, ctx.speech)
     label = _name_part(parts[shown]) if len(parts) > 1 else ctx.speech.words("Organisations")
     hint = ctx.speech.words("If you mark somebody as there, I also sign them up.")
     how = tuple((p.value, ctx.speech.name("presence", p.value)) for p in Presence)
+    how += ((_AS_SIGNED_UP, ctx.speech.words("as signed up")),)
     number = find_session_number(ctx.tx, session)
     return Form(
-        ctx.speech.words("Who is there: {session}", session=name_session(session, number, ctx.speech)),
+        ctx.speech.words(
+            "Who is there: {session}", session=name_session(ctx.tx, session, number, ctx.speech)
+        ),
         ctx.command.name,
         (
             Several("called", label, options, tuple(f"#{o.id}" for o in ticked), hint),
@@ -203,12 +250,17 @@ def _ask_for_marks(
         name_act(ctx.command, ctx.speech),
         ctx.language,
         args=(("meeting", str(meeting.id)), ("session", str(number)), (_PART, str(shown))),
-        others=tuple(
-            _build_form_button(ctx, _name_part(part), meeting, session, index)
-            for index, part in enumerate(parts)
-            if index != shown
-        ),
+        others=tuple(others),
     )
+
+
+def _list_awaited(
+    ctx: Context, meeting: Meeting, session: Session, organisations: Sequence[Organisation]
+) -> list[Organisation]:
+    """Those that have signed up and have no mark yet. A mark or check-in says more than a sign-up."""
+    marked, _ = find_session_presences(ctx.tx, meeting, session)
+    awaited = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id))) - set(marked)
+    return [organisation for organisation in organisations if organisation.id in awaited]
 
 
 def _name_part(part: Sequence[Organisation]) -> str:
@@ -267,19 +319,10 @@ def _describe_marks(
 
     way = Strong(ctx.speech.name("presence", how.value))
     lines = [ctx.speech.text("Marked as {how}: {names}.", how=way, names=join(marked))]
-    if changed and how is Presence.ABSENT:
-        lines.append(
-            ctx.speech.text(
-                "I have also taken back the sign-up of {names}. "
-                "This does not change who can vote in the open votes.",
-                names=join(changed),
-            )
-        )
-    elif changed:
-        lines.append(
-            ctx.speech.text(
-                "I have also signed up {names}. This does not change who can vote in the open votes.",
-                names=join(changed),
-            )
-        )
+    if not changed:
+        return lines
+    if how is Presence.ABSENT:
+        lines.append(ctx.speech.text("I have also taken back the sign-up of {names}.", names=join(changed)))
+    else:
+        lines.append(ctx.speech.text("I have also signed up {names}.", names=join(changed)))
     return lines

@@ -4,17 +4,21 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.command import Effect
+from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.policy import Action
+from bot.facts.meetings import find_coming_meeting
+from bot.groups.cards.report_messages import render_deadline
 from bot.meetings.cards.briefing import render_document
 from bot.meetings.cards.briefing_message import render_briefing, render_digest
-from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, find_meeting_or_next
+from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, find_meeting_or_next, require_planned
 from bot.requests import Reply
 from bot.views import Actions
 
 router = Router()
+
+DUE = Param("due", Takes.FLAG, "When reports are due", optional=True, after="due", typed_only=True)
 
 
 @router.command(
@@ -23,9 +27,12 @@ router = Router()
     effect=Effect.READS,
     summary="All groups’ updates for the next meeting, or for another",
     example="digest 1",
-    params=(replace(ANY_MEETING, optional=True),),
+    params=(replace(ANY_MEETING, optional=True), DUE),
 )
 def digest(ctx: Context) -> Reply:
+    if DUE.name in ctx.values:
+        meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(find_coming_meeting(ctx.tx))
+        return Reply(render_deadline(ctx.tx, meeting, ctx.member, ctx.speech))
     return Reply(render_digest(ctx.tx, find_meeting_or_next(ctx), ctx.speech, ctx.url))
 
 

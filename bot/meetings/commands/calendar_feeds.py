@@ -30,16 +30,22 @@ router = Router()
     title="Calendars",
     submit="Go on",
     only_shows=True,
+    labels=("Add to calendar",),
 )
 def calendar(ctx: Context) -> Reply:
     """Shows the calendars. “new” gives the private one a new address, “stop” ends it."""
     word = ctx.text("answer")
     if ctx.means("choice", "new", word):
-        return _give_address(ctx)
+        is_first_guess = ctx.request.is_guess and not ctx.tx.feeds.created_at(ctx.member.id)
+        return _show_calendars(ctx) if is_first_guess else _give_address(ctx)  # a second address asks first
     if ctx.means("choice", "stop", word):
         return _switch_off(ctx)
     if fold_text(word):
         raise Refusal("I do not understand “{word}” here.", word=word).offer("See calendars", "calendar")
+    return _show_calendars(ctx)
+
+
+def _show_calendars(ctx: Context) -> Reply:
     public = ctx.speech.text("The meetings, for everybody:"), _render_address(ctx, "/calendar/meetings.ics")
     return ctx.done("Calendars", *public, *_render_own(ctx), _offer_invitations(ctx))
 

@@ -16,6 +16,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import name_parameter
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import number_sessions
+from bot.facts.routine import wake_routine
 from bot.meetings.agenda import keep_in_sessions
 from bot.meetings.agenda_edits import write_title
 from bot.meetings.commands.agenda import show_item
@@ -73,14 +74,17 @@ def change_item(ctx: Context) -> Reply:
     if not (fields or any(ctx.text(name) for name in ("name", "minutes", "session"))):
         return Reply(open_form(ctx, {name: words for name, words in ctx.words.items() if words}))
     item, meeting = find_to_handle(ctx, ctx.text("item"))
+    shown_minutes = item.minutes
     title = " ".join(ctx.text("name").split())
     if (title or "name" in fields) and title != write_title(ctx.tx, item, ctx.speech):
         with name_parameter("name"):
             item = rename_item(ctx, item, check_item_title(title) if title or item.source is None else "")
     if ctx.text("session"):
         _put_on_session(ctx, item, meeting)
-    if ctx.text("minutes") or "minutes" in fields:
-        item = ctx.tx.agenda.change(item.id, minutes=check_minutes(ctx.text("minutes")))
+    minutes = check_minutes(ctx.text("minutes"))
+    if (minutes or "minutes" in fields) and minutes != shown_minutes:
+        item = ctx.tx.agenda.set_length(item.id, minutes)
+    wake_routine(ctx.tx)
     propose_change(ctx, [item])
     return confirm_change(ctx, item) if fields else show_item(ctx, item, meeting)
 

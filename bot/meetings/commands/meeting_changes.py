@@ -13,7 +13,6 @@ from bot.commands.params import offer_names
 from bot.commands.periods import write_period
 from bot.commands.registry import Router
 from bot.commands.values import read_move
-from bot.domain.elections.elections import UNDER_WAY
 from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase, can_be_at
@@ -21,19 +20,19 @@ from bot.domain.meetings.sessions import USUAL, Sitting, check_days, check_sessi
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import fold_text
-from bot.domain.votes.votes import COUNTED_STATES, VoteState
+from bot.facts.calendar import has_dependent_election, list_dependent_votes
 from bot.facts.meetings import find_phases
+from bot.facts.usage import uses_sessions
 from bot.meetings.agenda import keep_agenda_open
-from bot.meetings.calendar import plan_meeting
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards.rescheduling import describe_moved, render_open_votes
 from bot.meetings.cards.sessions import describe_sitting, say_clock
 from bot.meetings.commands.meeting_details import DETAILS, read_details, save_details
 from bot.meetings.meeting_choice import ANY_MEETING, MEETING, find_coming_meeting, find_held_meeting
-from bot.meetings.rescheduling import announce_changes, confirm_move, move_meeting
+from bot.meetings.planning import plan_meeting
+from bot.meetings.rescheduling import announce_changes, confirm_move, drop_meeting, move_meeting
 from bot.meetings.sittings import PERIOD, ZONE, read_times
 from bot.phrases import marked
-from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import Form, Strong
 
@@ -118,7 +117,7 @@ def add_meeting(ctx: Context) -> Reply:
             number=added.id,
         ),
         *cards.render_details(ctx.tx, added, ctx.speech),
-        ctx.muted("You can add sites and more sessions now."),
+        ctx.muted("You can add sites and more sessions now.") if uses_sessions(ctx.tx) else None,
         ctx.button("See the meeting", "meeting", str(added.id)),
         ctx.button("Add a session", "session", str(added.id)),
         ctx.button("Add a site", "site", str(added.id)),
@@ -271,10 +270,7 @@ def cancel_meeting(ctx: Context) -> Reply:
     _refuse_needed(ctx, meeting)
     has_proposals = any(item.member_id for item in ctx.tx.agenda.of_meeting(meeting.id))
     loses = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
-    with announce_changes(ctx, meeting):
-        ctx.tx.meetings.drop(meeting.id)
-    ctx.tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, ctx.now)
-    ctx.log("meeting-dropped", Key.MEETING.of(meeting.id), reason=ctx.quote(reason))
+    drop_meeting(ctx.tx, meeting, ctx.quote(reason), ctx.member.id)
     ctx.confirm(
         ctx.speech.words("Cancel {meeting}?", meeting=meeting),
         ctx.speech.text("Its agenda and sign-ups will be lost. You cannot undo this.") if loses else None,
@@ -293,8 +289,7 @@ def cancel_meeting(ctx: Context) -> Reply:
 
 
 def _refuse_needed(ctx: Context, meeting: Meeting) -> None:
-    over = (*COUNTED_STATES, VoteState.VOID)
-    votes = [str(v.id) for v in ctx.tx.votes.of_meeting(meeting.id) if v.state not in over]
+    votes = [str(vote.id) for vote in list_dependent_votes(ctx.tx, meeting)]
     if votes:
         raise Refusal(
             "These votes depend on {meeting}: {numbers}.",
@@ -302,7 +297,7 @@ def _refuse_needed(ctx: Context, meeting: Meeting) -> None:
             numbers=", ".join(votes),
             remedy="Give the meeting another date instead, or cancel them first.",
         )
-    if any(e.meeting_id == meeting.id for e in ctx.tx.elections.list_in_state(*UNDER_WAY, limit=1000)):
+    if has_dependent_election(ctx.tx, meeting):
         raise Refusal(
             "An election depends on {meeting}.",
             meeting=meeting,

@@ -15,25 +15,27 @@ from bot.commands.forms import build_form
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, is_under_way
-from bot.domain.meetings.decisions import Entry, EntryKind
+from bot.domain.meetings.decisions import Entry, join_notes
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.notes import LONGEST_NOTES, merge_notes
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
+from bot.domain.votes.drafts import is_secret, takes_options
 from bot.facts.agenda import list_agenda_items
-from bot.facts.hall import find_hands_profile
+from bot.facts.hall import find_hands_profile, list_room_profiles
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import list_times_of_work
 from bot.meetings.cards.agenda import name_item
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
+from bot.meetings.decisions import write_notes
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, require_planned
-from bot.meetings.minutes import follow_changed_entry
 from bot.meetings.rescheduling import announce_changes, follow_sessions
 from bot.requests import Reply
 from bot.views import Form, Strong
-from bot.votes.commands.motions import QUESTION, read_rule
+from bot.votes.cards.drafts import render_secrecy_warning
+from bot.votes.commands.motions import OPTIONS, QUESTION, SECRET, find_room_profile, read_rule
 from bot.votes.drafting import create_draft
 from bot.votes.opening import open_vote
 
@@ -77,27 +79,21 @@ def save_notes(ctx: Context) -> Reply:
     """Saves a change of an item's notes. `base` is the text from which the writer began."""
     item = _find_item(ctx)
     notes = ctx.tx.decisions.lock_notes(item)
-    stored = notes.text if notes else ""
+    stored = join_notes(notes)
     text = merge_notes(stored, ctx.text("base"), ctx.text("text"))
     if text != stored:
         _store_notes(ctx, item, notes, check_text(text, LONGEST_NOTES) if text else "")
     return ctx.done("The notes are saved")
 
 
-def _store_notes(ctx: Context, item: Item, notes: Entry | None, text: str) -> None:
+def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) -> None:
     """A page saves every few seconds, so only the first save and later corrections leave a trace."""
     minutes = ctx.tx.minutes.get(item.meeting_id)
     if minutes and minutes.number is not None:
         raise Refusal("The minutes are published, so their notes can no longer change.")
     is_over = not is_under_way(read_meeting(ctx.tx, item.meeting_id), ctx.now)
-    if notes is None:
-        notes = ctx.tx.decisions.add(item.meeting_id, EntryKind.DISCUSSION, text, ctx.member.id, item.id)
-        ctx.log("discussion-noted", Key.ITEM.of(item.id), number=notes.reference)
-    elif is_over and ctx.now - (notes.saved_at or notes.at) > PAUSE:
-        ctx.tx.decisions.correct(notes.id, text, ctx.member.id)
-        ctx.log("discussion-corrected", Key.DECISION.of(notes.id), number=notes.reference)
-    ctx.tx.decisions.save_notes(notes.id, text)
-    follow_changed_entry(ctx.tx, item.meeting_id)
+    has_paused = all(ctx.now - (entry.saved_at or entry.at) > PAUSE for entry in notes)
+    write_notes(ctx.tx, item, text, ctx.member.id, is_correction=is_over and has_paused)
 
 
 @router.command(
@@ -141,8 +137,13 @@ def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """It has options and secrecy only if the rules of the room do."""
     lengths = _list_lengths(ctx)
-    return _build_item_form(ctx, {"closes": lengths[-1][0] if lengths else "", **values})
+    profiles = list_room_profiles(ctx.tx)
+    form = _build_item_form(ctx, {"closes": lengths[-1][0] if lengths else "", **values})
+    has = {"options": any(map(takes_options, profiles)), "secret": any(map(is_secret, profiles))}
+    inputs = (field for field in form.inputs if has.get(field.name, True) or values.get(field.name))
+    return replace(form, inputs=tuple(inputs))
 
 
 @router.command(
@@ -154,7 +155,9 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="ask the room 1 “Shall we take a break?”",
     params=(
         replace(ITEM, optional=True),
-        replace(QUESTION, hint="People answer yes or no on their phones."),
+        replace(QUESTION, hint="People answer on their phones."),
+        OPTIONS,
+        SECRET,
         Param("closes", Takes.LINE, "Time to vote", optional=True, after="closes", options=_list_lengths),
     ),
     submit="Open the vote",
@@ -163,15 +166,17 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def ask_room(ctx: Context) -> Reply:
     """Opens a show of hands at once."""
     item = _find_item(ctx)
-    profile = find_hands_profile(ctx.tx)
+    possible = list_room_profiles(ctx.tx)
     plenary = ctx.tx.groups.plenary
-    if profile is None:
+    if not possible:
         raise Refusal("This community does not use that.")
+    profile = find_room_profile(ctx, possible)
     _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
     draft = create_draft(ctx, plenary, profile, read_rule(ctx, plenary, profile))
     ctx.tx.votes.put_under(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
-    return ctx.done("The vote is open", ctx.button("See the vote", "vote", str(vote.id)))
+    warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.speech)
+    return ctx.done("The vote is open", *warning, ctx.button("See the vote", "vote", str(vote.id)))
 
 
 def _require_under_way(ctx: Context, meeting: Meeting) -> None:
@@ -215,7 +220,7 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     ctx.tx.meetings.adjourn(meeting.id)
     follow_sessions(ctx, meeting)
     ctx.log("meeting-ended", Key.MEETING.of(meeting.id))
-    names = (Strong(name_session(session, number, ctx.speech)) for number, session in later)
+    names = (Strong(name_session(ctx.tx, session, number, ctx.speech)) for number, session in later)
     ctx.confirm(
         ctx.speech.words("End {meeting} now?", meeting=meeting),
         *(ctx.speech.text("{name} would be cancelled.", name=name) for name in names),

@@ -43,10 +43,12 @@ def _list_sessions(ctx: Context) -> list[tuple[str, str]]:
 
 def name_with_day(ctx: Context, session: Session, number: int) -> str:
     day = to_local(session.starts_at, session.sitting.zone).date()
-    return f"{cards.name_session(session, number, ctx.speech)} · {ctx.speech.weekday(day)}"
+    return f"{cards.name_session(ctx.tx, session, number, ctx.speech)} · {ctx.speech.weekday(day)}"
 
 
-_SESSION = Param("session", Takes.NUMBER, "Session", key=True, options=_list_sessions)
+_SESSION = Param(
+    "session", Takes.NUMBER, "Session", key=True, options=_list_sessions, comes_from="add-session"
+)
 """Its id, because its number changes with the order of the sessions."""
 _TITLE = Param("title", Takes.LINE, "Title", optional=True, after="titled")
 _SITES = Param(
@@ -146,7 +148,7 @@ def _read_saved(ctx: Context) -> Saved:
 
 def _write_title(ctx: Context, session: Session) -> str:
     number = find_session_number(ctx.tx, session)
-    return session.sitting.title or cards.name_session(session, number, ctx.speech)
+    return session.sitting.title or cards.name_session(ctx.tx, session, number, ctx.speech)
 
 
 def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:

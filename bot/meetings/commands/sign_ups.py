@@ -209,7 +209,7 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
         marked(
             "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back."
         )
-        if organisation.votes
+        if organisation.votes and ctx.tx.community.needs_sign_up
         else marked("{organisation} stays signed up. Its delegate or alternate can take that back."),
         organisation=organisation.name,
     )
@@ -285,7 +285,7 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
     organisation = ctx.own_organisation()
     presence = PRESENCES[how]
-    name = name_session(session, find_session_number(ctx.tx, session), ctx.speech)
+    name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.speech)
     comes = how is not Attendance.NO
     is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)
     if is_new or (comes and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)):
@@ -314,7 +314,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
     ]
     if not organisation.is_person:
         lines.append(ctx.muted("Your organisation counts once, however many of you are there."))
-    if is_new:
+    if is_new and ctx.tx.community.needs_sign_up:
         lines.append(
             ctx.speech.text(
                 "{organisation} is signed up now, and will be in the votes that open from here on.",

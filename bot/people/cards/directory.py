@@ -8,6 +8,7 @@ from bot.domain.groups.groups import Group, Role
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.directory import Entry
+from bot.facts.elections import name_held_seats
 from bot.facts.organisations import describe_class, has_organisations, list_mandates_held
 from bot.facts.people import describe_member
 from bot.phrases import Speech
@@ -48,6 +49,7 @@ def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_add
     facts = (
         *dict.fromkeys(speech.name("rank", held.rank.value) for held in mandates),
         *(speech.name("office", office) for office in sorted(member.community_roles)),
+        name_held_seats(tx, member.id, speech),
         *(
             group.name_in(speech.language) + (f" ({', '.join(names)})" if names else "")
             for group, names in roles.items()

@@ -6,8 +6,6 @@ from dataclasses import replace
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal
-from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.people import describe_member
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -51,9 +49,3 @@ def render_reply(tx: Transaction, prompt: Prompt, _member: Member, speech: Speec
         speech.text("You wrote: {text}", Style.MUTED, text=enquiry.text),
         speech.button("Write to the secretariat", "contact", form=True),
     )
-
-
-def offer_secretariat(refusal: Refusal, words: str) -> Refusal:
-    """Adds the button that passes the words on. Without any, or with too many, it opens a form."""
-    args = (words,) if 0 < len(words) <= LONGEST_ARGUMENT else ()
-    return refusal.offer("Write to the secretariat", "contact", *args)

@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 from bot.domain.people.people import OFFICES, Member
-from bot.phrases import Speech
+from bot.facts.elections import name_held_seats
+from bot.phrases import Cell, Speech
+from bot.ports import Transaction
 from bot.views import Card
 
 
 def name_offices(member: Member, speech: Speech) -> str:
     return ", ".join(speech.name("office", office) for office in OFFICES if office in member.community_roles)
+
+
+def list_seat_fields(tx: Transaction, member: Member, speech: Speech) -> list[tuple[str, Cell]]:
+    seats = name_held_seats(tx, member.id, speech)
+    return [(speech.words("Seats"), seats)] if seats else []
 
 
 def render_offices(member: Member, speech: Speech) -> Card:

@@ -89,7 +89,8 @@ def list_members(ctx: Context) -> Reply:
     people = [member for entry, _ in hits for member in entry.people]
     if words and not people:
         raise Refusal("I find nobody called “{words}”.", words=words).offer("People", "people")
-    people.sort(key=lambda member: fold_text(member.name))
+    holders = {seat.holder_id for seat in ctx.tx.seats.all()}  # first, because a long list is cut
+    people.sort(key=lambda member: (member.id not in holders, fold_text(member.name)))
     return ctx.show(
         ctx.speech.words("People: {words}", words=words) if words else count_people(len(people), ctx.speech),
         *render_people(ctx.tx, people, ctx.speech, with_address=is_secretary),

@@ -14,7 +14,7 @@ from bot.domain.people.people import Member
 from bot.domain.prose import quote_plain
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
-from bot.facts.news import Week, collect_news
+from bot.facts.news import News, Week, collect_news
 from bot.facts.votes import GROUP_NOTICE
 from bot.groups.cards.update_lists import render_news_of
 from bot.meetings.cards.actions import name_action
@@ -37,9 +37,10 @@ BELOW_LISTS = 5000
 
 
 def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> Card:
-    body = render_news_lists(tx, member, at, speech) or [speech.text("Nothing new.")]
+    new = collect_news(tx, member, at)
+    body = render_news_lists(tx, new, speech) or [speech.text("Nothing new.")]
     return speech.card(
-        speech.words("What is new"),
+        speech.words(": ").join(filter(None, (speech.words("What is new"), _count_news(new, speech)))),
         speech.text("Since {at}.", Style.MUTED, at=at),
         *body,
         speech.button("See votes", "votes"),
@@ -49,9 +50,22 @@ def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -
     )
 
 
-def render_news_lists(tx: Transaction, member: Member, at: datetime, speech: Speech) -> list[Element]:
-    new = collect_news(tx, member, at)
+def _count_news(new: News, speech: Speech) -> str:
+    """“2 votes, 5 updates”."""
+    votes = len({vote.id for vote in (*new.opened, *new.closed)})
+    decisions = len(new.decisions)
+    actions = len(new.actions)
+    updates = len(new.updates)
+    figures = (
+        (votes, speech.count_words("{count} vote", "{count} votes", votes)),
+        (decisions, speech.count_words("{count} decision", "{count} decisions", decisions)),
+        (actions, speech.count_words("{count} action", "{count} actions", actions)),
+        (updates, speech.count_words("{count} update", "{count} updates", updates)),
+    )
+    return ", ".join(words for count, words in figures if count)
 
+
+def render_news_lists(tx: Transaction, new: News, speech: Speech) -> list[Element]:
     def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
         return add_heading(heading, _render_lines(tx, entries, describe, speech))
 

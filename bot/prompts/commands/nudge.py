@@ -46,6 +46,10 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
     return _calculate_nudge(ctx) if ctx.is_sure else None
 
 
+def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
+    return refusal.offer("Who has not voted", "votes", "missing") if ctx.is_allowed(Action.SEE) else refusal
+
+
 @router.command(
     "nudge",
     Action.ADMINISTER,
@@ -58,6 +62,7 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
         Param("about", Takes.WORD, "Only of this", optional=True, after="for", key=True),
     ),
     writes_if=_prepare_nudge,
+    helps=_offer_missing,
     title="Send reminders",
     submit="Send reminders",
 )

@@ -20,7 +20,7 @@ from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, USUAL, TokenScope
 from bot.domain.tools.webhooks import SECRET, SECRET_BYTES, TRIED, News, Trouble, find_objection
-from bot.facts.groups import uses_mandates
+from bot.facts.usage import uses_mandates
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.tools.cards import tools as cards

@@ -49,9 +49,15 @@ def render_ballot_options(tx: Transaction, vote: Vote, speech: Speech) -> list[E
     return [*render_options(mark_withdrawn(tx, vote, speech), speech), *render_withdrawn(tx, vote, speech)]
 
 
+def _has_option_buttons(rule: Rule) -> bool:
+    return rule.is_choice_of_two or (
+        rule.kind.ballot_form is BallotForm.ONE and len(rule.options) <= MOST_BUTTONS
+    )
+
+
 def render_option_line(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
     """The options of a vote that takes a form, on one line. Other votes have a button for each option."""
-    if vote.rule.kind.ballot_form is BallotForm.ONE and len(vote.rule.options) <= MOST_BUTTONS:
+    if _has_option_buttons(vote.rule):
         return render_withdrawn(tx, vote, speech)
     if withdrawn := list_withdrawn(tx, vote):
         standing = name_options(
@@ -84,7 +90,7 @@ def _write_example_choice(rule: Rule, speech: Speech) -> str:
         return name_option(rule, rule.options[0].key, speech.language).lower()
     letters = [option.key.upper() for option in rule.options[:3]]
     match rule.kind.ballot_form:
-        case BallotForm.ORDER:
+        case BallotForm.ORDER if not rule.is_choice_of_two:
             return " > ".join(letters)
         case BallotForm.ANY:
             return ", ".join(letters[:2])
@@ -95,10 +101,9 @@ def _write_example_choice(rule: Rule, speech: Speech) -> str:
 def build_ballot_buttons(tx: Transaction, vote: Vote, speech: Speech) -> Actions:
     """The buttons to vote. They contain the option's number, never the choice in words."""
     rule, number = vote.rule, stamp_number(vote)
-    form = rule.kind.ballot_form
-    if form is BallotForm.NOTHING:
+    if rule.kind.ballot_form is BallotForm.NOTHING:
         return Actions((build_object_button(vote, speech),))
-    if form is BallotForm.ONE and len(rule.options) <= MOST_BUTTONS:
+    if _has_option_buttons(rule):
         buttons = tuple(
             Button(choose_name(option.names, speech.language), "vote", (number, str(at)))
             for at, option in enumerate(mark_withdrawn(tx, vote, speech).rule.options, 1)

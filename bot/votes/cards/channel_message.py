@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.community import choose_name
-from bot.domain.profiles import Kind
+from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.endorsements import is_under_way
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
@@ -40,17 +40,21 @@ def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
 def _render_open(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
     yield from questions.render_context(tx, vote, speech, url)
     yield from render_option_line(tx, vote, speech)
-    who = questions.say_who_decides(tx, vote, speech)
+    who = questions.say_how_decided(tx, vote, speech)
     turnout = votes.say_turnout(tx.ballots.turnout(vote.id), speech)
-    yield speech.paragraph(*join_facts(who, turnout, speech.say("until {at}", at=vote.closes_at)))
+    until = (
+        speech.say("until {at}, or until all have", at=vote.closes_at)
+        if vote.rule.closes_when_all_voted
+        else speech.say("until {at}", at=vote.closes_at)
+    )
+    yield speech.paragraph(*join_facts(who, turnout, until))
     yield Actions(
         (*build_ballot_buttons(tx, vote, speech).buttons, questions.build_details_button(vote, speech))
     )
     yield from render_running_tally(tx, vote, speech)
-    yield speech.paragraph(
-        *join_sentences(say_one_vote(vote.rule, speech), say_short_secrecy(vote.rule, speech)),
-        style=Style.MUTED,
-    )
+    if not vote.rule.people or vote.rule.secrecy is Secrecy.OPEN:
+        small = join_sentences(say_one_vote(vote.rule, speech), say_short_secrecy(vote.rule, speech))
+        yield speech.paragraph(*small, style=Style.MUTED)
 
 
 def _render_counted(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:

@@ -2,114 +2,75 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import timedelta
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
-from bot.domain.community import choose_name
 from bot.domain.counting.motion import NO, YES
 from bot.domain.groups.groups import Group
-from bot.domain.profiles import Profile
-from bot.domain.votes.drafts import LONGEST_QUESTION, Door
+from bot.domain.spelling import fold_text
+from bot.domain.votes.drafts import LONGEST_QUESTION
 from bot.domain.votes.quick_polls import OPEN_FOR
-from bot.phrases import Speech, marked
+from bot.phrases import Speech
 from bot.views import Choice, Form, Input, Line, Paragraph, Several, Style, plain
 
-TITLES = {
-    Door.ASK: marked("Ask quickly"),
-    Door.DECIDE: marked("Decide formally"),
-    Door.CHOOSE: marked("Choose between options"),
-}
-MEANS = {
-    Door.ASK: marked("Learn what people think, within days. It decides nothing."),
-    Door.DECIDE: marked("Yes, no or abstain. The result decides."),
-    Door.CHOOSE: marked("Two options or more. The result decides."),
-}
-FOLDED = frozenset({"profile", "seats", "on", "until", "withdrawing", "several", "anonymous"})
-"""Inputs that are collapsed at first, because most votes do not need them."""
+Pairs = Sequence[tuple[str, str]]
+"""Values with their labels."""
+ENDORSING = ("on", "until", "withdrawing")
 
 
-def build_question_input(value: str, speech: Speech) -> Input:
-    return Paragraph("question", speech.words("Question"), value, limit=LONGEST_QUESTION)
+@dataclass(frozen=True, slots=True)
+class Choices:
+    """What the rules of a community let the reader choose for a vote."""
+
+    deciders: Pairs
+    """empty for a draft, which keeps its group"""
+    rules: Pairs
+    has_options: bool
+    has_secrecy: bool
+    subjects: Pairs | None
+    """what can be endorsed; None if no rules endorse"""
 
 
-def build_options_input(value: str, speech: Speech) -> Input:
-    return Paragraph("options", speech.words("Options"), value, speech.words("One per line, at least two"))
-
-
-def build_closes_input(value: str, windows: Iterable[timedelta], speech: Speech) -> Input:
-    """The input for the close. `windows` are the usual voting periods of the rules on offer."""
-    usual = set(windows)
-    hint = speech.say("Otherwise open for {time}.", time=usual.pop()) if len(usual) == 1 else ()
-    return Line("closes", speech.words("Closes"), value, plain(hint), optional=True, holds="moment")
-
-
-def build_group_input(value: str, offered: Sequence[Group], speech: Speech) -> Input:
-    """The input for the group. If there is only one, it is already chosen."""
-    pairs = tuple((group.slug, group.title_in(speech.language)) for group in offered)
-    default = value if value in {slug for slug, _ in pairs} else ""
-    return Choice(
-        "group", speech.words("Who is asked"), pairs, default or (pairs[0][0] if len(pairs) == 1 else "")
-    )
-
-
-def build_rules_input(value: str, offered: Iterable[Profile], speech: Speech, first: Profile | None) -> Input:
-    """The input for the profile. With `first`, a choice is required and this is the default."""
-    pairs = dict.fromkeys((profile.slug, choose_name(profile.names, speech.language)) for profile in offered)
-    if first:
-        return Choice("profile", speech.words("Rules"), tuple(pairs), value or first.slug)
-    hint = speech.words("Otherwise the usual ones of the group")
-    return Choice("profile", speech.words("Rules"), tuple(pairs), value, hint, optional=True)
-
-
-def build_endorsement_inputs(
-    fields: Mapping[str, str], subjects: Sequence[tuple[str, str]], speech: Speech
-) -> Sequence[Input]:
-    on, until, withdrawing = (fields.get(name, "") for name in ("on", "until", "withdrawing"))
-    yes, label = (("withdrawing", speech.words("yes")),), speech.words("Endorsement of")
-    return (
-        Choice("on", label, tuple(subjects), on, optional=True)
-        if subjects
-        else Line("on", label, on, optional=True),
-        Line("until", speech.words("Endorsed until"), until, optional=True, holds="day"),
-        Choice("withdrawing", speech.words("Withdraw the endorsement"), yes, withdrawing, optional=True),
-    )
-
-
-def build_vote_form(
-    door: Door, command: str, inputs: Sequence[Input], args: Mapping[str, str], speech: Speech
-) -> Form:
+def build_vote_form(choices: Choices, values: Mapping[str, str], speech: Speech) -> Form:
+    """The form of a vote. It leaves out what the rules do not have, unless that has a value already."""
+    short = [_build_question(values, speech)]
+    if choices.has_options or values.get("options"):
+        short.append(_build_options(values, speech))
+    if choices.deciders:
+        short.append(_build_group(speech.words("Who decides?"), choices.deciders, values))
+    if choices.has_secrecy or values.get("secret"):
+        short.append(_build_box("secret", speech.words("Secret"), values, speech))
+    more = [
+        _build_closes(speech.words("If you leave this empty, the rules decide."), values, speech),
+        _build_choice("profile", speech.words("Rules"), choices.rules, values),
+    ]
+    if choices.has_options or values.get("seats"):
+        more.append(Line("seats", speech.words("How many win"), values.get("seats", ""), optional=True))
+    if choices.subjects is not None or any(map(values.get, ENDORSING)):
+        more += _build_endorsement(choices.subjects or (), values, speech)
     return Form(
-        speech.words(TITLES[door]),
-        command,
-        tuple(inputs),
+        speech.words("Start a vote"),
+        "motion",
+        (*short, *more),
         speech.words("Preview"),
         speech.language,
-        tuple(args.items()),
-        intro=(speech.text(MEANS[door], Style.MUTED),),
-        folded=tuple(
-            field.name for field in inputs if field.name in FOLDED and not getattr(field, "value", "")
-        ),
+        folded=tuple(field.name for field in more if not values.get(field.name)),
     )
 
 
-def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: Speech) -> Form:
+def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], speech: Speech) -> Form:
     """Asks the people of a group at once, without a draft."""
-    hint = speech.words("One per line. If you leave this empty: Yes and No.")
-
-    def build_box(name: str, label: str) -> Input:
-        ticked = (name,) if fields.get(name) else ()
-        return Several(name, label, ((name, speech.words("yes")),), ticked, optional=True)
-
+    asked = [(group.slug, group.title_in(speech.language)) for group in groups]
     return Form(
-        speech.words(TITLES[Door.ASK]),
+        speech.words("Ask quickly"),
         "askgroup",
         (
-            build_group_input(fields.get("group", ""), groups, speech),
-            build_question_input(fields.get("question", ""), speech),
-            Paragraph("options", speech.words("Options"), fields.get("options", ""), hint, optional=True),
-            build_closes_input(fields.get("closes", ""), (OPEN_FOR,), speech),
-            build_box("several", speech.words("Several answers allowed")),
-            build_box("anonymous", speech.words("Show no names")),
+            _build_group(speech.words("Who is asked"), asked, values),
+            _build_question(values, speech),
+            _build_options(values, speech),
+            _build_closes(plain(speech.say("Otherwise open for {time}.", time=OPEN_FOR)), values, speech),
+            _build_box("several", speech.words("Several answers allowed"), values, speech),
+            _build_box("anonymous", speech.words("Show no names"), values, speech),
         ),
         speech.words("Ask"),
         speech.language,
@@ -118,7 +79,52 @@ def build_poll_form(groups: Sequence[Group], fields: Mapping[str, str], speech: 
                 "The group sees it at once. For a decision, ask the lead or the secretariat.", Style.MUTED
             ),
         ),
-        folded=tuple(name for name in ("several", "anonymous") if not fields.get(name)),
+        folded=tuple(name for name in ("several", "anonymous") if not values.get(name)),
+    )
+
+
+def _build_question(values: Mapping[str, str], speech: Speech) -> Input:
+    question = values.get("question", "")
+    limit = max(LONGEST_QUESTION, len(question))  # a typed question comes whole, so that it can be shortened
+    return Paragraph("question", speech.words("Question"), question, limit=limit)
+
+
+def _build_options(values: Mapping[str, str], speech: Speech) -> Input:
+    hint = speech.words("One per line. Without any: Yes or No.")
+    return Paragraph("options", speech.words("Options"), values.get("options", ""), hint, optional=True)
+
+
+def _build_closes(hint: str, values: Mapping[str, str], speech: Speech) -> Input:
+    return Line("closes", speech.words("Closes"), values.get("closes", ""), hint, True, "moment")
+
+
+def _build_group(label: str, groups: Pairs, values: Mapping[str, str]) -> Input:
+    """If there is only one group, it is already chosen."""
+    chosen = values.get("group") or (groups[0][0] if len(groups) == 1 else "")
+    return Choice("group", label, tuple(groups), chosen if chosen in dict(groups) else "")
+
+
+def _build_box(name: str, label: str, values: Mapping[str, str], speech: Speech) -> Input:
+    ticked = (name,) if values.get(name) else ()
+    return Several(name, label, ((name, speech.words("yes")),), ticked, optional=True)
+
+
+def _build_choice(name: str, label: str, options: Pairs, values: Mapping[str, str]) -> Input:
+    """An optional choice. Typed words that name no option stay, and the command reads or refuses them."""
+    typed = values.get(name, "")
+    known = [key for key, words in options if key == typed or fold_text(words) == fold_text(typed)]
+    if typed and not known:
+        options = ((typed, typed), *options)
+    if not options:
+        return Line(name, label, optional=True)
+    return Choice(name, label, tuple(options), known[0] if known else typed, optional=True)
+
+
+def _build_endorsement(subjects: Pairs, values: Mapping[str, str], speech: Speech) -> Sequence[Input]:
+    return (
+        _build_choice("on", speech.words("Endorsement of"), subjects, values),
+        Line("until", speech.words("Endorsed until"), values.get("until", ""), optional=True, holds="day"),
+        _build_box("withdrawing", speech.words("Withdraw the endorsement"), values, speech),
     )
 
 

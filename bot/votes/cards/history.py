@@ -30,6 +30,7 @@ _STEPS = {
     history.StepKind.SUSPENDED: marked("paused: restored from a backup"),
     history.StepKind.RESUMED: marked("goes on"),
     history.StepKind.EXTENDED: marked("given more time"),
+    history.StepKind.SHORTENED: marked("given one last minute"),
     history.StepKind.CLOSED: marked("closed"),
     history.StepKind.TIE_BROKEN: marked("tie decided"),
     history.StepKind.LOT_DRAWN: marked("lot drawn"),

@@ -16,7 +16,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons
-from bot.votes.cards.consensus import render_stopped_call, render_stopped_clock
+from bot.votes.cards.consensus import render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.remarks import name_author, quote_doubt
 from bot.votes.cards.results import say_outcome
@@ -172,16 +172,6 @@ def _render_fate(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
         return [render_stopped_clock(call, speech)]
     ends_at = call.ends_at if call else vote.closes_at
     return [speech.text("It needs nothing from you now, and closes {at}.", at=ends_at)]
-
-
-def render_consensus_call_over(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
-) -> Card | None:
-    """Replaces the call for objections. While one has stopped the clock, others can still read and object."""
-    vote = facts.find_open_vote(tx, prompt.subject_id)
-    if vote is None:
-        return render_vote_over(tx, prompt, member, speech, url)
-    return render_stopped_call(tx, vote, member, speech, url)
 
 
 def render_doubt(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:

@@ -12,7 +12,14 @@ from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text, join_sentences
 from bot.votes.cards import receipts
 from bot.votes.cards.ballots import build_ballot_buttons, name_choice, render_option_line
-from bot.votes.cards.questions import build_details_button, name_question, render_context
+from bot.votes.cards.questions import (
+    build_details_button,
+    name_question,
+    render_context,
+    say_end,
+    say_until_when_changeable,
+    say_voters,
+)
 from bot.votes.cards.rule_words import say_voting_for
 
 
@@ -93,7 +100,7 @@ def render_own_view(
         )
     ballot = facts.find_counting_ballot(tx, vote, unit)
     state = say_voted(tx, vote, unit, ballot, reader, speech) if ballot else say_not_voted(vote, unit, speech)
-    until = speech.say("Until {at} you can change it.", at=vote.closes_at) if ballot else ()
+    until = say_until_when_changeable(vote, speech) if ballot else ()
     return render_request(tx, vote, join_sentences(state, until), speech, url)
 
 
@@ -103,18 +110,17 @@ def render_request(tx: Transaction, vote: Vote, words: Spans, speech: Speech, ur
         name_question(vote.rule, speech),
         *render_context(tx, vote, speech, url),
         *render_option_line(tx, vote, speech),
-        speech.paragraph(*words),
+        speech.paragraph(*join_sentences(say_voters(tx, vote, speech), words)),
         *build_ballot_buttons(tx, vote, speech).buttons,
         build_details_button(vote, speech),
     )
 
 
 def say_not_voted(vote: Vote, unit: Unit, speech: Speech) -> Spans:
+    end = say_end(vote, speech)
     if vote.rule.personal:
-        return speech.say("You have not voted yet. Until {at}.", at=vote.closes_at)
-    return speech.say(
-        "{organisation} has not voted yet. Until {at}.", organisation=Strong(unit.name), at=vote.closes_at
-    )
+        return speech.say("You have not voted yet. Until {at}.", at=end)
+    return speech.say("{organisation} has not voted yet. Until {at}.", organisation=Strong(unit.name), at=end)
 
 
 def say_voted(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.community import choose_name
-from bot.domain.profiles import Kind
+from bot.domain.profiles import Kind, Roll, Secrecy
 from bot.domain.votes.drafts import split_link
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote
@@ -111,7 +111,34 @@ def say_who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     group = tx.groups.get(vote.group_id).title_in(speech.language)
     if vote.rule.straw:
         return speech.say("{group} asks", group=group)
+    if vote.rule.roll is Roll.EVERYBODY:
+        return speech.say("Everybody decides")
+    if vote.rule.roll is Roll.PRESENT:
+        return speech.say("The room decides")
     return speech.say("{group} decides", group=group)
+
+
+def say_how_decided(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """“Everybody decides, in secret”."""
+    who = say_who_decides(tx, vote, speech)
+    return who if vote.rule.secrecy is Secrecy.OPEN else speech.say("{who}, in secret", who=who)
+
+
+def say_voters(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """The same as a sentence, if the vote reaches people whether or not they have signed up."""
+    return () if vote.rule.roll is Roll.SIGNED_UP else (*say_how_decided(tx, vote, speech), ".")
+
+
+def say_end(vote: Vote, speech: Speech, at: Spans = ()) -> Spans:
+    """When a vote closes, for a sentence that has “until” before it. `at` can word the time differently."""
+    end = at or speech.say("{at}", at=vote.closes_at)
+    return speech.say("{at}, or until all have voted", at=end) if vote.rule.closes_when_all_voted else end
+
+
+def say_until_when_changeable(vote: Vote, speech: Speech) -> Spans:
+    if vote.rule.closes_when_all_voted:
+        return speech.say("You can change it until {at}.", at=say_end(vote, speech))
+    return speech.say("Until {at} you can change it.", at=vote.closes_at)
 
 
 def build_details_button(vote: Vote, speech: Speech) -> Button:

@@ -23,7 +23,7 @@ from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.notices import render_vote_over
 from bot.votes.cards.own_ballots import render_own_view, render_request, say_not_voted, say_voted
-from bot.votes.cards.questions import build_details_button, name_question
+from bot.votes.cards.questions import build_details_button, name_question, say_until_when_changeable
 from bot.votes.cards.results import say_outcome
 from bot.votes.cards.rule_words import say_short_secrecy
 from bot.votes.cards.withdrawals import say_withdrawn
@@ -56,7 +56,7 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     ballot = facts.find_counting_ballot(tx, vote, unit)
     if ballot is None:
         return render_own_view(tx, vote, unit, member, speech, url)
-    until = speech.say("Until {at} you can change it.", at=vote.closes_at)
+    until = say_until_when_changeable(vote, speech)
     words = join_sentences(
         say_voted(tx, vote, unit, ballot, member, speech), say_withdrawn(tx, vote, speech), until
     )

@@ -18,7 +18,9 @@ from bot.votes.cards.results import say_arithmetic
 from bot.votes.cards.rule_words import name_unit_kind, say_rule, say_secrecy
 
 
-def render_sheet(tx: Transaction, vote: Vote, speech: Speech, url: str = "") -> Card:
+def render_sheet(
+    tx: Transaction, vote: Vote, speech: Speech, url: str = "", *, has_proofs: bool = True
+) -> Card:
     """The result with its count, rule, roll and proofs. A `url` adds a link, because chats may cut it."""
     announced = channel_message.render_result(tx, vote, speech, url)
     body = (
@@ -28,7 +30,8 @@ def render_sheet(tx: Transaction, vote: Vote, speech: Speech, url: str = "") -> 
         *_render_roll(tx, vote, speech),
     )
     discussion = _render_discussion(tx, vote, speech)
-    ends = (*discussion, *history.render_steps(tx, vote, speech), *_render_record(tx, vote, speech))
+    proofs = _render_record(tx, vote, speech) if has_proofs else []
+    ends = (*discussion, *history.render_steps(tx, vote, speech), *proofs)
     return speech.card(announced.title, *body, *ends)
 
 

@@ -39,7 +39,9 @@ def say_withdrawn(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         return ()
     rule, count, names = vote.rule, len(withdrawn), ", ".join(withdrawn)
     is_secret, voters = rule.secrecy is not Secrecy.OPEN, len(rule.units)
-    has_next = rule.kind.ballot_form is BallotForm.ORDER and count < len(rule.options)
+    has_next = (
+        rule.kind.ballot_form is BallotForm.ORDER and not rule.is_choice_of_two and count < len(rule.options)
+    )
     if not has_next or (is_secret and voters < FULL_FROM):
         return speech.count("{names} has withdrawn.", "{names} have withdrawn.", count, names=names)
     if not is_secret or count_ballots_to_quorum(rule.quorum, voters, 0) >= FULL_FROM:

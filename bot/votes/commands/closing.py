@@ -10,17 +10,24 @@ from bot.commands.registry import Router
 from bot.domain.backgrounds import About
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.delegations import Rank
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import LIVE_STATES, OPEN_AT_LEAST, Vote, VoteState, may_close_early
 from bot.facts.agenda import list_agenda_items, suggest_items
+from bot.facts.early_close import (
+    LAST_MINUTE,
+    can_give_notice,
+    count_awaited,
+    is_answered,
+    list_delegated_units,
+)
 from bot.facts.hall import is_show_of_hands
+from bot.facts.prompts import replan_prompts
 from bot.facts.routine import find_vote_item
-from bot.facts.shows_of_hands import count_awaited, is_answered
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
+from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards import channel_message
 from bot.votes.cards.questions import quote_question
@@ -47,18 +54,14 @@ REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can 
     submit="Close the vote",
 )
 def close(ctx: Context) -> Reply:
-    """Closes a vote early. This needs all ballots and, except for a show of hands, 72 hours."""
+    """Closes a vote early. This needs all ballots and 72 hours; a show of hands, all ballots or a notice."""
     vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
     if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
         raise Refusal("Vote {number} is not open.", number=vote.id)
-    delegated, voted = _list_delegated_units(ctx.tx, vote)
+    delegated, voted = list_delegated_units(ctx.tx, vote)
     if is_show_of_hands(ctx.tx, vote):
         if not is_answered(ctx.tx, vote):
-            raise Refusal(
-                "Vote {number} can close once everybody has voted. Missing: {count}.",
-                number=vote.id,
-                count=count_awaited(ctx.tx, vote),
-            )
+            return _give_notice(ctx, vote, reason)
     elif not may_close_early(vote, delegated, voted, ctx.now):
         raise _build_too_early_refusal(vote, len(delegated - voted))
     # The question comes before the count, because its list of messages would show the result.
@@ -72,17 +75,34 @@ def close(ctx: Context) -> Reply:
     return Reply(channel_message.render_result(ctx.tx, closed, ctx.speech, ctx.url))
 
 
-def _list_delegated_units(tx: Transaction, vote: Vote) -> tuple[set[str], set[str]]:
-    """The units with a delegate, and the units whose delegate has voted."""
-    recused = tx.ballots.recused_units(vote.id)
-    units = {
-        unit.id
-        for unit in tx.rolls.of_vote(vote.id)
-        if unit.id not in recused and any(r is Rank.DELEGATE for _, r in tx.voters.of_unit(vote, unit.id))
-    }
-    return units, {
-        ballot.unit for ballot in tx.ballots.current_ballots(vote.id) if ballot.rank is Rank.DELEGATE
-    }
+def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
+    """Lets a show of hands close in a minute."""
+    tx = ctx.tx
+    speech = ctx.speech
+    by = ctx.member.id
+    missing = count_awaited(tx, vote)
+    if not can_give_notice(tx, vote):
+        raise Refusal(
+            "Vote {number} can close once everybody has voted. Missing: {count}.",
+            number=vote.id,
+            count=missing,
+            remedy=phrase("It closes {at}.", at=vote.closes_at),
+        )
+    ctx.confirm(
+        speech.words("End vote {number} in one minute?", number=vote.id),
+        quote_question(vote, speech),
+        speech.text("The screen announces the last minute. Missing: {count}.", count=missing),
+        yes=speech.words("End in one minute"),
+    )
+    closes_at = ctx.now + LAST_MINUTE
+    tx.votes.extend(vote.id, closes_at)
+    tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
+    tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
+    details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
+    tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
+    replan_prompts(tx)
+    title = speech.words("Vote {number} ends in one minute", number=vote.id)
+    return ctx.show(title, ctx.button("See the vote", "vote", str(vote.id)))
 
 
 def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:

@@ -20,17 +20,17 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
-from bot.domain.votes.drafts import find_door, keep_translations
+from bot.domain.votes.drafts import keep_translations
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import DRAFTING, MAY_DRAFT, MAY_OPEN, OPENING
-from bot.domain.votes.rule import Rule, draft_rule
+from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
 from bot.facts.prompts import tell
-from bot.facts.routine import find_vote_item, will_plenary_take
+from bot.facts.routine import find_vote_item, wake_routine, will_plenary_take
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
@@ -44,7 +44,6 @@ from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draf
 from bot.votes.endorsements import PARAMS, is_handed_in
 from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
-from bot.votes.options import build_options, limit_to_one_answer, read_option_names, read_seats
 from bot.votes.prompts import SUGGESTED
 
 router = Router()
@@ -83,7 +82,7 @@ def drafts(ctx: Context) -> Reply:
     Action.TAKE_PART,
     summary="Send a question for a formal vote to the lead of a group",
     example="suggest {group} “Adopt the common vocabulary?”",
-    params=(GROUP, motions.QUESTION, motions.OPTIONS),
+    params=(GROUP, motions.QUESTION, motions.OPTIONS, motions.SECRET),
     title="Suggest a vote",
     hidden=True,
     submit="Send the question",
@@ -157,6 +156,7 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
         replace(motions.DRAFT, key=True),
         replace(motions.QUESTION, optional=True),
         motions.OPTIONS,
+        motions.SECRET,
         motions.RULES,
         motions.SEATS,
         motions.CLOSES,
@@ -177,10 +177,8 @@ def redraft(ctx: Context) -> Reply:
     changed = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
     profile = motions.find_profile(changed, group)
     ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
-    text = ((ctx.language, motions.check_question(changed)),)
-    options = build_options(changed, profile, read_option_names(changed))
-    rule = draft_rule(profile, text, options, read_seats(changed, profile))
-    plan = plan_draft(changed, profile, keep_translations(vote.rule, limit_to_one_answer(ctx, rule)))
+    rule = keep_translations(vote.rule, motions.read_rule(changed, group, profile))
+    plan = plan_draft(changed, profile, rule)
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
@@ -205,8 +203,12 @@ def _refuse_rerun(ctx: Context, vote: Vote) -> None:
 def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
     """The values of the changed draft. Only a form can empty one."""
     zone = ctx.member.zone
-    kept = {} if ctx.request.args.fields else new_votes.list_draft_values(ctx.tx, vote, zone)
-    values = {"profile": vote.rule.profile, **kept, **{name: ctx.text(name) for name in ctx.values}}
+    kept = new_votes.list_draft_values(ctx.tx, vote, zone)
+    if fields := ctx.request.args.fields:  # an older form has no input for the secrecy
+        kept = {name: "" if name in fields else kept[name] for name in ("profile", "secret")}
+    if ctx.text("profile"):
+        kept["secret"] = ""
+    values = {**kept, **{name: ctx.text(name) for name in ctx.values}}
     if "closes" in ctx.values:
         values["closes"] = read_move(ctx, "closes", vote.closes_at, zone)
     if is_by(values.get("closes", "")):
@@ -235,6 +237,7 @@ def hand_in(ctx: Context) -> Reply:
     if is_second and not was_on_agenda(ctx.tx, vote):
         raise Refusal("A vote on this version is on the agenda already.").offer("Agenda", "agenda")
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
+    wake_routine(ctx.tx)
     meeting_id = expect(vote.meeting_id)
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
@@ -297,7 +300,8 @@ def reuse(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     authorise_vote(ctx, MAY_DRAFT, vote)
     fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.speech)
-    form = new_votes.build_start_form(ctx.tx, ctx.actor, find_door(vote.rule), ctx.speech, fields)
+    build = new_votes.build_poll_form if vote.rule.straw else new_votes.build_start_form
+    form = build(ctx.tx, ctx.actor, fields, ctx.speech)
     if form is None or not new_votes.can_be_repeated(ctx.tx, vote):
         raise Refusal(
             "Vote {number} cannot be used for another one.",

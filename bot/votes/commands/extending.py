@@ -59,7 +59,7 @@ def extend(ctx: Context) -> Reply:
     zone = ctx.member.zone
     closes_at = put_off(read_move(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
     _refuse_close(ctx, vote, closes_at)
-    readers = {member.id for member in facts.list_people_on_roll(ctx.tx, vote)} - {ctx.member.id}
+    readers = facts.list_asked(ctx.tx, vote) - {ctx.member.id}
     _postpone_close(ctx, vote, closes_at, reason, readers)
     ask = ctx.confirm if readers else ctx.propose
     ask(
@@ -76,7 +76,7 @@ def extend(ctx: Context) -> Reply:
     return ctx.show(
         ctx.speech.words("Vote {number} closes later", number=vote.id),
         ctx.speech.text(
-            "It now closes {at} instead of {was}. Everybody who can vote gets a message.",
+            "It now closes {at} instead of {was}. Everybody who was asked gets a message.",
             was=vote.closes_at,
             at=closes_at,
         ),

@@ -16,7 +16,7 @@ from bot.votes.commands.quick_polls import check_may_ask, find_conversation, pos
 
 router = Router()
 
-POLL = Param("poll", Takes.NUMBER, "Poll")
+POLL = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
 
 
 def _find_poll(ctx: Context) -> QuickPoll:

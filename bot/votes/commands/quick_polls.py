@@ -37,14 +37,13 @@ from bot.votes.commands.motions import (
     OPTIONS,
     QUESTION,
     is_group_asked_about,
-    list_usable_profiles,
     read_question,
     refuse_unable,
 )
 from bot.votes.date_options import are_dates, are_days, list_starts, write_instants
 from bot.votes.date_polls import ask_for_date
 from bot.votes.drafting import accept_as_draft, create_draft, list_drafts, preview_draft
-from bot.votes.new_votes import list_askable_groups
+from bot.votes.new_votes import list_askable_groups, list_profiles
 from bot.votes.options import build_options, limit_to_one_answer
 
 router = Router()
@@ -176,7 +175,7 @@ def poll(ctx: Context) -> Reply:
     if group and _looks_for_date(ctx):
         ctx.authorise(Action.BASICS)
         return ask_people(ctx, *read_question(ctx), group if _is_led_by_reader(ctx, group) else None)
-    profile = next((p for p in list_usable_profiles(ctx, [group] if group else []) if p.straw), None)
+    profile = next((p for p in list_profiles(ctx.tx, group) if p.straw), None) if group else None
     if group and profile and _fits_flags(ctx, profile) and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
     else:
@@ -269,7 +268,7 @@ def _find_group_asked_here(ctx: Context) -> Group | None:
 def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
     if not ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         return False
-    return any(profile.straw for profile in list_usable_profiles(ctx, [group]))
+    return any(profile.straw for profile in list_profiles(ctx.tx, group))
 
 
 def _fits_flags(ctx: Context, straw: Profile) -> bool:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
 from bot.domain.typed_words import cache_names
 from bot.domain.votes.stamps import parse_vote_number, stamp_number
-from bot.domain.votes.votes import Vote
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
@@ -24,6 +26,10 @@ from bot.votes.reading.replies import (
 
 _LONGEST_CHOICE = 10
 """In words. A longer sentence may turn its choice round, and gets the vote with all its buttons."""
+_NO_WISH = ("", "other", "news")
+"""The intentions of lines that ask for nothing in particular."""
+_NEXT_TO_NOUN = range(-2, 4)
+"""Where a vote's topic is, counted from its noun: “the work plan vote”, “the vote on the budget”."""
 
 
 def read_ballot(line: Line) -> Understood | None:
@@ -55,16 +61,18 @@ def _begins_a_text(line: Line) -> bool:
 def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood | None:
     """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
     named = find_likely_vote(line, may_be_only=intention == "ballot")
-    has_options = bool(line.vote and named and named.rule.kind is not Kind.MOTION)
+    if intention == "result" and line.is_question and not (named or line.numbers):
+        return _read_only_result(line)
+    may_choose = intention in (*_NO_WISH, "ballot", "vote", "votes")
+    has_options = may_choose and bool(line.vote and named and named.rule.kind is not Kind.MOTION)
     is_own = len(line.organisations) == len(line.own)  # not “Harbour Aid says yes”
     is_plain = len(line.text.partition(". ")[0].split()) <= _LONGEST_CHOICE or line.has("because")
     choices = _guess_choices(line, loosely=is_own and (has_options or (intention == "ballot" and is_plain)))
-    wish, reason = line.split_at_because(loosely=True)
-    if reason and not choices:
-        choices = _find_stated_choices(Line(wish, line.fitter))
+    if line.before_reason and not choices:
+        choices = _find_stated_choices(line.before_reason)
     if choices and not (line.is_unclear or line.has_odd_number):
-        return offer_ballots(choices, line.ctx, reason)
-    is_short = line.vote and len(line.words) < 5 and intention in ("", "other", "news") and not line.attempt
+        return offer_ballots(choices, line.ctx, line.text if line.before_reason else "")
+    is_short = line.vote and len(line.words) < 5 and intention in _NO_WISH and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
         return Reading("vote", Args.from_button(stamp_number(named)))
@@ -81,8 +89,11 @@ def _find_stated_choices(wish: Line) -> list[tuple[Vote, str]]:
 
 def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
     """The open votes in which the line is a choice. `loosely`, it may say more than that."""
-    numbers, asked = {number.value for number in line.numbers}, _find_by_question(line)
-    every = [asked] if asked and not numbers else list_open_votes(line.ctx.tx)
+    numbers = {number.value for number in line.numbers}
+    asked = None if numbers else _find_by_question(line)
+    opened = list_open_votes(line.ctx.tx)
+    every = [asked] if asked and asked in opened else opened
+    loosely &= asked is None or asked in opened  # a sentence about a closed vote is no choice in another
     votes = [vote for vote in every if not numbers or str(vote.id) in numbers]
     exact = [] if numbers else find_matching(votes, line.ballot, line.ctx)
     guesses = ((vote, guess_choice(line.ctx, vote.rule, line.ballot)) for vote in votes if loosely)
@@ -90,9 +101,22 @@ def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
 
 
 def find_likely_vote(line: Line, *, may_be_only: bool = True) -> Vote | None:
-    """The vote that the line names, or without a number the only open one."""
-    votes = () if line.numbers or not may_be_only else list_open_votes(line.ctx.tx)
-    return _find_numbered(line) or _find_by_question(line) or (votes[0] if len(votes) == 1 else None)
+    """The vote that the line names, also a closed one. If it names none, the only open one."""
+    unnamed = () if line.numbers or not may_be_only else list_open_votes(line.ctx.tx)
+    votes = _list_named(line) or unnamed
+    numbered = _find_numbered(line)
+    if numbered and (line.votes or not votes or numbered in votes):  # not “the charter, without article 4”
+        return numbered
+    return votes[0] if len(votes) == 1 else None
+
+
+def _read_only_result(line: Line) -> Reading:
+    """“Did it pass?” may mean an open or a closed vote. If there are several, the reader chooses."""
+    searched = _list_searched(line)
+    votes = _match_questions(line, line.texts, searched) or searched
+    if len(votes) == 1:
+        return Reading("result", Args.from_button(stamp_number(votes[0])))
+    return Reading("votes", Args.from_button())
 
 
 def _find_numbered(line: Line) -> Vote | None:
@@ -101,11 +125,40 @@ def _find_numbered(line: Line) -> Vote | None:
 
 
 def _find_by_question(line: Line) -> Vote | None:
-    """The open vote whose question has words of the line: “where do I vote on the pilot module”."""
-    votes = {str(vote.id): vote for vote in list_open_votes(line.ctx.tx)}
-    questions = {key: [text for _, text in vote.rule.question] for key, vote in votes.items()}
-    named = {vote.value for vote in line.find_named(cache_names(questions, line.vocabulary.known))}
-    return votes[named.pop()] if len(named) == 1 else None
+    votes = _list_named(line)
+    return votes[0] if len(votes) == 1 else None
+
+
+def _list_named(line: Line) -> list[Vote]:
+    """The votes that the line names: “where do I vote on the pilot module”. Open ones win over closed ones.
+
+    Closed votes are many, so an everyday word names one only next to a word such as “vote”.
+    """
+    known = line.vocabulary
+    nouns = [at for at, word in enumerate(line.texts) if word in known.words("vote")]
+    telling = [
+        word
+        for at, word in enumerate(line.texts)
+        if not known.is_word(word) or any(at - noun in _NEXT_TO_NOUN for noun in nouns)
+    ]
+    named = _match_questions(line, telling, _list_searched(line))
+    if named and all(vote.state is not VoteState.OPEN for vote in named):
+        return named
+    return _match_questions(line, line.texts, list_open_votes(line.ctx.tx))
+
+
+def _match_questions(line: Line, words: Sequence[str], votes: Sequence[Vote]) -> list[Vote]:
+    """The votes whose questions have these words. A word that fits only one of them outweighs the others."""
+    questions = {str(vote.id): [text for _, text in vote.rule.question] for vote in votes}
+    mentions = cache_names(questions, line.vocabulary.known).find_mentions(words)
+    clear = [mention for mention in mentions if len(mention.keys) == 1] or mentions
+    return [vote for vote in votes if any(str(vote.id) in mention.keys for mention in clear)]
+
+
+def _list_searched(line: Line) -> list[Vote]:
+    """The open votes and the latest closed ones."""
+    tx = line.ctx.tx
+    return [*list_open_votes(tx), *tx.votes.list_in_state(states=COUNTED_STATES, latest=True)]
 
 
 def _read_unnumbered(line: Line) -> Understood | None:
@@ -114,7 +167,7 @@ def _read_unnumbered(line: Line) -> Understood | None:
     every = [answered] if answered else list_open_votes(line.ctx.tx)
     mine = [vote for vote in every if ctx.tx.voters.find_unit_of(vote, ctx.member.id)] or every
     likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.votes]
-    is_named = answered or _find_by_question(line)
+    is_named = answered or _find_by_question(line) in every
     words = line.answer if ctx.request.conversation.personal else line.ballot
     choices = find_matching(likely, words, ctx, plain=not is_named, mended=False)
     if len(choices) == 1 and (is_named or line.votes or choices[0][1] == ABSTAIN):

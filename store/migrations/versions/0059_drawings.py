@@ -29,11 +29,9 @@ def upgrade() -> None:
     )
     for column in ("recent_until", "subject_id"):
         op.create_index(f"ix_drawings_{column}", "drawings", [column])
-    for name in ("due", "wake"):
+    for name, columns in {"due": ("due_at", sa.text("id DESC")), "wake": ("wake_at",)}.items():
         only = sa.text(f"{name}_at IS NOT NULL")
-        op.create_index(
-            f"ix_drawings_{name}", "drawings", [f"{name}_at"], sqlite_where=only, postgresql_where=only
-        )
+        op.create_index(f"ix_drawings_{name}", "drawings", columns, sqlite_where=only, postgresql_where=only)
     op.create_table(
         "writes",
         sa.Column("id", big, primary_key=True),

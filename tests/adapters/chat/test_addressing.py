@@ -5,10 +5,25 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.prose import write_markdown
+from bot.requests import Request
 from tests.adapters.slack.rig import scene
 from tests.adapters.teams.rig import add_ann, add_customs, serve_teams, teams_bot
 
 LINES = {"update *We* met": False, "/wg update *We* met": True, "/WG\u00a0update *We* met": True}
+MENTIONS = {
+    "{us} We met": ("We met", True),
+    "We met {us}": ("We met", False),
+    "It is 3 May. {us} knows it": ("It is 3 May. Plenary knows it", False),
+    "{us} Ask {us}, please {us}": ("Ask Plenary, please", True),
+    "We met\n{us}": ("We met", False),
+}
+"""Messages with mentions of Plenary, their words, and whether these are marked as a command."""
+
+
+def read_words(request: Request) -> tuple[str, bool]:
+    assert request.written
+    assert write_markdown(request.written.lines).strip() == request.args.line
+    return request.args.line, request.is_addressed
 
 
 @pytest.mark.slow
@@ -46,3 +61,24 @@ def test_in_teams_the_command_and_a_mention_address_plenary() -> None:
         assert (bot.core.last.command, bot.core.last.is_addressed) == ("votes", True)
         teams.mention(ann, add_customs(fake, ann), "groups")
         assert (bot.core.last.command, bot.core.last.is_addressed) == ("groups", True)
+
+
+@pytest.mark.slow
+def test_in_slack_a_mention_takes_no_words_away() -> None:
+    with scene() as here:
+        us = f"<@{here.slack.world.workspaces['T1'].bot_user}>"
+        for message, expected in MENTIONS.items():
+            here.people.say("UANN", message.format(us=us))
+            assert read_words(here.core.last) == expected
+
+
+@pytest.mark.slow
+def test_in_teams_a_mention_takes_no_words_away() -> None:
+    with serve_teams() as fake, teams_bot(fake) as bot:
+        ann = add_ann(fake)
+        us = f"<at>{fake.app.name}</at>"
+        mention = {"type": "mention", "mentioned": {"id": fake.app.mri}, "text": us}
+        for message, expected in MENTIONS.items():
+            activity = {"text": message.format(us=us), "entities": [mention], "attachments": []}
+            fake.client(bot.url).message(ann, "", activity=activity)
+            assert read_words(bot.core.last) == expected

@@ -125,6 +125,21 @@ def test_a_period_is_picked_or_said_in_words(filler: Filler) -> None:
     assert send({"when": "Friday 9:00"}) == "Friday 9:00"
 
 
+def test_a_form_shows_again_what_was_both_picked_and_written(filler: Filler) -> None:
+    both = filler.sends(FORM, {"when.picked.to": "18:00", "when": "Friday 9:00"}).args.fields["when"]
+    again = replace(FORM, inputs=(Line("when", "When", both, holds="period"),))
+
+    assert both == "2027-05-14 15:00-18:00 ≠ Friday 9:00"
+    assert filler.sends(again, {}).args.fields["when"] == both
+    assert filler.sends(again, {"when": None}).args.fields["when"] == "2027-05-14 15:00-18:00"
+
+
+def test_a_picked_day_replaces_words_that_nobody_has_touched(filler: Filler) -> None:
+    form = replace(FORM, inputs=(Line("due", "Due", "next Friday", holds="day"),))
+
+    assert filler.sends(form, {"due.picked": "2027-05-15"}).args.fields["due"] == "2027-05-15"
+
+
 def test_an_emptied_input_arrives_empty(filler: Filler) -> None:
     emptied = {"link": None, "due.picked": None, "sites": None, "text": None}
 

@@ -189,7 +189,7 @@ def test_twenty_lines_make_a_community_in_which_seats_vote(council: Community) -
     assert decision.group_kinds == ("plenary",)
     assert decision.tie_break
     assert len([seat for seat in council.seats if not seat.chair]) == 7
-    assert [each.body for each in council.profiles] == 2 * [Body.GROUP] + 2 * [Body.SEATS]
+    assert [each.body for each in council.profiles] == 4 * [Body.GROUP] + 4 * [Body.SEATS]
 
 
 def test_what_a_file_leaves_out_has_a_meaning() -> None:
@@ -201,8 +201,9 @@ def test_what_a_file_leaves_out_has_a_meaning() -> None:
     assert community.zone == "UTC"
     assert community.operator == community.names
     assert [each.slug for each in community.profiles] == [
-        "group-decision", "group-choice",
-        "plenary-motion", "plenary-choice", "show-of-hands", "by-mail", "endorsement", "record-call",
+        "group-decision", "group-choice", "group-secret-decision", "group-secret-choice",
+        "plenary-motion", "plenary-choice", "plenary-secret-motion", "plenary-secret-choice",
+        "show-of-hands", "by-mail", "endorsement", "record-call",
     ]  # fmt: skip
     assert [kind.votes for kind in community.kinds] == [True, False]
     assert community.calendar is None

@@ -13,15 +13,32 @@ from manifest import list_communities
 from tests.rigs.server import ROOT
 
 PAGE = (ROOT / "docs" / "community-file.md").read_text("utf-8")
+SMALLEST = "community: makers\nname: Makers\ngroups: {assembly: {kind: plenary, name: the assembly}}\n"
 
 
-def test_the_examples_of_the_page_are_sound_and_the_first_is_the_fixture() -> None:
-    council, club = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
+def test_the_example_of_the_page_is_sound_and_is_the_fixture() -> None:
+    (council,) = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
     fixture = (ROOT / "tests" / "fixtures" / "communities" / "council.yaml").read_text("utf-8")
 
     assert council.replace("members: people\n", "") == fixture
     assert read_community(council, "docs/community-file.md").slug == "council"
-    assert read_community(club, "docs/community-file.md").is_of_people
+
+
+@pytest.mark.parametrize("members", ["people", "organisations"])
+def test_every_example_of_the_manual_is_accepted(members: str) -> None:
+    pages = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
+    manual = "".join(page.read_text("utf-8") for page in pages)
+    files = re.findall(r"```yaml\n(.*?)```", manual, re.DOTALL)
+    lines = re.findall(r"`((?:more_profiles|runs_itself): [^`]+)`", manual)
+    assert files
+    assert lines
+
+    for file in files:
+        source = re.sub("(?m)^members: .*", "", file) + f"members: {members}\n"
+        assert read_community(source, "example").members == members
+    for line in lines:
+        source = f"{SMALLEST}members: {members}\n{line}\n"
+        assert read_community(source, line).members == members
 
 
 @pytest.mark.parametrize(
@@ -58,6 +75,8 @@ def test_every_shipped_community_is_named() -> None:
 
 def test_the_largest_shipped_file_writes_every_key_in_the_order_of_the_page() -> None:
     source, label = find("logistics")
-    tree = yaml.safe_load(source.replace("# logo:", "logo:"))  # no image is shipped
+    tree = yaml.safe_load(
+        re.sub(r"(?m)^# (?=(?:logo|who_votes|more_profiles):)", "", source)
+    )  # it needs none
 
     assert list(tree) == list(list_known_keys(())), label

@@ -195,8 +195,9 @@ def communities(draw: st.DrawFn) -> Community:
     zones = st.sampled_from(["UTC", "Europe/Rome", "Asia/Kathmandu"])
     calendar = CalendarRule(
         rule, first, at, draw(zones), draw(st.integers(1, 31)), draw(names(languages)),
-        draw(st.integers(1, 1440)) * timedelta(minutes=1), PhasePlan(*(draw(DURATIONS) for _ in range(4))),
+        draw(st.integers(1, 1440)) * timedelta(minutes=1),
     )  # fmt: skip
+    has_calendar = draw(st.booleans())
     sorts = st.tuples(
         st.sampled_from(["elected", "permanent", "observer"]),
         st.sampled_from(["", *KINDS]),
@@ -233,7 +234,8 @@ def communities(draw: st.DrawFn) -> Community:
             ),
         ),
         profiles=tuple(draw(profiles(slug, languages)) for slug in ("simple", "formal")),
-        calendar=draw(st.none() | st.just(calendar)),
+        calendar=calendar if has_calendar else None,
+        phases=PhasePlan(*(draw(DURATIONS) for _ in range(4 * has_calendar))),
         prompts=(
             PromptRule("due", "vote", draw(before), "voters", draw(milestones), draw(DURATIONS)),
             PromptRule("news", "update", _end_in_time(draw(before)), "leads", then=draw(roles)),

@@ -116,6 +116,18 @@ def test_a_text_in_a_form_is_not_taken_for_a_typed_line(demo: Website) -> None:
     assert "Posted to" in browser.post(form.action, filled).text
 
 
+@pytest.mark.parametrize("program", ["slack", "teams"])
+def test_only_a_line_after_the_slash_command_is_posted_at_once(demo: Website, program: str) -> None:
+    browser, _ = become(demo, 4)
+    typed = browser.get(f"/demo?program={program}").form("text")
+
+    asked = browser.post(typed.action, {**typed.fields, "text": "Update on the training course: postponed"})
+    posted = browser.post(typed.action, {**typed.fields, "text": "/wg update training: We met in Goma"})
+
+    assert "Post this to Training? Update on the training course" in asked.text
+    assert posted.text.count("Posted to") == asked.text.count("Posted to") + 1
+
+
 def test_people_who_have_only_a_browser_read_short_answers_in_the_chat(demo: Website) -> None:
     browser, _ = become(demo, 6)
     assert "See a vote" not in browser.says("votes").text

@@ -92,7 +92,7 @@ def test_an_open_page_shows_what_somebody_else_does(demo: Website, chromium: Bro
         page.locator("#teams .say [name=text]").fill("half a sentence")
         slack = other.get("/").form("text")
 
-        other.post(slack.action, {**slack.fields, "text": "update The French course is ready."})
+        other.post(slack.action, {**slack.fields, "text": "/wg update The French course is ready."})
 
         expect(page.locator("#teams")).to_contain_text("The French course is ready.")
         expect(page.locator("#teams .say [name=text]")).to_have_value("half a sentence")

@@ -18,6 +18,8 @@ from hypothesis import strategies as st
 
 from adapters.documents import Document, markdown, pdf
 from adapters.documents import docx as word
+from adapters.text.prose import read_markdown
+from adapters.text.prose_html import Look, write_html
 from bot.views import (
     Actions,
     Button,
@@ -30,6 +32,7 @@ from bot.views import (
     Link,
     Moment,
     Person,
+    Prose,
     Span,
     Strong,
     Style,
@@ -197,6 +200,22 @@ def test_what_runs_from_right_to_left_is_set_so() -> None:
     assert (written.count("<w:bidi/>"), written.count("<w:rtl/>")) == (1, 1)
     assert "leftwards" in pdf.write_source(document(said("مرحبا"))).partition("#show: written.with")[2]
     assert "leftwards" not in pdf.write_source(document(said("hello"))).partition("#show: written.with")[2]
+
+
+def test_an_arabic_item_in_an_english_list_runs_from_right_to_left() -> None:
+    listed = Prose(read_markdown("1. Nairobi\n2. **عمّان** الأردن.\n3. Lima"), "en")
+
+    paragraphs = docx.Document(BytesIO(word.write(document(listed)))).paragraphs[-3:]
+    source = pdf.write_source(document(listed)).partition("#show: written.with")[2]
+
+    assert ["<w:bidi/>" in paragraph._p.xml for paragraph in paragraphs] == [False, True, False]
+    assert paragraphs[1].runs[0].font.cs_bold
+    assert re.findall(r"(\w+)wards\(\{ enum\(enum.item\((\d)", source) == [
+        ("right", "1"),
+        ("left", "2"),
+        ("right", "3"),
+    ]
+    assert write_html(listed.lines, Look()).count('<ol dir="auto">') == 3
 
 
 def test_markdown_says_what_the_card_says_and_no_text_is_markup() -> None:

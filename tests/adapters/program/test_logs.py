@@ -10,7 +10,7 @@ from contextlib import closing
 
 import pytest
 
-from adapters.program.logs import DiskTrouble, JsonLines
+from adapters.program.logs import DiskTrouble, JsonLines, PlainLines, configure_logging
 from tests.rigs.canaries import CANARIES
 
 
@@ -70,3 +70,25 @@ def test_only_fields_that_are_named_get_in_and_no_line_forges_another() -> None:
     assert "\n" not in shown
     assert json.loads(shown)["reference"] == "ab12"
     assert "Ann" not in shown
+
+
+def test_a_plain_line_has_its_level_and_reason_but_no_secret_and_no_control_character() -> None:
+    words = f"refused {CANARIES['SLACK_BOT_TOKEN']}\n\x1b[2J"
+    record = logging.LogRecord("plenary", logging.WARNING, __file__, 1, words, (), None)
+    record.reason = "too old"
+
+    assert PlainLines().format(record)[9:] == "Warning: refused [redacted]  [2J (reason: too old)"
+
+
+def test_a_terminal_gets_warnings_and_the_programs_own_lines(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(logging.root, "handlers", [])
+    monkeypatch.setattr(logging.root, "level", logging.root.level)
+    configure_logging(is_plain=True)
+
+    logging.getLogger("store").info("settings")
+    logging.getLogger("store").error("no disk")
+    logging.getLogger("plenary").info("running")
+
+    assert capsys.readouterr().out[9:] == "Error: no disk\nrunning\n"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import signal
 import stat
 import time
@@ -17,6 +18,7 @@ import pytest
 from adapters.program.settings import read_settings
 from tests.rigs.finding import find_in
 from tests.rigs.forker import Forker
+from tests.rigs.server import free_port
 from tests.rigs.terminal import environment, terminal
 from tests.rigs.waiting import PATIENCE
 from tests.scenarios.new_town import describe_club, locate_teams
@@ -268,3 +270,31 @@ def test_a_script_needs_only_two_tokens_for_slack_and_can_get_a_new_code(
         ended, said = run_setup(forker, tmp_path, "--yes", **given, SLACK_COMMAND="/club")
         assert ended == 0, said
         assert find_in(said, r"secretary: /club start (\S+)") != find_in(renew()[1], r"/club start (\S+)")
+
+
+def test_a_script_describes_a_club_whose_server_speaks_plainly_and_whose_calendar_can_change(
+    forker: Forker, tmp_path: Path
+) -> None:
+    def run_community(verb: str) -> str:
+        command = ["-m", "bot", "community", verb, "community.yaml"]
+        return forker.run(command, tmp_path, environment(tmp_path), tmp_path / "log")[1]
+
+    club = ("--name=Riverside Makers", "--rhythm=monthly", "--day=last Friday", "--hour=7pm", "--zone=Dublin")
+    assert "leave out --community" in run_setup(forker, tmp_path, *club, "--community=steering")[1]
+    ended, said = run_setup(forker, tmp_path, SECRETARY, *club, "--yes")
+    assert ended == 0, said
+    assert re.search(r"Your first meeting is on Friday .* at 19:00", said)
+
+    with terminal(tmp_path, "--port", str(free_port()), command="serve") as operator:
+        operator.sees("Stop Plenary with Ctrl+C")
+        operator.process.send_signal(signal.SIGINT)
+        assert operator.ends() == 0
+    assert operator.transcript.startswith("Plenary is running for Riverside Makers")
+    assert "Not set up: Slack, Teams, mail.\nNext: sign in at http" in operator.transcript
+    assert "{" not in operator.transcript
+
+    file = tmp_path / "community.yaml"
+    file.write_text(file.read_text("utf-8").replace("19:00", "20:00"), "utf-8")
+    assert run_community("check").count("moves to Friday") == 2
+    run_community("load")
+    assert "would change nothing" in run_community("check")

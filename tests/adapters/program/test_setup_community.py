@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, time
 
 import pytest
 
 from adapters.community import read_community
+from adapters.program.settings import SettingsErrors
 from adapters.program.setup_community import IRREGULAR, RHYTHMS, NewCommunity, find_local_zone
+from adapters.program.setup_description import read_day, read_description, read_hour
+from bot.domain.expecting import expect
 
 TODAY = date(2026, 12, 27)
 
@@ -43,3 +46,36 @@ def test_the_usual_zone_is_the_machines(monkeypatch: pytest.MonkeyPatch, variabl
     monkeypatch.setenv("TZ", variable)
 
     assert find_local_zone() == zone
+
+
+@pytest.mark.parametrize(
+    ("day", "hour", "first", "at"),
+    [
+        ("first Tuesday", "7pm", date(2027, 2, 2), time(19)),
+        ("the last fri.", "19h30", date(2027, 1, 29), time(19, 30)),
+        ("3rd Wednesday of the month", "at 9.15 am", date(2027, 1, 20), time(9, 15)),
+        ("dernier lundi", "noon", date(2027, 1, 25), time(12)),
+    ],
+)
+def test_the_day_and_the_hour_are_read_as_people_type_them(
+    day: str, hour: str, first: date, at: time
+) -> None:
+    new = NewCommunity("A", rhythm="monthly", day=read_day(day), hour=read_hour(hour))
+
+    calendar = expect(read_community(new.write(TODAY), "community.yaml").calendar)
+
+    assert (calendar.first, calendar.at) == (first, at)
+
+
+@pytest.mark.parametrize(
+    ("options", "problem"),
+    [
+        *(({"day": day}, "--day: Write") for day in ("Tuesday", "fifth Monday", "15th", "first Monday 7pm")),
+        *(({"hour": hour}, "--hour: Write") for hour in ("7", "25:00", "24:00", "7pm CET", "evening", "")),
+        ({"rhythm": None, "hour": "7pm"}, "--rhythm: a day or an hour needs"),
+        ({"name": None}, "--name: is missing"),
+    ],
+)
+def test_an_unclear_option_is_refused(options: dict[str, str | None], problem: str) -> None:
+    with pytest.raises(SettingsErrors, match=problem):
+        read_description({"name": "A", "rhythm": "monthly", **options}, has_file=False, asks=False)

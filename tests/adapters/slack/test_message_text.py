@@ -47,7 +47,7 @@ def test_tables_among_the_blocks_keep_their_place_and_stay_apart() -> None:
 
 def test_a_table_above_the_mention_is_kept() -> None:
     blocks = [*STOCK["blocks"], write_rich({"type": "user", "user_id": "UBOT"}, " update")]
-    written = read_written({"text": "<@UBOT> update", "blocks": blocks}, " update", "UBOT")
+    written = read_written({"text": "<@UBOT> update", "blocks": blocks}, "<@UBOT> update", "UBOT")
 
     assert write_markdown(written.lines).strip() == f"update\n\n{MARKDOWN}"
 

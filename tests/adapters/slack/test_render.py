@@ -15,7 +15,7 @@ from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.plain_text import escape_text
 from adapters.slack.render import render_message
 from adapters.slack.spans import Place, format_instant
-from adapters.slack.typed_text import decode_text, drop_mention
+from adapters.slack.typed_text import decode_text
 from adapters.text import catalogues
 from bot.views import (
     Actions,
@@ -510,19 +510,6 @@ def test_where_no_modal_can_open_a_button_asks_again() -> None:
 )
 def test_slacks_own_writing_is_undone(sent: str, typed: str) -> None:
     assert decode_text(sent) == typed
-
-
-@pytest.mark.parametrize(
-    ("text", "bot", "rest"),
-    [
-        ("<@UBOT> help vote", "UBOT", " help vote"),
-        ("Dear <@U1>, ask <@UBOT> claims", "UBOT", " claims"),
-        ("<@UBOT|plenary> help", None, " help"),
-        ("help", "UBOT", "help"),
-    ],
-)
-def test_a_mention_is_asked_for_what_follows_it(text: str, bot: str | None, rest: str) -> None:
-    assert drop_mention(text, bot) == rest
 
 
 @given(st.text(), st.integers(2, 50))

@@ -19,7 +19,7 @@ from bot.domain.profiles import Body
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.rule import Option, draft_rule
 from bot.domain.votes.votes import Ballot, Vote
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.service.after_vote import AFTER_VOTE
 from bot.votes.closing import close_vote
@@ -80,6 +80,7 @@ def _meets(tx: Transaction, people: list[Member]) -> None:
         tx.decisions.add(meeting.id, EntryKind.DECISION, f"{NAME * 3}{number}", people[0].id)
         tx.actions.add(NAME * 3, people[0].id, people[0].organisation_id, tx.now, people[0].id, last.id)
     draft_minutes(tx, last, WORDS, None)
+    tx.minutes.publish(last.id, 2026)
 
 
 def _opened(tx: Transaction, mover: Member, number: int, seals: KeyFolder) -> Vote:

@@ -98,6 +98,21 @@ def test_going_back_shows_the_notes_and_the_item_that_was_left_comes_again(
     assert read_area(chair.press(first, NEXT)) == "Second."
 
 
+def test_a_title_shows_its_item_for_notes_and_leaves_the_room_where_it_is(
+    hall: Website, chair: Browser
+) -> None:
+    shown = write(chair, chair.get(PAGE), "First.", SECOND)
+    assert f"2. {SECOND} The room is not at this item. Now: {FIRST}" in shown.text
+    assert "Ask the room" not in shown.text
+
+    shown = chair.fills(write(chair, shown, "Ahead.", "Record a decision"), "text", text="We wait.")
+
+    assert (read_area(shown), "Decided We wait." in shown.text) == ("Ahead.", True)
+    assert read_area(chair.press(shown, "Back to the meeting")) == "First."
+    assert read_area(chair.press(shown, "Begin this item")) == "Ahead."
+    assert read_area(chair.get(PAGE)) == "Ahead."
+
+
 def test_notes_and_decisions_stay_with_their_item_when_somebody_else_goes_on(
     hall: Website, chair: Browser
 ) -> None:
@@ -235,9 +250,11 @@ def test_a_prepared_motion_is_open_when_the_desk_arrives_at_its_item(site: Websi
     (item,) = site.run(lambda tx: [one for one in tx.agenda.of_meeting(int(NUMBER)) if one.source == source])
     begins(site)
     chair = site.member(CHAIR)
-    form = chair.press(chair.get(PAGE), "Next item").form("base")
+    chair.press(chair.get(PAGE), "Next item")
+    shown = chair.get(f"{PAGE}?item={item.id}")
+    assert "Nobody has voted yet Adopt the budget?" not in shown.text
 
-    page = chair.post(form.action, {**form.fields, "press": json.dumps(["item", str(item.id), "now"])})
+    page = chair.press(shown, "Begin this item and open its vote")
 
     assert "Nobody has voted yet Adopt the budget?" in page.text
     assert "Open the vote" not in page.text

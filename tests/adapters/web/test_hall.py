@@ -64,7 +64,8 @@ def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: We
 
     assert "Decided Passed." in page.text or "Too few votes" in page.text
     assert "The next meeting is in Nairobi." in page.text
-    assert f"/notes/{NUMBER}" in {a["href"] for a in page.elements.of("a")}
+    assert f"/notes/{NUMBER}" not in page.html
+    assert f"/notes/{NUMBER}" in hall.member("Helena Brandt").get(PAGE).html
     assert "Who is here" not in page.text
 
 

@@ -153,7 +153,7 @@ def hold_meeting(office: Week, sol: Secretary, people: list[WebPerson]) -> None:
     sol.write(question=HANDS)
     sol.press("Open the vote")
     vote(office, people, 2)
-    sol.press(*(f"Next: {title}" for title in AGENDA[2:4]))
+    sol.press(f"Next: {AGENDA[2]}", f"Next: open the vote on “{MOTION}”")
     office.later(0)  # Plenary opens the motion at its item
     vote(office, people, 1)
     sol.press(*(f"Next: {title}" for title in AGENDA[4:]))

@@ -138,8 +138,7 @@ def test_a_past_meeting_shows_the_figures_of_its_day(site: Website) -> None:
         return meeting.id
 
     def add_organisation(tx: Transaction) -> None:
-        late = tx.organisations.add("Late Aid", "ngo", votes=True)
-        tx.log.append("organisation-added", f"organisation:{late.id}", {"organisation": late.id}, None)
+        tx.organisations.add("Late Aid", "ngo", votes=True)
 
     address = f"/meetings/{site.run(hold_meeting)}"
     figures = find_in(site.visitor().get(address).text, r"(\d+ of \d+ organisations)")

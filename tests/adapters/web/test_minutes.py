@@ -7,18 +7,23 @@ import io
 import re
 from datetime import timedelta
 from pathlib import Path
+from urllib.parse import unquote
 
 import docx
 import pytest
 
+from adapters.web.site import attach_file, name_file
 from bot.domain.meetings.agenda import ItemKind
+from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from tests.adapters.web.rig import WORDS, Page, Website, website
 from tests.adapters.web.story import CAST
 
 AUTHOR = "Ana Reyes"
+SECRETARY = "Ingrid Solberg"
+PHONE = "555 0188"
 
 
 def noted(site: Website, *, publish: bool = False) -> str:
@@ -40,6 +45,11 @@ def noted(site: Website, *, publish: bool = False) -> str:
     return site.run(made)
 
 
+def send_round(site: Website) -> None:
+    ingrid = site.member(SECRETARY)
+    ingrid.press(ingrid.says(f"note {address(site).rpartition('/')[2]} circulate"), "Send them round")
+
+
 def address(site: Website) -> str:
     return site.note  # type: ignore[attr-defined,no-any-return]
 
@@ -50,12 +60,13 @@ def list_files(page: Page) -> set[str]:
 
 def test_members_read_the_note_with_names_and_download_both_editions(site: Website) -> None:
     hash_ = noted(site)
+    send_round(site)
     ana = site.member(AUTHOR)
 
     page = ana.get(address(site))
 
     assert page.status == 200
-    for words in ("Minutes: Dakar", "Draft", "Send the list", f"{AUTHOR} (Cordillera Relief)"):
+    for words in ("Minutes: Dakar", "Sent round", "Send the list", f"{AUTHOR} (Cordillera Relief)"):
         assert words in page.text
     assert len(list_files(page)) == 2
     assert all(ana.get(file).status == 200 for file in list_files(page))
@@ -67,11 +78,29 @@ def test_members_read_the_note_with_names_and_download_both_editions(site: Websi
         answer = ana.get(file)
         assert answer.status == 200, file
         assert answer.headers["content-disposition"].startswith("attachment; filename=")
+        assert answer.headers["content-disposition"].endswith(f'-Dakar-v1-{file.rpartition("/")[2]}"')
         assert answer.headers["cache-control"] == "no-store"
+
+
+@pytest.mark.parametrize(
+    ("title", "simple", "whole"),
+    [
+        ('Minutes NFR 2026/2: "Rome"\r\n$(x); ../..', "Minutes-NFR-2026-2-Rome-x-v1.pdf", ""),
+        ("Acta: Reunión", "Acta-Reunion-v1.pdf", "Acta-Reunión-v1.pdf"),
+        ("محضر: \u202eعمّان", "v1.pdf", "محضر-عمّان-v1.pdf"),
+        ("会" * 200, "v1.pdf", "会" * 50 + "-v1.pdf"),
+    ],
+)
+def test_any_title_gives_a_safe_name_for_a_file(title: str, simple: str, whole: str) -> None:
+    header = attach_file(b"", "application/pdf", name_file(title, "v1.pdf")).headers["content-disposition"]
+
+    first, _, second = header.partition("; filename*=UTF-8''")
+    assert (first, unquote(second)) == (f'attachment; filename="{simple}"', whole)
 
 
 def test_the_files_are_what_their_names_say_and_the_hash_is_that_of_the_content(site: Website) -> None:
     hash_ = noted(site)
+    send_round(site)
     ana = site.member(AUTHOR)
 
     def file(name: str) -> tuple[str, bytes]:
@@ -86,7 +115,8 @@ def test_the_files_are_what_their_names_say_and_the_hash_is_that_of_the_content(
     kind, content = file("public.en.docx")
     words = "\n".join(p.text for p in docx.Document(io.BytesIO(content)).paragraphs)
     assert kind.endswith("wordprocessingml.document")
-    assert hash_ in words
+    assert hash_[:16] in words
+    assert hash_ not in words
     kind, content = file("public.fr.pdf")
     assert (kind, content[:5]) == ("application/pdf", b"%PDF-")
     assert file("public.fr.pdf")[1] == content
@@ -153,6 +183,8 @@ def test_what_there_is_none_of_is_not_found(site: Website, name: str) -> None:
 
 def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
     first = noted(site)
+    send_round(site)
+    site.clock.step(site.clock.now() + timedelta(minutes=1))
 
     def again(tx: Transaction) -> str:
         meeting = next(m for m in tx.meetings.all() if m.title == "Dakar")
@@ -170,6 +202,72 @@ def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
     assert second[:16] in ana.get(f"{address(site)}/1/downloads").text
 
 
+def note_phone(site: Website) -> int:
+    """Drafts minutes whose second version has a phone number in its notes."""
+    noted(site)
+    number = int(address(site).rpartition("/")[2])
+
+    def add(tx: Transaction) -> None:
+        item = tx.agenda.propose(number, "Fuel", ItemKind.DISCUSSION, 1)
+        tx.decisions.add(number, EntryKind.DISCUSSION, f"Prices rose. Ring {PHONE}.", 1, item.id)
+
+    site.run(add)
+    site.member(SECRETARY).says(f"note {number} draft")
+    return number
+
+
+def list_pages_with_phone(site: Website, name: str) -> list[str]:
+    versions = ("", "/1", "/2", "/3")
+    ends = ("", "/public", "/content.json")
+    paths = [*(version + end for version in versions for end in ends), "/2/members.en.md"]
+    reader = site.member(name)
+    return [path for path in paths if PHONE.encode() in reader.get(address(site) + path).body]
+
+
+def test_a_member_who_asks_for_a_draft_learns_when_to_come_back(site: Website) -> None:
+    note_phone(site)
+
+    page = site.member(AUTHOR).get(address(site))
+
+    assert page.status == 403
+    assert "This is still a draft. You can read it when it is sent round." in page.text
+    assert list_pages_with_phone(site, AUTHOR) == []
+    assert PHONE in site.member("Helena Brandt").get(address(site)).text
+
+
+@pytest.mark.parametrize("was_sent", [False, True])
+@pytest.mark.parametrize("line", ["correct {} agenda en “Prices rose.”", "discussion {}.1 “Prices rose.”"])
+def test_a_struck_number_is_in_no_version_that_members_read(site: Website, line: str, was_sent: bool) -> None:
+    number, ingrid = note_phone(site), site.member(SECRETARY)
+    if was_sent:
+        send_round(site)
+        assert PHONE in site.member(AUTHOR).get(address(site)).text
+    site.clock.step(site.clock.now() + timedelta(minutes=1))
+
+    ingrid.says(line.format(number))
+    ingrid.says(f"note {number} draft")
+    if not was_sent:
+        send_round(site)
+
+    ana = site.member(AUTHOR)
+    assert list_pages_with_phone(site, AUTHOR) == []
+    assert "Prices rose." in ana.get(address(site)).text
+    assert "Only the secretariat and the chair can read this version." in ana.get(f"{address(site)}/2").text
+    assert f'{address(site)}/2"' not in ana.get(f"{address(site)}/downloads").html
+    assert PHONE in ingrid.get(f"{address(site)}/2").text
+
+
+def test_notes_that_were_added_after_sending_round_are_not_in_a_members_preview(site: Website) -> None:
+    noted(site)
+    send_round(site)
+    number = int(address(site).rpartition("/")[2])
+    item = site.run(lambda tx: tx.agenda.propose(number, "Fuel", ItemKind.DISCUSSION, 1))
+    site.run(lambda tx: tx.decisions.add(number, EntryKind.DISCUSSION, f"Ring {PHONE}.", 1, item.id))
+
+    assert list_pages_with_phone(site, AUTHOR) == []
+    assert PHONE in site.member(SECRETARY).get(f"{address(site)}/public").text
+
+
 def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None:
     noted(site)
     ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
@@ -180,11 +278,11 @@ def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None
     assert "We meet in Nairobi. Agreed in the room" in page.text
     assert "Elections" not in page.text
     assert page.html.count('class="primary"') == 1
-    box = page.form("field-text")
-    page = ingrid.post(box.action, box.fields | {"field-text": "Prices have doubled."})
+    box = page.form("field-text-agenda")
+    page = ingrid.post(box.action, box.fields | {"field-text-agenda": "Prices have doubled."})
 
     assert ">Minutes: Dakar</h1>" in page.html
-    assert page.form("field-text").fields["field-text"].strip() == "Prices have doubled."
+    assert page.form("field-text-agenda").fields["field-text-agenda"].strip() == "Prices have doubled."
     assert "Prices have doubled." in ingrid.get(f"{address(site)}/members.en.md").body.decode()
     assert "<textarea" not in site.member(AUTHOR).get(address(site)).html
 
@@ -193,7 +291,7 @@ def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_ba
     noted(site)
     ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
     ingrid.says(f"decide {number} “We meet in Nairobi.”")
-    form = ingrid.press(ingrid.says(f"note {number}"), "Correct it").form("field-text-decisions")
+    form = ingrid.says(f"correct {number}").form("field-text-decisions")
     assert "We meet in Nairobi." in form.fields["field-text-decisions"]
     ingrid.says(f"decide {number}.1 “We meet in Dakar.”")
 
@@ -208,29 +306,40 @@ def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_ba
     assert "Nairobi" not in page.text
 
 
+def add_item(site: Website) -> int:
+    """Adds an item to the noted meeting, and returns its id."""
+    number = int(address(site).rpartition("/")[2])
+    return site.run(lambda tx: tx.agenda.propose(number, "Fuel", ItemKind.DISCUSSION, 1)).id
+
+
 def test_a_box_on_the_page_keeps_what_was_refused(site: Website) -> None:
     noted(site)
-    ingrid, long = site.member("Ingrid Solberg"), "Too long. " * 400
-    box = ingrid.get(address(site)).form("field-text-attendance")
+    add_item(site)
+    ingrid, long = site.member("Ingrid Solberg"), "Too long. " * 1100
+    box = ingrid.get(address(site)).form("field-text-agenda")
 
-    page = ingrid.post(box.action, box.fields | {"field-text-attendance": long})
+    page = ingrid.post(box.action, box.fields | {"field-text-agenda": long})
 
     assert "The text is too long" in page.text
-    assert page.form("field-text-attendance").fields["field-text-attendance"].strip() == long.strip()
+    assert page.form("field-text-agenda").fields["field-text-agenda"].strip() == long.strip()
     assert page.html.count(long.strip()) == 1
 
 
-def test_the_page_asks_whether_new_words_for_a_decision_are_a_translation(site: Website) -> None:
+def test_an_item_has_one_editor_with_its_decisions_and_its_languages(site: Website) -> None:
     noted(site)
-    ingrid = site.member("Ingrid Solberg")
-    number = address(site).rpartition("/")[2]
-    ingrid.says(f"decide {number} “Acheter trois chariots”")
-    form = ingrid.get(address(site)).form("field-text-decisions")
+    ingrid, item = site.member("Ingrid Solberg"), add_item(site)
+    box = ingrid.get(address(site)).form("field-text-agenda")
+    ingrid.post(box.action, box.fields | {"field-text-agenda": "Diesel is dear."})
+    site.run(
+        lambda tx: tx.decisions.add(tx.agenda.get(item).meeting_id, EntryKind.DECISION, "We buy.", 1, item)
+    )  # type: ignore[union-attr]
 
-    asked = ingrid.post(form.action, form.fields | {"field-text-decisions": "Buy three forklifts"})
-    assert "Is this a translation?" in asked.text
-    question = asked.form("arg-text-decisions")
-    ingrid.post(question.action, question.fields | {"field-translation": "yes"})
+    page = ingrid.get(address(site))
 
-    assert "Buy three forklifts" in ingrid.get(address(site)).text
-    assert "forklifts" not in ingrid.get("/decisions").text
+    assert page.html.count("Diesel is dear.</textarea>") == 1
+    for words in ("Edit item 1", "Withdraw", "Not translated", "Visitors read"):
+        assert words in page.text
+    form = ingrid.press(page, "Translate: French").form("field-text-agenda")
+    ingrid.post(form.action, form.fields | {"field-text-agenda": "Le gazole est cher."})
+    assert "Le gazole est cher." in ingrid.get(f"{address(site)}/members.fr.md").html
+    assert "gazole" not in ingrid.get(f"{address(site)}/members.es.md").html

@@ -10,16 +10,17 @@ from unittest import mock
 import docx
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.people import name_spellings
 from bot.domain.people.name_spellings import NameList
 from bot.facts.meetings import read_meeting
-from bot.meetings.cards.minutes_versions import draft_content
-from bot.meetings.minutes import draft_minutes, publish_minutes
+from bot.minutes.drafts import draft_content
+from bot.minutes.versions import draft_minutes, publish_minutes
 from bot.ports import Transaction
 from bot.service.erasure import erase_due_people
-from tests.adapters.web.rig import WORDS, Website
+from tests.adapters.web.rig import WORDS, Browser, Website
 from tests.rigs.office import add_person
 
 SECRETARY = "Ingrid Solberg"
@@ -55,7 +56,7 @@ def test_visitors_read_no_typed_name_and_members_read_all(site: Website) -> None
 
     for text in (*shown, word.element.xml):
         assert not any(secret in text for secret in ("Haddad", "omar@", "Reyes"))
-    assert "[name] objected, write to [mail address]." in visitor.get(address).text
+    assert "Nations Air Bridge objected, write to [mail address]." in visitor.get(address).text
     member = site.member("Ana Reyes")
     page = member.get(address).text
     assert all(words in page for words in ("Omar Haddad objected", "omar@example.org", "thank Ana Reyes"))
@@ -65,13 +66,13 @@ def test_visitors_read_no_typed_name_and_members_read_all(site: Website) -> None
 @pytest.mark.parametrize(
     ("note", "public"),
     [
-        ("We thank **Omar** HADDAD and omar haddad’s team.", "We thank [name] and [name]’s team."),
-        ("Ask Haddad, Omar.", "Ask [name]."),
+        ("**Omar** HADDAD met omar haddad’s team.", "Nations Air Bridge met Nations Air Bridge’s team."),
+        ("Ask Haddad, Omar.", "Ask Nations Air Bridge."),
         ("Ask [him](mailto:omar@example.org) or <o'neil+x@mail.example.org>.", "or [mail address]"),
         ("See [his page](https://example.org/omar-haddad).", "See his page."),
         ("Write to **omar**@example.org today.", "Write to [mail address] today."),
         ("Mark 5@2.50 as paid in May. Will it do?", "Mark 5@2.50 as paid in May. Will it do?"),
-        ("The Will Mark Trust pays, says Will Mark.", "The Will Mark Trust pays, says [name]."),
+        ("The Will Mark Trust pays, says Will Mark.", "The Will Mark Trust pays, says Will Mark Trust."),
     ],
 )
 def test_every_spelling_is_hidden_and_ordinary_words_stay(site: Website, note: str, public: str) -> None:
@@ -96,7 +97,7 @@ def test_the_secretary_reads_the_public_edition_first_and_learns_what_may_be_a_n
 
     page = ingrid.get(f"/notes/{meeting}/public")
 
-    assert "[name] objected, write to [mail address]. Ana agreed." in page.text
+    assert "Nations Air Bridge objected, write to [mail address]. Ana agreed." in page.text
     assert "These words in it may be names: Ana" in page.text
     assert "Haddad" not in page.html + ingrid.get(f"/notes/{meeting}/public.en.md").html
 
@@ -124,7 +125,7 @@ def test_a_guest_who_chairs_is_hidden_in_the_notes_too(site: Website) -> None:
     meeting = draft(site, "Guest Speaker thanked us.")
     site.run(lambda tx: tx.meetings.set_chair(meeting, "Guest Speaker"))
 
-    assert "[name] thanked us." in site.visitor().get(publish(site, meeting)).text
+    assert "The chair thanked us." in site.visitor().get(publish(site, meeting)).text
 
 
 def test_published_minutes_read_the_same_when_members_change(site: Website) -> None:
@@ -134,14 +135,36 @@ def test_published_minutes_read_the_same_when_members_change(site: Website) -> N
         (omar,) = tx.people.find_by_name("Omar Haddad")
         (ana,) = tx.people.find_by_name("Ana Reyes")
         tx.people.correct(omar.id, name="Omar Nasser")
+        tx.organisations.rename(tx.organisations.get(expect(omar.organisation_id)), "Air Link")
+        tx.people.set(omar.id, organisation_id=None)
         add_person(tx, "Bo Lind", tx.organisations.all()[0].id)
         tx.erasures.request(ana.id, ana.id, tx.now)
 
     site.run(change)
     site.wait(erase_due_people(site._store, WORDS))
 
-    assert "[name] met Bo Lind and [name]." in site.visitor().get(address).text
+    assert "Nations Air Bridge met Bo Lind and Cordillera Relief." in site.visitor().get(address).text
     assert "Reyes" not in site.member(SECRETARY).get(f"{address}/content.json").html
+
+
+def test_a_search_finds_the_edition_of_its_reader_and_follows_an_erasure(site: Website) -> None:
+    address = publish(site, draft(site, "Omar Haddad wants zeppelins."))
+
+    def find(reader: Browser, words: str) -> bool:
+        return f'{address}"' in reader.get(f"/decisions?q={words}&kind=note").html
+
+    assert find(site.member("Ana Reyes"), "Haddad+zeppelins")
+    assert find(site.visitor(), "zeppelins")
+    assert "Haddad" not in site.visitor().get("/decisions?q=zeppelins").html
+    assert not find(site.visitor(), "Haddad")
+
+    omar = site.run(lambda tx: tx.people.find_by_name("Omar Haddad")[0].id)
+    site.run(lambda tx: tx.erasures.request(omar, omar, tx.now))
+    site.wait(erase_due_people(site._store, WORDS))
+    site.wait(site.duties.fire())
+
+    assert find(site.member("Ana Reyes"), "zeppelins")
+    assert not find(site.member("Ana Reyes"), "Haddad")
 
 
 def test_minutes_that_an_earlier_release_has_published_stay_as_they_are(site: Website) -> None:

@@ -14,7 +14,7 @@ from adapters.community import read_stored, write_community
 from bot.domain.community import Logo
 from bot.domain.meetings.agenda import ItemKind
 from bot.facts.people import name_with_organisation
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from tests.adapters.web.rig import WORDS, Website
 from tests.rigs.images import make_png
@@ -39,10 +39,10 @@ def test_a_discussion_keeps_its_list_and_its_bold_words(site: Website) -> None:
     address = f"/notes/{draft(site)}"
     ingrid = site.member(SECRETARY)
     assert "Fuel" not in ingrid.get(f"{address}/members.en.md").html
-    box = ingrid.get(address).form("field-text")
+    box = ingrid.get(address).form("field-text-agenda")
 
     note = "Two points came up:\n\n- Diesel is **dear**.\n- Roads are shut."
-    ingrid.post(box.action, box.fields | {"field-text": note})
+    ingrid.post(box.action, box.fields | {"field-text-agenda": note})
 
     page = re.sub(r"<textarea.*?</textarea>", "", ingrid.get(address).html, flags=re.DOTALL)
     assert "**" not in page
@@ -90,9 +90,7 @@ def test_the_text_of_an_action_is_corrected_on_the_page(site: Website, is_done: 
     action = site.run(lambda tx: tx.actions.add("Ring Paul on 555 0100", 1, None, tx.now, 1, meeting))
     if is_done:
         site.run(lambda tx: tx.actions.mark_done(action.id, 1))
-    (box,) = (
-        f for f in ingrid.get(f"/notes/{meeting}").elements.forms if "change-action" in f.fields.values()
-    )
+    box = ingrid.press(ingrid.get(f"/notes/{meeting}"), "Change").form("field-text")
 
     ingrid.post(box.action, box.fields | {"field-text": "Ring Paul"})
 
@@ -102,19 +100,14 @@ def test_the_text_of_an_action_is_corrected_on_the_page(site: Website, is_done: 
 
 
 def test_the_page_leads_to_the_languages_that_lack_a_correction(site: Website) -> None:
-    address = f"/notes/{draft(site)}"
-    ingrid = site.member(SECRETARY)
-    box = ingrid.get(address).form("field-text-meeting")
-    text = ingrid.get(f"{address}/members.en.md").html
-    (line,) = re.findall(r"^.*in Thiès\.", text, re.MULTILINE)
+    meeting, ingrid = draft(site), site.member(SECRETARY)
+    assert "field-text-meeting" not in ingrid.get(f"/notes/{meeting}").html
 
-    ingrid.post(box.action, box.fields | {"field-text-meeting": line.replace(", in", " at noon, in")})
+    ingrid.press(ingrid.says(f"correct {meeting} meeting en At noon, in Thiès."), "Save the correction")
 
-    page = ingrid.get(address).text
-    assert "“The meeting” still needs your correction in" in page
-    assert "Correct: French" in page
-    assert "Correct: Spanish" in page
-    assert "still needs" not in site.member("Ana Reyes").get(address).text
+    page = ingrid.get(f"/notes/{meeting}")
+    assert page.form("field-text-meeting").fields["field-text-meeting"].strip() == "At noon, in Thiès."
+    assert "Not translated French Translate: French" in " ".join(page.text.split())
 
 
 def test_a_mail_address_names_no_chair_and_no_candidate(site: Website) -> None:

@@ -91,7 +91,7 @@ def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
         ("decide", "closes", "2020-01-01T10:00", "in the past"),
         ("decide", "closes", "whenever", "I cannot read “whenever” as a time"),
         ("choose", "options", "Dakar", "name from 2 to 50"),
-        ("choose", "options", "", "This is missing."),
+        ("choose", "options", "", "name from 2 to 50"),
         ("choose", "seats", "many", "options cannot win"),
     ],
 )
@@ -143,7 +143,7 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Websi
     asker = prepared_site.member(name)
 
     form = asker.says("poll Which hotel? Ibis, Novotel --several --anonymous")
-    before_fold = form.html.partition("More settings")[0]
+    before_fold = form.html.partition("<summary>More<")[0]
     assert all(label in before_fold for label in ("Several answers allowed", "Show no names"))
     answered = asker.press(asker.fills(form, "question", group="training"), "Ibis")
     answered = asker.press(answered, "Novotel")
@@ -328,14 +328,17 @@ def _tabs_to(tab: Tab, label: str) -> None:
 def test_a_vote_is_started_by_keyboard_alone(prepared_site: Website, chromium: Chromium) -> None:
     with context(chromium, "en") as member:
         tab = signed_in(prepared_site, member, LEAD)
-        for link in ("Start a vote", "Decide formally"):
+        for link, then in (
+            ("Start a vote", "a.link[href*=decide]"),
+            ("Decide formally", "[name=field-question]"),
+        ):
             _tabs_to(tab, link)
             tab.keyboard.press("Enter")
-            tab.locator("h1", has_text=link).wait_for()
-        _tabs_to(tab, "Who is asked")
-        tab.keyboard.type("Training")
+            tab.locator(then).wait_for()
         _tabs_to(tab, "Question")
         tab.keyboard.type("By keyboard?")
+        _tabs_to(tab, "Who decides?")
+        tab.keyboard.type("Training")
         _tabs_to(tab, "Preview")
         tab.keyboard.press("Enter")
         tab.locator("h1", has_text="Is this right?").wait_for()
@@ -353,6 +356,7 @@ def test_without_scripts_an_error_is_corrected_and_the_vote_opened(
         tab = signed_in(prepared_site, member, LEAD)
         tab.goto(f"{prepared_site.url}/start/decide?group=training")
         tab.get_by_label("Question").fill("Without scripts?")
+        tab.locator("form summary", has_text="More").click()
         tab.get_by_label("Closes").fill("2026-09-16T10:00")
         tab.get_by_role("button", name="Preview").click()
         tab.locator(".error", has_text="too soon").wait_for()

@@ -14,9 +14,10 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.minutes import Part
-from bot.meetings.cards.minutes_corrections import write_part
-from bot.meetings.cards.minutes_persons import keep_person
-from bot.meetings.cards.minutes_versions import Content, draft_content
+from bot.minutes.cards.persons import keep_person
+from bot.minutes.content import Content
+from bot.minutes.drafts import draft_content
+from bot.minutes.earlier_versions import write_plain_part
 from bot.ports import Transaction
 from bot.service.erasure import erase_due_people
 from bot.views import Card, Style
@@ -67,7 +68,7 @@ def print_update(tx: Transaction, content: Content) -> Content:
 
 def correct_update(tx: Transaction, content: Content) -> Content:
     printed = print_update(tx, content)
-    text = write_part(printed.part(Part.UPDATES, "en")).replace("Ring", "Call")
+    text = write_plain_part(printed.part(Part.UPDATES, "en")).replace("Ring", "Call")
     return replace(printed, corrections={(Part.UPDATES, "en"): f"{text}\nThe chair thanks them."})
 
 

@@ -16,10 +16,12 @@ from tests.adapters.web.rig import NUMBER, PAGE, Website
 SCREEN = f"{PAGE}/screen"
 
 
-def ask_room(site: Website, secrecy: Secrecy = Secrecy.OPEN) -> tuple[int, list[str]]:
+def ask_room(
+    site: Website, secrecy: Secrecy = Secrecy.OPEN, words: str = "“Meet in Nairobi?” as show-of-hands"
+) -> tuple[int, list[str]]:
     """Opens a show of hands; returns its number and who votes in it."""
     chair = site.member("Helena Brandt")
-    preview = chair.says("motion plenary “Meet in Nairobi?” as show-of-hands")
+    preview = chair.says(f"motion plenary {words}")
     draft = site.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1])
     site.run(lambda tx: tx.votes.redraft(draft.id, replace(draft.rule, secrecy=secrecy)))
     chair.press(preview, "Open the vote")
@@ -54,18 +56,53 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
     assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
 
 
+def test_the_screen_opens_with_a_welcome_until_the_room_is_asked(hall: Website) -> None:
+    assert "Welcome, everybody Does the global meeting" in hall.member("Helena Brandt").get(SCREEN).text
+    ask_room(hall)
+    assert "Welcome" not in hall.member("Helena Brandt").get(SCREEN).text
+
+
+def test_the_screen_shows_the_options_of_a_secret_vote(hall: Website) -> None:
+    chair = hall.member("Helena Brandt")
+    cities = "Dakar, Lima, Oslo, Quito, Rome, Suva, Tunis"
+    ask_room(hall, Secrecy.CONFIDENTIAL, f"Where? {cities}")
+    assert f"Where? {cities.replace(',', '')} Secret" in chair.get(SCREEN).text
+
+
 def test_the_desk_offers_to_close_once_everybody_has_voted(hall: Website) -> None:
     chair = hall.member("Helena Brandt")
     number, voters = ask_room(hall)
     for name in voters[:-1]:
         hall.member(name).says(f"vote {number} yes")
-    assert "can close once everybody has voted. Missing: 1." in chair.get(PAGE).text
+    assert "Close the vote" not in chair.get(PAGE).text
 
     hall.member(voters[-1]).says(f"vote {number} no")
     desk = chair.press(chair.press(chair.get(PAGE), "Close the vote"), "Close the vote")
 
     assert "Meet in Nairobi? Passed" in desk.text
     assert chair.get(SCREEN).text.count("Passed") == 1
+
+
+def test_the_screen_announces_the_last_minute_of_a_show_of_hands(hall: Website) -> None:
+    chair = hall.member("Helena Brandt")
+    ask_room(hall)
+    assert "Last minute" not in chair.get(SCREEN).text
+
+    desk = chair.press(chair.press(chair.get(PAGE), "End in one minute"), "End in one minute")
+
+    assert "End in one minute" not in desk.text
+    assert "Last minute to vote" in chair.get(SCREEN).text
+
+
+def test_the_desk_names_those_who_have_come_after_a_vote_has_opened(hall: Website) -> None:
+    number, _ = ask_room(hall)
+    hall.run(lambda tx: tx.organisations.add("Late Aid", "ngo", votes=True))
+    secretary = hall.member("Ingrid Solberg")
+    secretary.press(secretary.says(f"attendance {NUMBER} “Late Aid” in"), "Mark them")
+
+    desk = hall.member("Helena Brandt").get(PAGE)
+
+    assert f"Not in vote {number}, which has already opened: Late Aid." in desk.text
 
 
 def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: Website) -> None:
@@ -103,7 +140,7 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     assert "1 minute over" in secretary.get(SCREEN).text
 
 
-def test_the_next_day_opens_without_the_clock_of_the_last_item(hall: Website) -> None:
+def test_the_next_day_opens_with_a_welcome_and_without_the_last_item(hall: Website) -> None:
     for line in ("item 1 lasts 20", "item 1 now"):
         hall.member("Ingrid Solberg").says(line)
     now, day, quarter = hall.clock.now(), timedelta(days=1), timedelta(minutes=15)
@@ -123,6 +160,15 @@ def test_the_next_day_opens_without_the_clock_of_the_last_item(hall: Website) ->
     assert "Session 2" in screen
     assert "minutes left" not in screen
     assert "minutes over" not in screen
+    assert "Welcome, everybody" in screen
+    assert "Opening" not in screen
+    assert "endorse" not in screen  # yesterday's vote is still open
+    assert "Next: Report of Strategic Advisory Group" in screen
+    chair = hall.member("Helena Brandt")
+    assert "Now:" not in chair.says("agenda").text
+    assert "Notes for the minutes" not in chair.get(PAGE).text
+    chair.press(chair.get(PAGE), "← Opening and adoption of the agenda")
+    assert "20 minutes left" in chair.get(SCREEN).text
 
 
 def test_a_show_of_hands_comes_before_the_vote_of_the_current_item(hall: Website) -> None:

@@ -42,7 +42,7 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     secretary = wait(site, hours=120, minutes=5)
     press("Next item")
     fill(secretary, press("Record a decision"), text="We meet again in May.")
-    press("Meet in Nairobi?")
+    secretary.press(press("Meet in Nairobi?"), "Begin this item")
     press("Open the vote")
     (vote,) = site.run(lambda tx: tx.votes.of_meeting(meeting.id))
     site.member(DELEGATE).says(f"vote {vote.id} yes")

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Browser, Dialog, Locator, Page
 
 from bot.domain.meetings.agenda import ItemKind
-from bot.meetings.minutes import draft_minutes
+from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from tests.adapters.web.browsers import context, signed_in
 from tests.adapters.web.rig import PAGE, SECRETARY, WORDS, Website
@@ -37,7 +37,7 @@ class Writer:
 
     def open_box(self, place: int) -> Locator:
         """The box for the discussion of an item that has none."""
-        box = self.page.locator("details:has([name=form][value=discussion])").nth(place)
+        box = self.page.locator("details:has([name=form][value=edit-minutes])").nth(place)
         box.locator("summary").click()
         return box
 
@@ -88,14 +88,14 @@ def test_saving_one_box_of_the_minutes_keeps_the_text_of_another(site: Website, 
     fuel.locator("textarea").fill("Diesel is dear.")
     writer.open_box(1).locator("textarea").fill("Roads are shut.")
 
-    writer.send(fuel.get_by_role("button"))
+    writer.send(fuel.get_by_role("button", name="Save the item"))
 
     kept = page.locator("details[open]:has(textarea)")
     assert kept.locator("textarea").input_value() == "Roads are shut."
     assert writer.warnings == []
     kept.locator("textarea").click()
     writer.try_to_leave()
-    writer.send(kept.get_by_role("button"))
+    writer.send(kept.get_by_role("button", name="Save the item"))
     stored = site.run(lambda tx: tx.decisions.of_meeting(number))
     assert [entry.text for entry in stored] == ["Diesel is dear.", "Roads are shut."]
     assert page.evaluate("sessionStorage.length") == 0

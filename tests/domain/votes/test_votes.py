@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
-from bot.domain.votes.drafts import Door, find_usual_profile
+from bot.domain.votes.drafts import choose_profile
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.rule import Option, Rule, draft_rule, read_rule
 from bot.domain.votes.votes import may_close_after
@@ -152,7 +152,7 @@ def test_what_a_rule_from_before_does_not_say_means_what_was_usual_then() -> Non
     assert {field.name: getattr(read_rule(PINNED.canonical()), field.name) for field in added_later} == {
         "seats": 1, "straw": False, "challenge": timedelta(0), "certified": False, "early_close": False,
         "recorded": False, "recusal": True, "subject": "", "withdraws": False, "expires": "", "cap": 0,
-        "veils": (), "people": False,
+        "veils": (), "people": False, "roll": "signed-up", "closes_when_all_voted": False,
     }  # fmt: skip
 
 
@@ -253,6 +253,6 @@ def test_only_an_open_ballot_may_have_a_reason(secrecy: Secrecy) -> None:
 def test_a_decision_is_by_yes_or_no_if_the_group_has_such_rules() -> None:
     consensus = replace(PROFILE, kind=Kind.CONSENSUS)
 
-    assert find_usual_profile((consensus, PROFILE), Door.DECIDE) == PROFILE
-    assert find_usual_profile((consensus,), Door.DECIDE) == consensus
-    assert find_usual_profile((consensus, PROFILE), Door.CHOOSE) is None
+    assert choose_profile((consensus, PROFILE), options=False, secret=False) == PROFILE
+    assert choose_profile((consensus,), options=False, secret=False) == consensus
+    assert choose_profile((consensus, PROFILE), options=True, secret=False) is None

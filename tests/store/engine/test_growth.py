@@ -30,6 +30,7 @@ OWN_ROWS = {
     "ballots": "unit|member_id=. AND vote_id",
     "call_presences": "member_id",
     "clicks": "identity_id",
+    "conversations": "rowid|external|follows",
     "delegations": "member_id|organisation_id",
     "deliveries": "sent_to|platform|due_at",
     "identities": "member_id|external|rowid",
@@ -47,6 +48,7 @@ OWN_ROWS = {
     "marks": "organisation_id",
 }
 """Tables that grow with the community, and the columns of an index that lead to few of their rows."""
+WAITING = "state = 'new' AND platform = 'slack' AND tenant = 'T1'"
 BRIEFINGS = "WHERE deliveries.member_id IS NOT NULL AND deliveries.kind IN"
 """Signing up reads the briefings that the secretariat has sent again by hand. Usually there are none."""
 
@@ -56,6 +58,8 @@ def look_for_work(tx: Transaction) -> None:
     tx.log.sequence(10)
     tx.deliveries.list_unrouted(10)
     tx.deliveries.has_waiting(HERE)
+    tx.slots.has_waiting(HERE)
+    tx.slots.claim(HERE, 10, timedelta(minutes=1))
     tx.deliveries.claim(HERE, 10, timedelta(minutes=1))
 
 
@@ -156,7 +160,10 @@ def test_what_is_due_is_found_by_an_index(sqlite: Database) -> None:
     questions = (
         ("SELECT * FROM timers WHERE fired_at IS NULL AND due_at <= 1 ORDER BY due_at", "ix_timers_waiting"),
         ("SELECT * FROM deliveries WHERE state = 'new' AND due_at <= 1 ORDER BY due_at", "ix_deliveries_new"),
+        (f"SELECT * FROM deliveries WHERE {WAITING} AND kind IN ('k') ORDER BY urgency", "turn_of_kind"),
+        ("SELECT * FROM deliveries WHERE state = 'new' AND kind IN ('k', 'l') AND member_id = 1", "reader"),
         ("SELECT * FROM slots WHERE want > sent ORDER BY urgency, next_at", "ix_slots_stale"),
+        ("SELECT * FROM drawings WHERE due_at IS NOT NULL ORDER BY due_at, id DESC", "ix_drawings_due"),
         ("SELECT * FROM events WHERE number IS NULL ORDER BY id", "ix_events_unnumbered"),
         (
             "SELECT * FROM events WHERE subject = 's' AND nonce > 'a' AND number > 1",
@@ -170,4 +177,5 @@ def test_what_is_due_is_found_by_an_index(sqlite: Database) -> None:
         for question, index in questions:
             plan = connection.exec_driver_sql(f"EXPLAIN QUERY PLAN {question}").all()
             assert index in str(plan)
+            assert "TEMP B-TREE" not in str(plan), question
     engine.dispose()

@@ -1,0 +1,71 @@
+"""The command line for operators. `startup.Program` carries out most commands."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from importlib.metadata import version
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from adapters.program import setup_options
+from adapters.program.cli import community, counts, database, manifests, organisations, record, running
+
+if TYPE_CHECKING:
+    from adapters.program.startup import Program
+
+
+VersionOption = Annotated[
+    bool,
+    typer.Option("--version", callback=lambda asked: _print_version(asked), is_eager=True, help="Print it."),  # noqa: PLW0108
+]
+
+
+def build(program: Program) -> typer.Typer:
+    app = typer.Typer(no_args_is_help=True, add_completion=False, pretty_exceptions_enable=False,
+                      rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
+                      help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
+    _add_about(app)
+    setup_options.add_commands(app)
+    running.add_commands(app, program)
+    community.add_commands(app, program)
+    organisations.add_commands(app, program)
+    _add_secretary(app, program)
+    database.add_commands(app, program)
+    record.add_commands(app, program)
+    manifests.add_commands(app)
+    counts.add_commands(app)
+    for command in app.registered_commands:  # otherwise the list cuts each summary after one line
+        command.short_help = (command.callback.__doc__ or "").partition("\n")[0]
+    return app
+
+
+def _add_about(app: typer.Typer) -> None:
+    @app.callback()
+    def main(version: VersionOption = False) -> None:
+        pass
+
+
+def _print_version(asked: bool) -> None:
+    if asked:
+        typer.echo(f"plenary {version('plenary-bot')}")
+        raise typer.Exit
+
+
+def _add_secretary(app: typer.Typer, program: Program) -> None:
+    @app.command("invite-secretary")
+    def invite_secretary(name: str) -> None:
+        """Print a code for a new secretary, valid for 24 hours."""
+        typer.echo(program.invite_secretary(name))
+
+
+def run(app: typer.Typer, anticipated: Callable[[], tuple[type[Exception], ...]]) -> None:
+    """Runs the command line. For anticipated errors it prints only the message and exits with code 2."""
+    try:
+        app()
+    except Exception as error:
+        if not isinstance(error, anticipated()):
+            raise
+        typer.echo(str(error), err=True)
+        sys.exit(2)

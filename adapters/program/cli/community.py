@@ -1,0 +1,46 @@
+"""`plenary community`: checks, loads and exports the community file."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import typer
+
+if TYPE_CHECKING:
+    from adapters.program.startup import Program
+
+
+def add_commands(app: typer.Typer, program: Program) -> None:
+    community = typer.Typer(no_args_is_help=True, help="The community file.")
+    app.add_typer(community, name="community")
+
+    @community.command("check")
+    def check(file: str) -> None:
+        """Check a file or a built-in community: lists every mistake. Exit code 2 if there are any.
+
+        If there is a database, it also says what loading the file would change.
+        """
+        from adapters.community import find, read_community, require_spoken
+
+        source, label = find(file)
+        require_spoken(source, label)
+        checked = read_community(source, label)
+        typer.echo(f"{file}: {len(checked.groups)} groups, {len(checked.profiles)} vote profiles, no errors.")
+        for line in program.compare_community(source, label):
+            typer.echo(line)
+
+    @community.command("load")
+    def load(file: str) -> None:
+        """Load a file into the database. This never changes people, roles and the state of groups."""
+        from adapters.community import find, require_spoken
+
+        source, label = find(file)
+        require_spoken(source, label)
+        typer.echo(program.load_community(source, label))
+
+    @community.command("export")
+    def export_(file: str) -> None:
+        """Print a file with every default written out."""
+        from adapters.community import find, read_community, write_community
+
+        typer.echo(write_community(read_community(*find(file), may_be_unclear=True)), nl=False)

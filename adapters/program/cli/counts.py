@@ -1,0 +1,51 @@
+"""`plenary count`: counts files of ballots."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from bot.domain.counting import lots
+from bot.domain.counting.methods import Method
+
+FilesArgument = Annotated[list[Path], typer.Argument(help="Ballots: a BLT file or a spreadsheet.")]
+MethodOption = Annotated[Method, typer.Option(help="How to count.")]
+SeatsOption = Annotated[int | None, typer.Option(help="Seats to fill; by default those in the file.", min=1)]
+JsonOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per file.")]
+LotOption = Annotated[
+    str | None,
+    typer.Option(help="RFC 3797 key for lots, such as 9319./2.5.8./; by default made from the ballots."),
+]
+
+
+def add_commands(app: typer.Typer) -> None:
+    @app.command()
+    def count(
+        files: FilesArgument,
+        method: MethodOption,
+        seats: SeatsOption = None,
+        json: JsonOption = False,
+        lot: LotOption = None,
+    ) -> None:
+        """Count each file of ballots. Exit code 2 if one has mistakes; the others are still counted."""
+        from adapters.ballot_files import BallotErrors
+        from adapters.ballot_files.counts import count_file, write_json, write_text
+
+        if lot and not lots.is_key(lot):
+            raise typer.BadParameter("write numbers, each with a full stop, a slash after each source")
+        refused = False
+        for file in files:
+            try:
+                ballots, result = count_file(file, method, seats, lot)
+            except BallotErrors as error:
+                typer.echo(str(error), err=True)
+                refused = True
+                continue
+            if ballots.note:
+                typer.echo(f"{file}: {ballots.note}", err=True)
+            typer.echo(
+                write_json(str(file), result) if json else write_text(str(file), ballots.title, result)
+            )
+        raise typer.Exit(2 if refused else 0)

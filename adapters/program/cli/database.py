@@ -1,0 +1,47 @@
+"""The commands that migrate, back up and restore the database."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+if TYPE_CHECKING:
+    from adapters.program.startup import Program
+    from store.engine.copying import Progress
+
+
+FileArgument = Annotated[Path, typer.Argument(exists=True, dir_okay=False, readable=True)]
+ReplaceOption = Annotated[bool, typer.Option("--replace", help="Replace an existing database.")]
+
+
+def add_commands(app: typer.Typer, program: Program) -> None:
+    @app.command()
+    def migrate() -> None:
+        """Update the database to this version; `serve` also does it."""
+        typer.echo(program.migrate())
+
+    @app.command()
+    def backup(file: Path) -> None:
+        """Write a backup of the database to a new FILE, also while Plenary runs."""
+        typer.echo(program.backup(file, _make_progress()))
+
+    @app.command()
+    def restore(file: FileArgument, replace: ReplaceOption = False) -> None:
+        """Replace the database by a backup, while Plenary is stopped."""
+        typer.echo(program.restore(file, replace, _make_progress()))
+
+
+def _make_progress() -> Progress:
+    last_percent = -1
+
+    def show(done: int, total: int) -> None:
+        nonlocal last_percent
+        percent = 100 * done // max(total, 1)
+        if percent != last_percent and sys.stderr.isatty():
+            typer.echo(f"\r{percent} %", err=True, nl=percent == 100)
+            last_percent = percent
+
+    return show

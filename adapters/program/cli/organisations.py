@@ -1,0 +1,104 @@
+"""`plenary organisations`: loads a list of organisations or people."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+if TYPE_CHECKING:
+    from adapters.program.startup import Program
+
+
+FileArgument = Annotated[Path, typer.Argument(exists=True, dir_okay=False, readable=True)]
+ColumnsOption = Annotated[
+    list[str] | None,
+    typer.Option(
+        metavar="HEADING=MEANING",
+        help="What a column contains, such as person, organisation, class, group or none.",
+    ),
+]
+ClassesOption = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--class", metavar="WORD=CLASS", help="The class that a word means; =CLASS for empty cells."
+    ),
+]
+RolesOption = Annotated[
+    list[str] | None, typer.Option(metavar="WORD=ROLE", help="The role that a word means.")
+]
+SameOption = Annotated[
+    list[str] | None, typer.Option(metavar="NAME=OTHER", help="A name on the list means a known one.")
+]
+ReadingsOption = Annotated[
+    list[str] | None,
+    typer.Option("--line", metavar="NUMBER=READING", help="How to read a line: load, headings or none."),
+]
+AllNewOption = Annotated[bool, typer.Option("--all-new", help="All other similar names are new.")]
+SkipOption = Annotated[bool, typer.Option("--skip-problems", help="Leave out the lines with problems.")]
+DryRunOption = Annotated[bool, typer.Option("--dry-run", help="Print what it would add, and load nothing.")]
+PeopleOption = Annotated[bool, typer.Option("--people", help="A list with one line per person.")]
+
+
+def add_commands(app: typer.Typer, program: Program) -> None:
+    organisations = typer.Typer(no_args_is_help=True, help="The organisations on the list.")
+    app.add_typer(organisations, name="organisations")
+
+    @organisations.command("load")
+    def load_organisations(
+        file: FileArgument,
+        column: ColumnsOption = None,
+        class_: ClassesOption = None,
+        role: RolesOption = None,
+        same: SameOption = None,
+        line: ReadingsOption = None,
+        all_new: AllNewOption = False,
+        skip_problems: SkipOption = False,
+        dry_run: DryRunOption = False,
+    ) -> None:
+        """Load organisations, or people with their groups, from a spreadsheet or a CSV file."""
+        from adapters.file_problems import place_problem
+        from adapters.program.organisation_lists import ListOptions, OptionsRefused, suggest_options
+        from bot.domain.people.organisation_import import ListUnclear
+        from bot.domain.tables import ListRefused
+
+        options = ListOptions(
+            column or (),
+            class_ or (),
+            role or (),
+            same or (),
+            all_new,
+            skip_problems,
+            dry_run,
+            lines=line or (),
+            has_terminal=sys.stdin.isatty() and sys.stdout.isatty(),
+        )
+        try:
+            loaded, warnings = program.load_organisations(file, options)
+        except OptionsRefused as refused:
+            typer.echo(str(refused), err=True)
+            raise typer.Exit(2) from None
+        except ListRefused as refused:
+            for problem in refused.problems:
+                typer.echo(str(place_problem(file.name, problem)), err=True)
+            if isinstance(refused, ListUnclear):
+                typer.echo(suggest_options(refused), err=True)
+            raise typer.Exit(2) from None
+        typer.echo(loaded)
+        for warning in warnings:
+            typer.echo(warning, err=True)
+
+    @organisations.command("sample")
+    def sample(people: PeopleOption = False) -> None:
+        """Print a list to fill in. It has a line for each class of your community."""
+        from adapters.community import find, read_community
+        from adapters.program.settings import read_settings
+        from bot.domain.people.list_samples import write_people_sample, write_sample
+
+        community = read_community(*find(read_settings().community), may_be_unclear=True)
+        is_of_people = people or community.is_of_people
+        typer.echo(
+            write_people_sample(community) if is_of_people else write_sample(community.kinds), nl=False
+        )

@@ -1,0 +1,48 @@
+"""The commands that export the record of votes and check it."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from manifest import verify
+
+if TYPE_CHECKING:
+    from adapters.program.startup import Program
+
+
+class What(StrEnum):
+    COMMUNITY = "community"
+    MEETING = "meeting"
+    VOTE = "vote"
+
+
+WhatArgument = Annotated[
+    What, typer.Argument(help="What to export: all votes, those of a meeting, or one vote.")
+]
+NumberArgument = Annotated[int, typer.Argument(help="Number of the meeting or vote.", min=0, max=2**31 - 1)]
+FolderOption = Annotated[Path, typer.Option("--to", help="A new folder.")]
+
+
+def add_commands(app: typer.Typer, program: Program) -> None:
+    @app.command()
+    def export(to: FolderOption, what: WhatArgument = What.COMMUNITY, number: NumberArgument = 0) -> None:
+        """Write the signed record of votes, with which anybody can check them."""
+        if to.exists():
+            raise typer.BadParameter(f"{to} already exists; name a new folder")
+        confirmation = program.export(what, number, to)
+        if not confirmation:
+            raise typer.BadParameter(f"there is no {what} {number} to export")
+        typer.echo(confirmation)
+
+    @app.command(
+        "verify",
+        add_help_option=False,
+        context_settings={"allow_extra_args": True, "ignore_unknown_options": True},
+    )
+    def verify_record(context: typer.Context) -> None:
+        """Check an exported record; `--help` explains it."""
+        raise typer.Exit(verify.main(context.args))

@@ -1,0 +1,56 @@
+"""The editors on the page of the minutes. They have the same boxes as the forms in a chat."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.commands.seen_values import write_seen
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Minutes
+from bot.minutes.cards import editors
+from bot.minutes.drafts import read_texts
+from bot.minutes.passages import Passage, list_passages
+from bot.minutes.texts import Kind
+from bot.minutes.typed_names import render_for_visitors
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, Element, Line, Paragraph
+
+
+@dataclass(frozen=True, slots=True)
+class Editor:
+    passage: Passage
+    title: str
+    boxes: list[Line | Paragraph]
+    submit: str
+    outcomes: list[editors.Row]
+    additions: list[Button]
+    languages: list[editors.Row]
+    public: list[Element]
+    """the discussion, decisions and actions as visitors read them"""
+
+    @property
+    def seen(self) -> str:
+        return write_seen({box.name: box.value for box in self.boxes})
+
+
+def list_editors(tx: Transaction, meeting: Meeting, minutes: Minutes | None, speech: Speech) -> list[Editor]:
+    texts = read_texts(tx, meeting.id, minutes, speech)
+    passages = list_passages(tx, meeting, texts, speech)
+    notes = [one for passage in passages for one in passage.own if one.kind is Kind.DISCUSSION and one.text]
+    notes += (outcome for passage in passages for outcome in passage.outcomes)
+    shown = render_for_visitors(tx, meeting.id, (one.text for one in notes), speech)
+    public = dict(zip(notes, shown, strict=True))
+    return [
+        Editor(
+            passage,
+            editors.name_editor(passage, speech),
+            [editors.build_box(original, original.text, speech) for original in passage.own],
+            editors.name_saving(passage, speech),
+            [*editors.list_outcome_rows(tx, passage, speech)],
+            editors.build_adding_buttons(passage, speech),
+            [*editors.list_language_rows(tx, meeting.id, passage, texts, speech)],
+            [public[original] for original in (*passage.own, *passage.outcomes) if original in public],
+        )
+        for passage in passages
+    ]

@@ -1,0 +1,133 @@
+"""Calls an election: stores it, starts its nominations and tells the voters."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from bot.commands.context import Context
+from bot.domain.elections.elections import Election
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import Group
+from bot.domain.keys import Key, join_key
+from bot.domain.meetings.agenda import USUAL_MINUTES, Item, ItemKind, ItemState, SourceKind
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Body, Profile, Roll
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import fold_text
+from bot.elections.cards import candidates
+from bot.elections.cards.elections import name_election, render_overview
+from bot.elections.cards.seats import name_seats
+from bot.elections.prompts import ELECTION_CALLED
+from bot.elections.stages import say_in_each
+from bot.elections.timing import plan_close
+from bot.facts.agenda import suggest_items
+from bot.facts.audience import list_people_in
+from bot.facts.elections import find_voting_group
+from bot.facts.prompts import tell
+from bot.phrases import Speech
+from bot.requests import Reply
+from bot.views import Spans
+
+MOST_NAMED = 10
+"""A question lists up to this many seats; for more, it only gives their number."""
+
+
+def read_profile(ctx: Context) -> Profile:
+    wanted = fold_text(ctx.text("profile"))
+    profiles = [p for p in ctx.tx.community.profiles if p.election]
+    for profile in profiles:
+        if not wanted or profile.is_called(wanted):
+            return profile
+    raise Refusal(
+        "The community’s file has no such rules for electing seats.",
+        remedy=phrase("Choose one of: {names}.", names=", ".join(p.slug for p in profiles) or "—"),
+    )
+
+
+def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> Meeting | None:
+    """The first meeting that ends after nominations close, if the vote or its voters depend on one."""
+    if profile.body is not Body.PLENARY or (profile.roll is Roll.EVERYBODY and not profile.from_meeting):
+        return None
+    meeting = next((m for m in ctx.tx.meetings.upcoming() if m.ends_at > closes_at), None)
+    if meeting is None:
+        raise Refusal(
+            "No later meeting is planned, and this vote needs one. It closes {at}.",
+            at=closes_at,
+            remedy="Close nominations earlier, or set the meeting first.",
+        )
+    return meeting
+
+
+def add_item(ctx: Context, meeting: Meeting, office: str) -> Item:
+    suggest_items(ctx.tx, meeting.id)  # an agenda that begins with a typed item gets no usual ones
+    title = ctx.speeches(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
+    minutes = USUAL_MINUTES[SourceKind.VOTE]
+    item = ctx.tx.agenda.propose(meeting.id, title, ItemKind.DECISION, ctx.member.id, minutes=minutes)
+    return ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED)
+
+
+def start_election(
+    ctx: Context,
+    group: Group,
+    seats: Sequence[str],
+    profile: Profile,
+    closes_at: datetime,
+    meeting: Meeting | None,
+    *,
+    office: str | None = None,
+    item: Item | None = None,
+) -> Reply:
+    def ask(speech: Speech) -> Spans:
+        if office:
+            return speech.say("Whom do you elect as {office}?", office=office)
+        body = group.name_in(speech.language)
+        names = name_seats(ctx.tx, seats, speech)
+        if len(seats) == 1:
+            return speech.say("Who takes this seat of {body}: {seat}?", body=body, seat=names)
+        if len(seats) > MOST_NAMED:
+            return speech.say("Who takes these {number} seats of {body}?", number=len(seats), body=body)
+        return speech.say(
+            "Who takes these {number} seats of {body}: {seats}?", number=len(seats), body=body, seats=names
+        )
+
+    election = ctx.tx.elections.call(
+        group.id,
+        seats,
+        profile.slug,
+        expect(profile.election),
+        say_in_each(ctx.tx.community.languages, ctx.speeches, ask),
+        ctx.member.id,
+        closes_at,
+        meeting.id if meeting else None,
+        office=office,
+        item_id=item.id if item else None,
+    )
+    plan_close(ctx.tx, election)
+    _announce(ctx, election)
+    ctx.log("election-called", Key.ELECTION.of(election.id), seats=",".join(seats), profile=profile.slug)
+    closes = ctx.speech.text("Nominations close {at}.", at=closes_at)
+    ctx.propose(
+        ctx.speech.words("Call an election?"),
+        ctx.speech.paragraph(*ask(ctx.speech)),
+        *(render_overview(ctx.tx, election, ctx.speech) if office else [closes]),
+        yes=ctx.speech.words("Call the election"),
+    )
+    return ctx.show(
+        name_election(ctx.tx, election, ctx.speech),
+        ctx.speech.text("The election is called. Everybody can stand or nominate.")
+        if office
+        else ctx.speech.text(
+            "The election is called. Any confirmed person may nominate until {at}.", at=closes_at
+        ),
+        *candidates.render_sheet(ctx.tx, election, ctx.member, ctx.speech),
+    )
+
+
+def _announce(ctx: Context, election: Election) -> None:
+    key = Key.ELECTION.of(election.id)
+    group_ids = (election.group_id, find_voting_group(ctx.tx, election).id)
+    for conversation in {c.id for group_id in group_ids for c in ctx.tx.conversations.followers(group_id)}:
+        ctx.tx.slots.show(key, conversation)
+    people = {one for group_id in group_ids for one in list_people_in(ctx.tx, group_id)} - {ctx.member.id}
+    tell(ctx.tx, join_key(key, "called"), ELECTION_CALLED, election.id, people, deadline=election.closes_at)

@@ -1,0 +1,65 @@
+"""Whether a vote can close early, because everybody has answered or after a notice (RULES §4)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from bot.domain.expecting import expect
+from bot.domain.people.delegations import Rank
+from bot.domain.votes.votes import Vote, VoteState, may_close_after
+from bot.facts.hall import is_show_of_hands
+from bot.facts.votes import list_silent_units
+from bot.ports import Transaction
+
+LAST_MINUTE = timedelta(minutes=1)
+"""The notice with which the chair can end a show of hands."""
+
+
+def is_answered(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote is an open show of hands that waits for nobody."""
+    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote):
+        return False
+    return tx.ballots.turnout(vote.id).cast > 0 and count_awaited(tx, vote) == 0
+
+
+def can_give_notice(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote is an open show of hands that can end in a minute, sooner than planned."""
+    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote):
+        return False
+    profile = expect(tx.community.profile(vote.rule.profile))
+    closes_at = tx.now + LAST_MINUTE
+    return closes_at < vote.closes_at and may_close_after(profile, expect(vote.opened_at), closes_at)
+
+
+def is_complete(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote closes by itself now. An alternate's ballot does not cut the delegate's time short."""
+    if vote.state is not VoteState.OPEN or not vote.rule.closes_when_all_voted:
+        return False
+    turnout = tx.ballots.turnout(vote.id)
+    if not (turnout.cast or turnout.recused) or any(_list_awaited(tx, vote)):
+        return False
+    delegated, voted = list_delegated_units(tx, vote)
+    return delegated <= voted
+
+
+def count_awaited(tx: Transaction, vote: Vote) -> int:
+    return len([*_list_awaited(tx, vote)])
+
+
+def _list_awaited(tx: Transaction, vote: Vote) -> Iterator[str]:
+    """The units that could still vote. Those that stay out, or have nobody to vote, cannot."""
+    return (unit.id for unit in list_silent_units(tx, vote) if tx.voters.of_unit(vote, unit.id))
+
+
+def list_delegated_units(tx: Transaction, vote: Vote) -> tuple[set[str], set[str]]:
+    """The units with a delegate, and the units whose delegate has voted."""
+    recused = tx.ballots.recused_units(vote.id)
+    units = {
+        unit.id
+        for unit in tx.rolls.of_vote(vote.id)
+        if unit.id not in recused and any(r is Rank.DELEGATE for _, r in tx.voters.of_unit(vote, unit.id))
+    }
+    return units, {
+        ballot.unit for ballot in tx.ballots.current_ballots(vote.id) if ballot.rank is Rank.DELEGATE
+    }

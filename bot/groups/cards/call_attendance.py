@@ -1,0 +1,40 @@
+"""Who comes to a group's calls. Everybody in the group is expected unless they have said otherwise."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from bot.domain.groups.calls import Call
+from bot.facts.groups import list_member_ids
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Element, Style
+
+
+def count_expected(tx: Transaction, call: Call, speech: Speech) -> str:
+    people = list_member_ids(tx, call.group_id)
+    return speech.count_words(
+        "{count} of {all} is expected at the {group} call",
+        "{count} of {all} are expected at the {group} call",
+        len(people - tx.calls.list_absent(call)),
+        all=len(people),
+        group=tx.groups.get(call.group_id),
+    )
+
+
+def render_expected(tx: Transaction, call: Call, speech: Speech, *, is_host: bool) -> Element:
+    """Apologies go to those who run the group, so only they see the names."""
+    if not is_host:
+        return speech.text("Only the leads and the secretariat see who cannot come.", Style.MUTED)
+    people = list_member_ids(tx, call.group_id)
+    absent = people & tx.calls.list_absent(call)
+    return speech.fields(
+        (
+            (speech.words("Expected"), (_join_names(tx, people - absent),)),
+            (speech.words("Cannot come"), (_join_names(tx, absent),)),
+        )
+    )
+
+
+def _join_names(tx: Transaction, member_ids: Collection[int]) -> str:
+    return ", ".join(sorted(member.name for member in tx.people.list_by_ids(member_ids))) or "—"

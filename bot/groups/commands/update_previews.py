@@ -1,0 +1,119 @@
+"""The buttons of a preview: they post its text, change it or drop it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.command import Effect
+from bot.commands.context import Context
+from bot.commands.params import JOINABLE_GROUP
+from bot.commands.registry import Router
+from bot.domain.groups.updates import Update, UpdateDraft
+from bot.domain.policy import Action
+from bot.groups.commands.joining import join
+from bot.groups.commands.new_update import (
+    ANY_GROUP,
+    DRAFT,
+    DRAFT_FIELD,
+    OBJECTIVE,
+    build_update_form,
+    find_copy,
+    find_draft,
+    offer_next_group,
+    post_text,
+    show_posted,
+)
+from bot.groups.destinations import must_join
+from bot.groups.previews import list_further_groups, show_draft
+from bot.requests import Reply
+
+router = Router()
+
+
+def _find_posted(ctx: Context, draft: UpdateDraft) -> Update | None:
+    return ctx.tx.updates.get(draft.update_id) if draft.update_id else None
+
+
+@router.command(
+    "post-update",
+    Action.TAKE_PART,
+    hidden=True,
+    summary="Post a text that I have shown you",
+    example="post-update 12 {group}",
+    params=(DRAFT, ANY_GROUP, OBJECTIVE),
+    title="Write an update",
+    never_asks=True,
+    submit="Post it",
+)
+def post_draft(ctx: Context) -> Reply:
+    """Without a group, it asks for one. A posted text only goes on to the other groups that it names."""
+    draft = find_draft(ctx, ctx.text("number"))
+    group = ctx.optional_group()
+    objective = ctx.text("objective")
+    update = _find_posted(ctx, draft)
+    if update is None:
+        if group is None or must_join(ctx, group):
+            return show_draft(ctx, draft, group, objective=objective)
+        return post_text(ctx, group, draft.text, objective, draft)
+    further = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
+    if group not in further or update.withdrawn_at:
+        return show_posted(ctx, update, offer_next_group(ctx, draft, update))
+    if copy := find_copy(ctx, update, group):
+        return show_posted(ctx, copy, offer_next_group(ctx, draft, copy))
+    return post_text(ctx, group, update.markdown, "", replace(draft, origin=None))
+
+
+@router.command(
+    "join-and-post",
+    Action.TAKE_PART,
+    hidden=True,
+    summary="Join a group, and post a text that I have shown you",
+    example="join-and-post 12 {group}",
+    params=(DRAFT, JOINABLE_GROUP, OBJECTIVE),
+    title="Write an update",
+    never_asks=True,
+    submit="Join and post",
+)
+def join_and_post(ctx: Context) -> Reply:
+    draft = find_draft(ctx, ctx.text("number"))
+    group = ctx.group()
+    if draft.text and must_join(ctx, group):
+        join(ctx)
+        title = ctx.speech.words("Join {group} and post this?", group=group)
+        ctx.propose(title, ctx.speech.prose(draft.text), yes=ctx.speech.words("Join and post"))
+    return post_draft(ctx)
+
+
+@router.command(
+    "edit-preview",
+    Action.TAKE_PART,
+    hidden=True,
+    effect=Effect.READS,
+    summary="Change a text before it is posted",
+    example="edit-preview 12 {group}",
+    params=(DRAFT, ANY_GROUP, OBJECTIVE),
+    title="Write an update",
+)
+def edit_draft(ctx: Context) -> Reply:
+    draft = find_draft(ctx, ctx.text("number"))
+    if update := _find_posted(ctx, draft):
+        return show_posted(ctx, update)
+    form = build_update_form(ctx, {**ctx.words, "text": draft.text})
+    return Reply(replace(form, args=((DRAFT_FIELD, str(draft.id)),)))
+
+
+@router.command(
+    "drop-preview",
+    Action.TAKE_PART,
+    hidden=True,
+    summary="Drop a text that I have shown you",
+    example="drop-preview 12",
+    params=(DRAFT,),
+    title="Write an update",
+)
+def drop_draft(ctx: Context) -> Reply:
+    draft = find_draft(ctx, ctx.text("number"))
+    if update := _find_posted(ctx, draft):
+        return show_posted(ctx, update)
+    ctx.tx.update_drafts.reword(draft.id, "")
+    return ctx.show(ctx.speech.words("Not posted"), ctx.speech.prose(draft.text))

@@ -1,0 +1,146 @@
+"""Keeps a text that is to become an update, and asks its writer about the next step."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from bot.commands.access import build_unconfirmed_refusal, offer_confirmation
+from bot.commands.context import Context
+from bot.domain.groups.groups import MOST_NAME_WORDS, Group, find_group
+from bot.domain.groups.updates import UpdateDraft, check_objective
+from bot.domain.policy import Action
+from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
+from bot.facts.groups import find_objectives
+from bot.groups.cards import updates as cards
+from bot.groups.destinations import (
+    find_usual_group,
+    list_addressed_groups,
+    list_destinations,
+    list_postable,
+    must_join,
+)
+from bot.groups.unposted import ask_again_tomorrow, continue_answer, list_awaiting_news
+from bot.reading.group_names import list_named_groups
+from bot.requests import Args, Reply
+from bot.views import Asks, Button, Card, Style, Text, TextAnswer
+
+
+def choose_group(ctx: Context, text: str) -> Group | None:
+    """The group to propose for a text; None if its writer has to choose."""
+    named = next(iter(list_addressed_groups(ctx, text)), None)
+    return ctx.optional_group() or named or find_usual_group(ctx)
+
+
+def preview_text(ctx: Context, text: str, objective: str) -> Reply:
+    """Keeps a text and proposes to post it, or says what its writer must do first."""
+    group = choose_group(ctx, text)
+    if group:
+        check_objective(objective, find_objectives(ctx.tx, group, ctx.now).keys())
+    if not ctx.is_allowed(Action.TAKE_PART):
+        return _await_confirmation(ctx, _keep_text(ctx, text))
+    if asked := [one for one in list_awaiting_news(ctx.tx, ctx.member) if group in (None, one)]:
+        return _preview_answer(ctx, text, group, cards.offer_no_news(asked, ctx.speech), objective)
+    draft = _keep_text(ctx, text)
+    return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, text), objective=objective)
+
+
+def _keep_text(ctx: Context, text: str) -> UpdateDraft:
+    return ctx.tx.update_drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None)
+
+
+def _preview_answer(ctx: Context, text: str, group: Group | None, no_news: Button, objective: str) -> Reply:
+    """The answer to “Any news?”. Further lines continue it, and its writer is asked again the next day."""
+    is_typed = not (ctx.request.args.fields or ctx.request.args.pressed)
+    draft = (continue_answer(ctx.tx, ctx.member, text) if is_typed else None) or _keep_text(ctx, text)
+    ask_again_tomorrow(ctx.tx, draft)
+    shortened = _offer_without_name(ctx, group, draft.text)
+    card = _render_draft(ctx, draft, group, (*shortened, no_news), objective)
+    more = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
+    return Reply(replace(card, asks=Asks(cards.offer_dropping(draft), more)), is_question=True)
+
+
+def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
+    """`offer_waiting_text` proposes the text once its writer is confirmed."""
+    speech = ctx.speech
+    reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
+    card = speech.card(
+        speech.words("You can post this once you are confirmed"),
+        speech.prose(draft.text),
+        speech.paragraph(*speech.phrase(reason)),
+        ctx.muted("I keep your latest text, and offer it to you then."),
+        offer_confirmation(ctx.tx, ctx.member, speech),
+    )
+    return Reply(card, is_question=True)
+
+
+def offer_without(ctx: Context, opening: str, rest: str, group: str) -> tuple[Button, ...]:
+    """The button that posts only the rest of a text. It names the words that it leaves out."""
+    if not 0 < len(rest) <= LONGEST_ARGUMENT:
+        return ()
+    args = Args.from_names({"group": group, "text": rest}).to_button()
+    return (ctx.button("Post without “{word}”", "update", *args, word=opening),)
+
+
+def _offer_without_name(ctx: Context, group: Group | None, text: str) -> tuple[Button, ...]:
+    """The other reading of `update` and a group's name: the name only says where the text goes."""
+    if group is None or ctx.command.name != "update" or "group" in ctx.values:
+        return ()
+    length = find_group(text.split(maxsplit=MOST_NAME_WORDS), [group]).taken
+    *words, rest = text.split(maxsplit=length)
+    name = " ".join(words)
+    if list_named_groups(ctx, name) != [group]:
+        return ()
+    return offer_without(ctx, name, rest.lstrip(",–—- "), group.slug)
+
+
+def show_draft(
+    ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button, objective: str = ""
+) -> Reply:
+    """Proposes to post a text to a group. Without one, the writer chooses."""
+    return Reply(_render_draft(ctx, draft, group, more, objective), is_question=True)
+
+
+def _render_draft(
+    ctx: Context, draft: UpdateDraft, group: Group | None, more: Iterable[Button], objective: str
+) -> Card:
+    groups = list_destinations(ctx, group)
+    is_copy = ctx.request.author is not None
+    has_others = any(own not in groups for own in list_postable(ctx))
+    return cards.render_preview(
+        draft,
+        groups,
+        ctx.speech,
+        _count_readers(ctx, groups[0]) if len(groups) == 1 and draft.is_question else None,
+        _name_next_group(ctx, draft, group),
+        ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None,
+        *more,
+        ctx.button("Another group", "post-update", str(draft.id)) if has_others else None,
+        objective=objective,
+        is_joining=must_join(ctx, groups[0]),
+    )
+
+
+def _count_readers(ctx: Context, group: Group) -> Text | None:
+    people = ctx.tx.memberships.count_people([group.id]).get(group.id, 0)
+    others = people if must_join(ctx, group) else people - 1
+    if not others:
+        return None
+    return ctx.speech.count_text(
+        "{count} person reads it. You get their replies.",
+        "{count} people read it. You get their replies.",
+        others,
+        Style.MUTED,
+    )
+
+
+def _name_next_group(ctx: Context, draft: UpdateDraft, group: Group | None) -> Text | None:
+    further = list_further_groups(ctx, draft.text, group)
+    return ctx.muted("Then you can post it to {group} too.", group=further[0]) if further else None
+
+
+def list_further_groups(ctx: Context, text: str, group: Group | None) -> list[Group]:
+    """The other groups that a text is for, if it names this one too."""
+    own = list_postable(ctx)
+    named = list_named_groups(ctx, text)
+    return [other for other in named if other != group and other in own] if group in named else []

@@ -1,0 +1,156 @@
+"""Says what Plenary cannot do for the reader, and offers the nearest thing."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from bot.commands.context import Context
+from bot.commands.proposals import EDIT
+from bot.commands.rich_text import shape_words
+from bot.domain.backgrounds import About
+from bot.domain.policy import Action
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.facts.groups import list_postable_groups
+from bot.facts.meetings import find_coming_meeting
+from bot.home.cards.guesses import can_use, offer_secretariat
+from bot.home.cards.offers import OFFERS, Offer
+from bot.phrases import marked
+from bot.requests import Args, Reply
+from bot.views import Button
+
+
+def _open_form(**values: str) -> str:
+    """The arguments of an offer that opens its form with these values."""
+    return " ".join(Args.from_names({**values, EDIT: "yes"}).to_button())
+
+
+_POST = Offer(marked("Post this as an update"), "preview-update", "{news}")
+_PEOPLE = Offer(marked("People"), "people")
+_NO_PROXY = (
+    marked("I cannot give your vote to a proxy"),
+    (
+        Offer(marked("Name an alternate"), "delegate", "alternate"),
+        Offer(marked("See votes"), "votes"),
+        Offer(marked("Say when I am away"), "away"),
+    ),
+)
+_NO_CLOSING = (
+    marked("The secretariat pauses, closes and reopens groups"),
+    (Offer(marked("Review a mandate"), "review"),),
+)
+IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
+    "proxy": _NO_PROXY,
+    "alternate": _NO_PROXY,
+    "tell all": (
+        marked("I cannot send a message to all members"),
+        (
+            _POST,
+            Offer(
+                marked("Add to the briefing"),
+                "background",
+                _open_form(about="meeting", number="{meeting}", text="{briefing}"),
+                action=Action.ADMINISTER,
+            ),
+        ),
+    ),
+    "own reminder": (
+        marked("I cannot set a personal reminder"),
+        (
+            Offer(marked("Give an action"), "action", _open_form(text="{text}")),
+            Offer(marked("My to-do list"), "home"),
+        ),
+    ),
+    "export people": (
+        marked("I cannot export a list of people"),
+        (Offer(marked("See the meeting"), "meeting"), _PEOPLE),
+    ),
+    "add to group": (
+        marked("Members join by themselves, or the secretariat adds them"),
+        (
+            Offer(marked("Give a role"), "role", action=Action.RUN_GROUP),
+            Offer(marked("Join a group"), "join"),
+        ),
+    ),
+    "hand over": (
+        marked("Only the secretariat can name a new lead"),
+        (Offer(marked("Hand-over sheet"), "handover"),),
+    ),
+    "close group": _NO_CLOSING,
+    "pause group": _NO_CLOSING,
+    "edit group": (marked("Only the secretariat can rename or describe a group"), ()),
+    "change vote": (
+        marked("You can change your vote until the vote closes"),
+        (Offer(marked("See votes"), "votes"),),
+    ),
+    "secrecy": (
+        marked("Each vote says who sees your choice: a public one shows it after the close"),
+        (Offer(marked("See votes"), "votes"),),
+    ),
+    "nudge": (
+        marked("I remind voters by myself before a vote closes"),
+        (Offer(marked("Who has not voted"), "votes", "missing"), _POST),
+    ),
+    "nudge sign-ups": (
+        marked("I remind people by myself to sign up for the meeting"),
+        (Offer(marked("See the meeting"), "meeting"), _POST),
+    ),
+    "call reminder": (
+        marked("I remind the group by myself before each call"),
+        (_POST, Offer(marked("See the next calls"), "calls")),
+    ),
+    "invite": (marked("Only the secretariat can invite people"), ()),
+    "propose": (marked("Only the secretariat can create a group"), ()),
+    "contact details": (marked("I cannot give out contact details"), (_PEOPLE,)),
+    "private message": (marked("I cannot pass a message to one person"), (_POST, _PEOPLE)),
+    "translate text": (
+        marked("I cannot translate texts or files"),
+        (_POST, Offer(marked("Change the language"), "language")),
+    ),
+    "record call": (
+        marked("I cannot record or transcribe a call"),
+        (Offer(marked("Write an update"), "update"), Offer(marked("Read updates"), "updates")),
+    ),
+    "errand": (marked("I cannot book, order or pay for anything"), ()),
+    "send file": (
+        marked("I cannot fetch or send files"),
+        (
+            Offer(marked("Search"), "find"),
+            Offer(marked("Links of a group"), "links"),
+            _POST,
+        ),
+    ),
+}
+"""A sentence and the nearest offers, for readers who may use none of the intention's `OFFERS`."""
+
+
+def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None:
+    """Returns None if Plenary can do what the reader wants."""
+    if intention not in IMPOSSIBLE or any(can_use(offer, ctx) for offer in OFFERS[intention]):
+        return None
+    sentence, offers = IMPOSSIBLE[intention]
+    speech = ctx.speech
+    text = shape_words(ctx, typed)
+    values = _collect_values(text, ctx)
+    buttons = (
+        Button(
+            speech.words(offer.label),
+            offer.command,
+            tuple(word.format_map(values) for word in offer.args.split()),
+            form=EDIT in offer.args,
+        )
+        for offer in offers
+        if values.keys() >= offer.placeholders and can_use(offer, ctx)
+    )
+    contact = None if ctx.is_allowed(Action.ADMINISTER) else offer_secretariat(typed, speech)
+    return Reply(speech.card(speech.words(sentence), speech.prose(text), *buttons, contact), refused=True)
+
+
+def _collect_values(text: str, ctx: Context) -> dict[str, str]:
+    """The placeholders of the offers. In the briefing, the text follows the words that are already there."""
+    values = {"text": text}
+    if list_postable_groups(ctx.tx, ctx.member):
+        values["news"] = text
+    if meeting := find_coming_meeting(ctx.tx):
+        values["meeting"] = str(meeting.id)
+        values["briefing"] = f"{ctx.tx.backgrounds.get(About.MEETING, meeting.id).text}\n\n{text}".strip()
+    return {name: value for name, value in values.items() if len(value) <= LONGEST_ARGUMENT}

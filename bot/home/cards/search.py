@@ -1,0 +1,202 @@
+"""Cards for search results."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.domain.expecting import expect
+from bot.domain.groups.calls import Call
+from bot.domain.groups.outputs import Output
+from bot.domain.groups.updates import Update
+from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.search import (
+    EXCERPT,
+    Piece,
+    PieceKind,
+    Term,
+    Wanted,
+    cut_excerpt,
+    matches_name,
+    parse_terms,
+)
+from bot.domain.people.people import Member
+from bot.domain.profiles import Kind
+from bot.domain.text_limits import LIMIT
+from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts.endorsements import find_endorsement, is_endorsing, keep_endorsed
+from bot.facts.meetings import read_meeting
+from bot.groups.cards import calls, updates
+from bot.meetings.cards import decisions
+from bot.minutes.cards.minutes import name_minutes, write_number
+from bot.minutes.search import EDITIONS, write_edition
+from bot.phrases import Speech, Speeches
+from bot.ports import Transaction
+from bot.views import Card, Spans, Strong, join_sentences, plain
+from bot.votes.cards import consensus, endorsements, questions
+from bot.votes.cards.questions import name_vote
+from bot.votes.cards.results import say_outcome
+
+
+@dataclass(frozen=True, slots=True)
+class Hit:
+    piece: Piece
+    name: str
+    whose: str
+    at: datetime
+    says: Spans
+    """a short text, in which matches are strong"""
+    stands: Spans
+    """how binding it is"""
+    final: bool = True
+    """whether it is final, which a result is once it is certified"""
+
+    @property
+    def path(self) -> str:
+        kind = PieceKind.MINUTES if self.piece.kind in EDITIONS else self.piece.kind
+        return f"/{kind}s/{self.piece.number}"
+
+
+def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
+    """The search for a question: its important words in any language of the community, or a group."""
+    spoken = (speeches(code).vocabulary for code in tx.community.languages)
+    terms = parse_terms(
+        text, frozenset().union(*(words.words("small", "courtesy", "asking") for words in spoken))
+    )
+    return Wanted(
+        terms, [group.id for group in tx.groups.all() if matches_name(terms, group.entry.list_names())]
+    )
+
+
+def list_hits(
+    tx: Transaction,
+    pieces: Iterable[Piece],
+    speech: Speech,
+    url: str,
+    terms: Collection[Term] = (),
+    *,
+    only_endorsed: bool = False,
+) -> Iterator[Hit]:
+    """The search results. Questions and titles are complete, other texts are shortened."""
+    for piece in pieces:
+        match piece.kind:
+            case PieceKind.VOTE if vote := tx.votes.get(piece.number):
+                yield _describe_vote(tx, piece, vote, speech, terms)
+            case PieceKind.DECISION if entry := tx.decisions.get_by_id(piece.number):
+                yield _describe_decision(tx, piece, entry, speech, terms)
+            case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
+                yield _describe_output(tx, piece, output, speech, url, terms)
+            case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
+                yield _describe_update(tx, piece, update, speech, terms)
+            case PieceKind.CALL if call := tx.calls.get(piece.number):
+                yield _describe_call(tx, piece, call, speech, terms)
+            case PieceKind.MINUTES | PieceKind.PUBLIC_MINUTES:
+                yield _describe_minutes(tx, piece, speech, terms)
+
+
+def render_piece(
+    tx: Transaction, piece: Piece, reader: Member | None, speech: Speech, url: str, *, only_endorsed: bool
+) -> Card | None:
+    """A complete result that is not a vote; None if it does not exist."""
+    match piece.kind:
+        case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
+            return decisions.render_decision(tx, entry, speech)
+        case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
+            return speech.card(output.title, *endorsements.render_output(tx, output, speech, url))
+        case PieceKind.UPDATE if update := tx.updates.get(piece.number):
+            return updates.render_update(tx, update, speech, url)
+        case PieceKind.CALL if call := tx.calls.get(piece.number):
+            return calls.render_call(tx, call, speech, reader=reader)
+        case _:
+            return None
+
+
+def _read_output(tx: Transaction, piece: Piece, *, only_endorsed: bool) -> Output | None:
+    output = tx.outputs.get(piece.number)
+    return keep_endorsed(tx, output) if output and only_endorsed else output
+
+
+def _mark_matches(text: str, terms: Collection[Term], longest: int = LIMIT) -> Spans:
+    return tuple(Strong(words) if hit else words for words, hit in cut_excerpt(text, terms, longest))
+
+
+def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, terms: Collection[Term]) -> Hit:
+    group = tx.groups.get(vote.group_id).name_in(speech.language)
+    question = plain(questions.say_question(vote.rule, speech))
+    worth = _describe_result(tx, vote, speech)
+    if is_endorsing(tx, vote):
+        worth = (Strong(speech.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
+    at = vote.ended_at if vote.state in COUNTED_STATES else vote.opened_at or vote.drafted_at
+    return Hit(
+        piece,
+        name_vote(vote, speech),
+        group,
+        at,
+        _mark_matches(question, terms),
+        worth,
+        vote.state is VoteState.CERTIFIED,
+    )
+
+
+def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    if vote.state is VoteState.VOID:
+        return speech.say("This vote is cancelled.")
+    if vote.state not in COUNTED_STATES or vote.result is None:
+        if vote.rule.kind is Kind.CONSENSUS:
+            return consensus.say_call_end(tx, vote, speech)
+        return speech.say("Closes {at}.", at=vote.closes_at)
+    worth = (text.spans for text in endorsements.render_worth(tx, vote, speech))
+    return join_sentences(say_outcome(tx, vote, speech), *worth)
+
+
+def _describe_decision(
+    tx: Transaction, piece: Piece, entry: Entry, speech: Speech, terms: Collection[Term]
+) -> Hit:
+    meeting = read_meeting(tx, entry.meeting_id)
+    name = speech.words("Decision {number}", number=entry.reference)
+    worth = decisions.render_worth(speech)
+    excerpt = _mark_matches(entry.text, terms, EXCERPT)
+    return Hit(piece, name, speech.title(meeting), entry.at, excerpt, worth.spans)
+
+
+def _describe_output(
+    tx: Transaction, piece: Piece, output: Output, speech: Speech, url: str, terms: Collection[Term]
+) -> Hit:
+    latest = output.latest
+    endorsement = find_endorsement(tx, Subject.of_output(output))
+    return Hit(
+        piece,
+        speech.words("Output {number}, version {version}", number=output.id, version=latest.number),
+        tx.groups.get(output.group_id).name_in(speech.language),
+        latest.at,
+        _mark_matches(output.title, terms),
+        endorsements.say_endorsement(tx, endorsement, speech, url),
+    )
+
+
+def _describe_update(
+    tx: Transaction, piece: Piece, update: Update, speech: Speech, terms: Collection[Term]
+) -> Hit:
+    group = tx.groups.get(update.group_id).name_in(speech.language)
+    name = speech.words("Update {number}", number=update.id)
+    if update.is_report:
+        name = speech.words("Report {number}", number=update.id)
+    excerpt = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", terms, EXCERPT)
+    return Hit(piece, name, group, update.posted_at, excerpt, ())
+
+
+def _describe_minutes(tx: Transaction, piece: Piece, speech: Speech, terms: Collection[Term]) -> Hit:
+    minutes = expect(tx.minutes.get(piece.number))
+    name = f"{name_minutes(tx, speech)} {write_number(tx, minutes)}"
+    meeting = speech.title(read_meeting(tx, piece.number))
+    excerpt = _mark_matches(write_edition(tx, minutes, piece.kind, speech), terms, EXCERPT)
+    return Hit(piece, name, meeting, expect(minutes.published_at), excerpt, ())
+
+
+def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, terms: Collection[Term]) -> Hit:
+    group = tx.groups.get(call.group_id).name_in(speech.language)
+    excerpt = _mark_matches(call.topic or calls.name_call(tx, call, speech), terms)
+    state = speech.say("This call is cancelled.") if call.cancelled_at else ()
+    return Hit(piece, speech.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)

@@ -1,0 +1,87 @@
+"""Finds decisions, votes, outputs, updates, calls and published minutes by their words."""
+
+from __future__ import annotations
+
+from urllib.parse import urlencode
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.meetings.search import Wanted
+from bot.domain.policy import Action
+from bot.domain.titled_links import keep_titles
+from bot.home.cards.search import Hit, list_hits, read_search
+from bot.requests import Reply
+from bot.views import Element, Link, Style, plain
+
+router = Router()
+
+
+BEST = 5
+LONGEST, LONGEST_IN_LINK = 40, 200
+"""Longest search text in the answer and in a link, in code points."""
+
+
+@router.command(
+    "find",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="Find a decision, a vote or an update by its words",
+    example="find portfolio",
+    params=(Param("text", Takes.TEXT, "Words", hint="The beginning of a word is enough."),),
+    title="Find",
+    submit="Search",
+)
+def find(ctx: Context) -> Reply:
+    typed = keep_titles(ctx.request.args.source) or ctx.text("text")  # as typed, with quotation marks
+    short_text = ctx.speech.excerpt(ctx.text("text"), LONGEST)
+    wanted = read_search(ctx.tx, typed, ctx.speeches)
+    count = ctx.tx.archive.count(wanted)
+    if not count and (fewer := _drop_terms(ctx, wanted)):
+        wanted = fewer
+        count = ctx.tx.archive.count(wanted)
+        typed = " ".join(word for term in wanted.terms for word in term.words)
+        short_text = ctx.speech.excerpt(typed, LONGEST)
+    if not count:
+        return ctx.show(
+            ctx.speech.words("Nothing found for “{text}”", text=short_text),
+            ctx.speech.text("Try fewer words, or only how they begin."),
+            ctx.button("Decisions", "decisions"),
+        )
+    pieces = ctx.tx.archive.find(wanted, BEST)
+    lines = [
+        line
+        for hit in list_hits(ctx.tx, pieces, ctx.speech, ctx.url, wanted.terms)
+        for line in _render_hit(ctx, hit)
+    ]
+    page_link = Link(
+        ctx.speech.words("See all on one page"),
+        f"{ctx.url}/decisions?{urlencode({'q': typed[:LONGEST_IN_LINK]})}",
+    )
+    title = ctx.speech.count_words(
+        "{count} found for “{text}”", "{count} found for “{text}”", count, text=short_text
+    )
+    return ctx.show(title, *lines, ctx.speech.paragraph(page_link))
+
+
+def _drop_terms(ctx: Context, wanted: Wanted) -> Wanted | None:
+    """A search with two of the words, or half of them, that finds something.
+
+    Words that occur nowhere go first, and then the earliest, because a question names its subject last.
+    """
+    if len(wanted.terms) < 2 or not all(term.begins for term in wanted.terms):
+        return None
+    terms = tuple(term for term in wanted.terms if ctx.tx.archive.find(Wanted((term,)), 1))
+    while len(terms) >= min(2, len(wanted.terms) / 2):
+        if ctx.tx.archive.find(Wanted(terms), 1):
+            return Wanted(terms)
+        terms = terms[1:]
+    return None
+
+
+def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:
+    at = ctx.speech.say("{at}", at=hit.at)
+    return (
+        ctx.speech.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}", is_quote=True)),
+        ctx.speech.paragraph(f"{hit.name}, {hit.whose}, ", *at, ". ", *hit.stands, style=Style.MUTED),
+    )

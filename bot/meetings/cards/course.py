@@ -1,0 +1,61 @@
+"""The buttons with which the chair leads from item to item. A button that opens a vote says so."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.domain.meetings.agenda import Item, is_under_way
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action, Actor, is_allowed
+from bot.elections.timing import list_elections_at_items
+from bot.facts.hall import find_hands_profile
+from bot.facts.proceedings import read_progress
+from bot.facts.routine import opens_with_item
+from bot.meetings.cards.agenda import name_item
+from bot.meetings.cards.room_votes import build_closing_buttons
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, Style
+
+LONGEST_NAME = 45
+"""Characters of an item's title in a button."""
+
+
+def will_open_vote(tx: Transaction, item: Item) -> bool:
+    """Whether starting an item opens a vote: its own, or that of its election."""
+    has_election = any(one.item_id == item.id for one in list_elections_at_items(tx, item.meeting_id))
+    return opens_with_item(tx, item) or (has_election and tx.community.runs_itself)
+
+
+def name_arrival(tx: Transaction, item: Item, speech: Speech) -> str:
+    """The words after “Next:” or an arrow."""
+    title = speech.excerpt(name_item(tx, item, speech), LONGEST_NAME)
+    return speech.words("open the vote on “{title}”", title=title) if will_open_vote(tx, item) else title
+
+
+def build_start_button(tx: Transaction, item: Item, speech: Speech) -> Button:
+    if will_open_vote(tx, item):
+        return speech.button("Start and open vote", "item-step", str(item.id), "start")
+    return speech.button("Start this item", "item-step", str(item.id), "start")
+
+
+def build_next_buttons(
+    tx: Transaction, meeting: Meeting, speech: Speech, *, names_item: bool = False
+) -> tuple[Button, ...]:
+    """A button that starts the next item or ends the meeting, for people who lead it."""
+    if not is_under_way(meeting, tx.now):
+        return ()
+    item = read_progress(tx, meeting).next
+    if item is None:
+        return (speech.button("End the meeting", "end-meeting", str(meeting.id)),)
+    if names_item or will_open_vote(tx, item):
+        label = speech.words("Next: {title}", title=name_arrival(tx, item, speech))
+        return (Button(label, "item-step", (str(item.id), "next"), Style.PRIMARY),)
+    return (speech.button("Next item", "item-step", str(item.id), "next", style=Style.PRIMARY),)
+
+
+def build_question_buttons(tx: Transaction, actor: Actor, item: Item, speech: Speech) -> Iterator[Button]:
+    if find_hands_profile(tx) and is_allowed(actor, Action.OPEN_PLENARY_VOTE):
+        yield speech.button("Ask the room", "ask-room", str(item.id), form=True)
+        for vote in tx.votes.of_meeting(item.meeting_id):
+            yield from build_closing_buttons(tx, vote, speech)

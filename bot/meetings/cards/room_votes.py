@@ -1,0 +1,36 @@
+"""What the chair sees of an open vote: how to end it, and who has come too late for it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from bot.domain.profiles import Body
+from bot.domain.votes.rolls import build_members_roll
+from bot.domain.votes.votes import Vote
+from bot.facts.early_close import can_give_notice, is_answered
+from bot.meetings.cards.meetings import MOST_NAMED
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Button, Style, Text
+
+
+def build_closing_buttons(tx: Transaction, vote: Vote, speech: Speech) -> Iterator[Button]:
+    """The button that ends a show of hands, for those who may."""
+    if is_answered(tx, vote):
+        label = speech.words("Close vote {number}", number=vote.id)
+        yield Button(label, "close", (str(vote.id), speech.words("Everybody has voted.")))
+    elif can_give_notice(tx, vote):
+        label = speech.words("End vote {number} in 1 min", number=vote.id)
+        yield Button(label, "close", (str(vote.id), speech.words("The meeting goes on.")))
+
+
+def render_latecomers(tx: Transaction, vote: Vote, present: Iterable[int], speech: Speech) -> Iterator[Text]:
+    """Those among the `present` organisations that have a vote in the meeting, but are not in this one."""
+    units = build_members_roll(present, tx.organisations.by_id()) if vote.rule.body == Body.PLENARY else ()
+    if names := [unit.name for unit in units if unit.id not in vote.rule.units]:
+        yield speech.text(
+            "Not in vote {number}, which has already opened: {names}.",
+            Style.NOTICE,
+            number=vote.id,
+            names=speech.join_some(names[:MOST_NAMED], len(names)),
+        )

@@ -1,0 +1,69 @@
+"""Answers to the person who runs a meeting. They name the current item and lead on."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.context import Context
+from bot.domain.meetings.agenda import Item
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
+from bot.facts.agenda import list_agenda_items
+from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.proceedings import find_current_item, read_progress
+from bot.meetings.cards.agenda import name_item, render_progress
+from bot.meetings.cards.course import build_next_buttons, build_question_buttons
+from bot.requests import Reply
+from bot.views import Actions, Card, Strong
+
+DESK_COMMANDS = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
+"""The commands whose answers lead on, besides those for notes and decisions."""
+
+
+def show_progress(ctx: Context, meeting: Meeting) -> Reply:
+    """Where the room is. A chat offers what the chair's desk does."""
+    item = read_progress(ctx.tx, meeting).now
+    buttons = list(build_next_buttons(ctx.tx, meeting, ctx.speech))
+    if item and ctx.in_chat:
+        buttons += (
+            ctx.button("Note a discussion", "discussion", str(item.id), form=True),
+            ctx.button("Give an action", "item-action", str(item.id), form=True),
+            *build_question_buttons(ctx.tx, ctx.actor, item, ctx.speech),
+        )
+    return ctx.done(
+        "Now in the room",
+        *render_progress(ctx.tx, meeting, ctx.speech),
+        Actions(tuple(buttons)),
+        ctx.button("Record a decision", "decide", str(meeting.id)),
+        ctx.button("See agenda", "agenda", str(meeting.id)),
+    )
+
+
+def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply:
+    """Adds the current item and the next steps to an answer. `noted_id` is the item of a saved note."""
+    card = reply.view
+    item = _find_led_item(ctx)
+    if item is None or not isinstance(card, Card):
+        return reply
+    meeting = read_meeting(ctx.tx, item.meeting_id)
+    name = name_item(ctx.tx, item, ctx.speech)
+    steps = (
+        *build_next_buttons(ctx.tx, meeting, ctx.speech, names_item=True),
+        ctx.button("Add a note", "discussion", str(item.id), form=True),
+        *build_question_buttons(ctx.tx, ctx.actor, item, ctx.speech),
+    )
+    title = card.title
+    rows = [part for part in card.body if isinstance(part, Actions)]
+    body = [part for part in card.body if part not in rows]
+    if item.id == noted_id:
+        number = [other.id for other in list_agenda_items(ctx.tx, meeting)].index(item.id) + 1
+        title = ctx.speech.words("Noted under {number}. {title}", number=number, title=name)
+    else:
+        body.append(ctx.speech.text("Now: {title}", title=Strong(name)))
+    return replace(reply, view=replace(card, title=title, body=(*body, Actions(steps), *rows)))
+
+
+def _find_led_item(ctx: Context) -> Item | None:
+    """The current item, if the reader runs the meeting from a chat. The pages have the desk."""
+    meeting = find_current_meeting(ctx.tx) if ctx.in_chat and ctx.is_allowed(Action.DECIDE) else None
+    return find_current_item(ctx.tx, meeting.id) if meeting else None

@@ -1,0 +1,1 @@
+"""The minutes of a meeting: their texts, versions and editions."""

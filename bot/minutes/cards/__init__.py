@@ -1,0 +1,1 @@
+"""What the minutes look like."""

@@ -1,0 +1,154 @@
+"""When and where a meeting was held, who led it and who took part, for its minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from bot.domain.instants import to_local
+from bot.domain.meetings.attendance import Presence, list_people_present
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Edition
+from bot.domain.meetings.sessions import list_places
+from bot.domain.people.people import Member
+from bot.facts.decisions import list_discussion
+from bot.facts.hall import find_minuted_presences, list_marks_with_voters
+from bot.facts.meetings import find_named_chair
+from bot.minutes.cards.persons import keep_for_members, list_names
+from bot.phrases import Cell, Speech, marked
+from bot.ports import Transaction
+from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
+
+_PRESENT = (Presence.IN, Presence.ONLINE)
+_LISTS: Mapping[Presence | None, str] = {
+    Presence.IN: marked("in the room"),
+    Presence.ONLINE: marked("online"),
+    Presence.ABSENT: marked("did not take part"),
+    None: marked("signed up, but not marked as present"),
+}
+
+
+def say_days(meeting: Meeting, speech: Speech) -> Spans:
+    first, last = (to_local(at, meeting.zone).date() for at in (meeting.starts_at, meeting.ends_at))
+    if first < last:
+        return speech.say("{begins} to {ends}", begins=first, ends=last)
+    return speech.say("{at}", at=first)
+
+
+def _say_days_in_full(meeting: Meeting, speech: Speech) -> Spans:
+    """“20 to 22 October 2026”, at the beginning of a sentence."""
+    first, last = (to_local(at, meeting.zone).date() for at in (meeting.starts_at, meeting.ends_at))
+    if first == last or first.replace(day=1) != last.replace(day=1):
+        days = plain(say_days(meeting, speech))
+    else:
+        month = f"{speech.month(first)} {first.year}"
+        days = speech.words("{first} to {last} {month}", first=first.day, last=last.day, month=month)
+    return (days[:1].upper() + days[1:],)
+
+
+def render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """The days and the place. The chair and the minute takers are fields, which only members get."""
+    days = _say_days_in_full(meeting, speech)
+    is_online = Presence.ONLINE in _find_present(tx, meeting).values()
+    place = ", ".join(list_places(meeting, tx.sites.of_meeting(meeting.id)))
+    if place and is_online:
+        line = speech.text("{days}, in {place} and online.", days=days, place=place)
+    elif place:
+        line = speech.text("{days}, in {place}.", days=days, place=place)
+    else:
+        line = speech.paragraph(*days, ".")
+    takers = tuple(keep_for_members(member.id) for member in _list_minute_takers(tx, meeting))
+    offices = ((speech.words("Chair"), _keep_chair(tx, meeting)), (speech.words("Minutes"), takers))
+    pairs = [(office, people) for office, people in offices if people]
+    return [line, speech.fields(pairs)] if pairs else [line]
+
+
+def _keep_chair(tx: Transaction, meeting: Meeting) -> Spans:
+    """A member is stored by id, so that visitors can have the bytes that are hashed. A guest has no id."""
+    if not meeting.chair:
+        return ()
+    if member := find_named_chair(tx, meeting):
+        return (keep_for_members(member.id),)
+    return () if "@" in meeting.chair else (Person(meeting.chair),)
+
+
+def _list_minute_takers(tx: Transaction, meeting: Meeting) -> list[Member]:
+    """The people who took notes. Without notes it is the secretary, if there is only one."""
+    writers = dict.fromkeys(point.member_id for point in list_discussion(tx, meeting))
+    if writers:
+        return [tx.people.member(member_id) for member_id in writers]
+    secretaries = list(tx.people.list_with_role("secretary"))
+    return secretaries if len(secretaries) == 1 else []
+
+
+def _find_present(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence]:
+    presences = find_minuted_presences(tx, meeting)
+    return {unit: how for unit, how in presences.items() if how is not None and how in _PRESENT}
+
+
+def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Spans:
+    present = _find_present(tx, meeting)
+    if not present:
+        return ()
+    everybody = {*present, *tx.days.list_organisations(meeting.id)}
+    if not tx.attendance.of_meeting(meeting.id):
+        return speech.count(
+            "{count} of {all} organisations had signed up.",
+            "{count} of {all} organisations had signed up.",
+            len(present),
+            all=len(everybody),
+        )
+    return speech.count(
+        "{count} of {all} organisations took part.",
+        "{count} of {all} organisations took part.",
+        len(present),
+        all=len(everybody),
+    )
+
+
+def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """A table with a row for each organisation that came or was expected. `list_participants` shows it."""
+    presences = find_minuted_presences(tx, meeting)
+    if not presences:
+        return []
+    is_marked = bool(tx.attendance.of_meeting(meeting.id))
+    marks = list_marks_with_voters(tx, meeting) if is_marked else ()  # voters need not have signed up
+    checked_in = list_people_present(marks)
+    people: dict[int, set[int]] = {}
+    for mark in marks:
+        if mark.member_id is not None and mark.member_id in checked_in:
+            people.setdefault(mark.organisation_id, set()).add(mark.member_id)
+    names = tx.days.list_organisations(meeting.id)
+    named = (replace(one, name=names.get(one.id) or one.name) for one in map(tx.organisations.get, presences))
+    organisations = sorted(named, key=lambda one: (one.name.casefold(), one.id))
+    rows: list[tuple[Cell, ...]] = []
+    for how in _LISTS:
+        label = speech.words(_LISTS[how]).capitalize()
+        for one in (one for one in organisations if presences[one.id] is how):
+            ids = [one.person_id] if one.person_id else sorted(people.get(one.id, ()))
+            rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
+    header = (speech.words("Attendance"), speech.words("Organisation"), speech.words("Person"))
+    table = speech.table(header, rows)
+    if is_marked:
+        return [table]
+    return [speech.text("Nobody was marked as present. This is how organisations had signed up."), table]
+
+
+def list_participants(tx: Transaction, table: Table, which: Edition, speech: Speech) -> Iterator[Text]:
+    """“In the room: Harbour Aid (Tomas Reyes), …”. Without names, a community of people gets a number."""
+    for label in dict.fromkeys(plain(row[0]) for row in table.rows):
+        rows = [row for row in table.rows if plain(row[0]) == label]
+        entries = [_say_participant(tx, row, which) for row in rows]
+        listed = join_list(filter(None, entries))
+        if unnamed := entries.count(()):
+            more = speech.say("{names} and {number} more", names=listed, number=unnamed)
+            listed = more if listed else (str(unnamed),)
+        yield speech.text("{label}: {text}", label=Strong(label), text=listed)
+
+
+def _say_participant(tx: Transaction, row: Sequence[Spans], which: Edition) -> Spans:
+    _, organisation, people = row
+    names = list_names(tx, people) if which is Edition.MEMBERS else ()
+    if not plain(organisation):
+        return names
+    return (*organisation, " (", *names, ")") if names else organisation

@@ -1,0 +1,150 @@
+"""What the editor of a passage shows: its boxes, its outcomes and its other languages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.notes import LONGEST_NOTES
+from bot.domain.text_limits import LIMIT
+from bot.minutes.cards.parts import TITLES
+from bot.minutes.cards.votes import say_result
+from bot.minutes.content import Content
+from bot.minutes.passages import NEW_ITEM, Passage
+from bot.minutes.replaced_parts import WITH_REPORTS
+from bot.minutes.texts import Kind, Original, Texts
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Button, Element, Line, Paragraph, Spans, Style, Text, join_sentences
+
+AS_RECORDED = "-"
+"""Typed in a box to take back the secretariat's wording."""
+GROWTH = 1000
+"""Characters that a text may grow by, if it is nearly as long as its limit, or longer."""
+_LABELS = {
+    Kind.TITLE: marked("Title"),
+    Kind.REPORT: marked("The group’s report, as minuted"),
+    Kind.REQUEST: marked("The group’s request, as minuted"),
+    Kind.DISCUSSION: marked("Discussion"),
+    Kind.DECISION: marked("Decision"),
+    Kind.ACTION: marked("Action"),
+    Kind.PART: marked("Text"),
+}
+_MARKDOWN = (Kind.REPORT, Kind.DISCUSSION, Kind.PART)
+_HINTS = {
+    Kind.REPORT: marked("The group’s own text stays as it is."),
+    Kind.PART: marked("This text replaces the whole part. To go back to what is recorded, write only “-”."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """An outcome or a language, next to the boxes."""
+
+    badge: str
+    tone: str
+    text: Spans
+    buttons: tuple[Button, ...] = ()
+
+
+def name_box(original: Original) -> str:
+    """The discussion is an item's share of the agenda's text, and has the name of that box."""
+    match original.kind:
+        case Kind.DISCUSSION:
+            return f"text-{Part.AGENDA}"
+        case Kind.PART:
+            return f"text-{original.subject}"
+        case Kind.DECISION | Kind.ACTION:
+            return original.key
+        case _:
+            return original.kind.value
+
+
+def find_limit(original: Original) -> int:
+    return max(LONGEST_NOTES if original.kind is Kind.DISCUSSION else LIMIT, len(original.text) + GROWTH)
+
+
+def build_box(original: Original, value: str, speech: Speech) -> Line | Paragraph:
+    name = name_box(original)
+    label = speech.words(_LABELS[original.kind])
+    hint = speech.words(_HINTS[original.kind]) if original.kind in _HINTS else ""
+    if original.kind is Kind.TITLE:
+        return Line(name, label, value, optional=True)
+    is_markdown = original.kind in _MARKDOWN
+    return Paragraph(name, label, value, hint, optional=True, limit=find_limit(original), shaped=is_markdown)
+
+
+def render_original(original: Original, speech: Speech) -> Element:
+    return speech.prose(original.text) if original.kind in _MARKDOWN else speech.paragraph(original.text)
+
+
+def name_editor(passage: Passage, speech: Speech) -> str:
+    if passage.key == NEW_ITEM:
+        return speech.words("Add an item")
+    if passage.number:
+        return speech.words("Edit item {number}", number=passage.number)
+    return speech.words("Edit “{name}”", name=passage.name)
+
+
+def name_saving(passage: Passage, speech: Speech) -> str:
+    is_item = passage.item or passage.key == NEW_ITEM
+    return speech.words("Save the item") if is_item else speech.words("Save the correction")
+
+
+def list_outcome_rows(tx: Transaction, passage: Passage, speech: Speech) -> Iterator[Row]:
+    for outcome in passage.outcomes:
+        subject = str(outcome.subject)
+        if outcome.kind is Kind.DECISION:
+            change = speech.button("Change", "correct-decision", subject)
+            withdraw = speech.button("Withdraw", "withdraw-decision", subject)
+            yield Row(speech.words("Decided"), "good", (outcome.text,), (change, withdraw))
+        else:
+            change = speech.button("Change", "change-action", subject)
+            yield Row(speech.words("Action"), "info", (outcome.text,), (change,))
+    for vote in passage.votes:
+        result = join_sentences(say_result(tx, vote, speech), speech.say("A result cannot be edited."))
+        yield Row(speech.words("Vote"), "", result)
+
+
+def build_adding_buttons(passage: Passage, speech: Speech) -> list[Button]:
+    if passage.item is None:
+        return []
+    return [
+        speech.button("Record a decision", "item-decision", str(passage.item.id)),
+        speech.button("Give an action", "item-action", str(passage.item.id)),
+    ]
+
+
+def list_language_rows(
+    tx: Transaction, meeting_id: int, passage: Passage, texts: Texts, speech: Speech
+) -> Iterator[Row]:
+    """The languages that need a translation, or have one."""
+    for code in tx.community.languages:
+        missing = [one for one in passage.translatable if texts.lacks_translation(one, code)]
+        if any(texts.find_translation(one, code) for one in passage.translatable):
+            badge = speech.words("Changed since") if missing else speech.words("Translated")
+            tone = "soon" if missing else "good"
+        elif missing:
+            badge = speech.words("Not translated")
+            tone = ""
+        else:
+            continue
+        name = speech.name("language", code)
+        args = (str(meeting_id), passage.key, code)
+        translate = speech.button("Translate: {name}", "translate-minutes", *args, name=name)
+        yield Row(badge, tone, (name[:1].upper() + name[1:],), (translate,))
+
+
+def render_replaced(content: Content, speech: Speech) -> list[Text]:
+    """Warns of the parts that no longer follow the notes and reports."""
+    replaced = {part for part, _ in content.replaced}
+    return [
+        speech.text(
+            "“{part}” was replaced as a whole, so later changes of notes and reports are not in it.",
+            Style.NOTICE,
+            part=speech.words(TITLES[part]),
+        )
+        for part in WITH_REPORTS
+        if part in replaced
+    ]

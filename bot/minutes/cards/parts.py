@@ -1,0 +1,258 @@
+"""The parts of the minutes, drafted from the facts and from the secretariat's texts.
+
+`sheet` puts the votes, decisions and actions under their items when the minutes are read.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+from operator import attrgetter
+
+from bot.domain.groups.updates import Update
+from bot.domain.instants import to_local
+from bot.domain.meetings.actions import ActionPoint
+from bot.domain.meetings.agenda import Item, Source, SourceKind
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Part
+from bot.facts.agenda import list_agenda_items
+from bot.facts.decisions import list_decisions
+from bot.facts.minutes import list_minuted_elections, list_minuted_votes
+from bot.facts.proceedings import Proceedings, read_proceedings
+from bot.groups.cards.reports import name_state, render_text_and_links
+from bot.meetings.cards import agenda
+from bot.minutes.cards.attendance import render_attendance, render_meeting
+from bot.minutes.cards.persons import keep_person, mark_spans
+from bot.minutes.cards.votes import (
+    list_candidate_labels,
+    list_election_votes,
+    name_topic,
+    render_elections,
+    render_votes,
+    write_question,
+)
+from bot.minutes.texts import Original, Texts
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Element, Spans, Strong, Style, Text
+
+TITLES = {
+    Part.MEETING: marked("The meeting"),
+    Part.ATTENDANCE: marked("Attendance"),
+    Part.AGENDA: marked("Agenda and discussion"),
+    Part.UPDATES: marked("More from the groups"),
+    Part.DECISIONS: marked("Decisions of the room"),
+    Part.VOTES: marked("Votes"),
+    Part.ELECTIONS: marked("Elections"),
+    Part.ACTIONS: marked("Actions"),
+}
+ORDER = (
+    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
+    Part.MEETING,
+)  # fmt: skip
+"""The order of the parts in a form, and in versions that were drafted without item numbers."""
+NO_ITEM = "–"
+
+
+def render_minutes_part(tx: Transaction, meeting: Meeting, which: Part, texts: Texts, speech: Speech) -> Card:
+    """A part of the minutes from current data; it may be empty. People are stored by id."""
+    body = (
+        _WORDED[which](tx, meeting, texts, speech) if which in _WORDED else _FIXED[which](tx, meeting, speech)
+    )
+    return speech.card(speech.words(TITLES[which]), *body)
+
+
+def render_remark(speech: Speech) -> Text:
+    return speech.text("You read the original here, because it has no up-to-date translation.", Style.MUTED)
+
+
+@dataclass(frozen=True, slots=True)
+class MinutedItem:
+    item: Item
+    number: int
+    """its place on the agenda; 0 if it was taken off"""
+    reports: Sequence[Update]
+    proceedings: Proceedings
+
+    @property
+    def is_empty(self) -> bool:
+        held = self.proceedings
+        return not (self.reports or held.discussion or held.decisions or held.votes or held.actions)
+
+
+def list_minuted_items(tx: Transaction, meeting: Meeting) -> list[MinutedItem]:
+    """All items of the agenda, also the empty ones, which the minutes leave out."""
+    proceedings = read_proceedings(tx, meeting)
+    reports = _list_minuted_reports(tx, meeting)
+    return [
+        MinutedItem(
+            item,
+            number,
+            [report for report in reports if item.source == Source(SourceKind.GROUP, report.group_id)],
+            proceedings[item.id],
+        )
+        for number, item in enumerate(list_agenda_items(tx, meeting), 1)
+    ]
+
+
+def list_dropped_items(tx: Transaction, meeting: Meeting) -> list[MinutedItem]:
+    """The items that have notes and are no longer on the agenda."""
+    notes = read_proceedings(tx, meeting)[None].discussion
+    return [
+        MinutedItem(item, 0, (), Proceedings(own, (), (), ()))
+        for item in tx.agenda.of_meeting(meeting.id)
+        if (own := [entry for entry in notes if entry.item_id == item.id])
+    ]
+
+
+def list_other_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """The reports that have no item on the agenda, by group."""
+    on_agenda = {report.id for minuted in list_minuted_items(tx, meeting) for report in minuted.reports}
+    others = (report for report in _list_minuted_reports(tx, meeting) if report.id not in on_agenda)
+    return sorted(others, key=attrgetter("group_id"))
+
+
+def number_items(tx: Transaction, meeting: Meeting) -> Mapping[int | None, str]:
+    """The number of each item on the agenda, by its id."""
+    return {item.id: str(number) for number, item in enumerate(list_agenda_items(tx, meeting), 1)}
+
+
+def find_item_title(tx: Transaction, minuted: MinutedItem, speech: Speech) -> Original:
+    title = agenda.name_item(tx, minuted.item, speech)
+    topics = {
+        write_question(vote, speech): name_topic(tx, vote, speech) for vote in minuted.proceedings.votes
+    }
+    return Texts(tx, minuted.item.meeting_id).find_title(minuted.item, topics.get(title, title))
+
+
+def write_item_heading(tx: Transaction, minuted: MinutedItem, speech: Speech) -> str:
+    title = Texts(tx, minuted.item.meeting_id).read(find_item_title(tx, minuted, speech), speech.language)
+    return f"{minuted.number}. {title}" if minuted.number else title
+
+
+def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """The groups' reports. Minutes print no update, not even in place of a missing report."""
+    return [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
+
+
+def _render_agenda(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> Iterator[Element]:
+    for minuted in (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting)):
+        if not (minuted.is_empty or _has_only_unprinted_votes(tx, meeting, minuted)):
+            yield from _render_item(tx, minuted, texts, speech)
+
+
+def _render_item(tx: Transaction, minuted: MinutedItem, texts: Texts, speech: Speech) -> Iterator[Element]:
+    heading = keep_heading(tx, minuted.item, write_item_heading(tx, minuted, speech), speech)
+    yield from _render_reports(tx, heading, minuted.reports, texts, speech)
+    discussion = texts.find_discussion(minuted.item.id, minuted.proceedings.discussion)
+    if minuted.reports and discussion.text:
+        yield speech.paragraph(Strong(speech.words("Discussion.")))
+    if discussion.text:
+        yield speech.prose(texts.read(discussion, speech.language))
+    originals = (find_item_title(tx, minuted, speech), *texts.list_report_texts(minuted.reports), discussion)
+    yield from _remark_on(originals, texts, speech)
+
+
+def _remark_on(originals: Iterable[Original], texts: Texts, speech: Speech) -> Iterator[Text]:
+    if any(texts.lacks_translation(original, speech.language) for original in originals):
+        yield render_remark(speech)
+
+
+def _has_only_unprinted_votes(tx: Transaction, meeting: Meeting, minuted: MinutedItem) -> bool:
+    """An election is printed once, under its first vote. A vote about these minutes is not printed."""
+    held = minuted.proceedings
+    if minuted.reports or held.discussion or held.decisions or held.actions:
+        return False
+    printed = {vote.id for vote in list_minuted_votes(tx, meeting)}
+    for election in list_minuted_elections(tx, meeting):
+        printed -= {vote.id for vote in list_election_votes(tx, meeting, election)[1:]}
+    return printed.isdisjoint(vote.id for vote in held.votes)
+
+
+def keep_heading(tx: Transaction, item: Item, heading: str, speech: Speech) -> Spans:
+    """The question of an election can name a candidate, who must be stored by id."""
+    is_vote = item.source is not None and item.source.kind is SourceKind.VOTE
+    election = tx.elections.of_vote(item.source.id) if item.source and is_vote else None
+    return mark_spans((heading,), list_candidate_labels(tx, election, speech)) if election else (heading,)
+
+
+def _render_other_reports(
+    tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech
+) -> Iterator[Element]:
+    for group_id, (*reports,) in groupby(list_other_reports(tx, meeting), attrgetter("group_id")):
+        name = tx.groups.get(group_id).name_in(speech.language)
+        yield from _render_reports(tx, (name,), reports, texts, speech)
+        yield from _remark_on(texts.list_report_texts(reports), texts, speech)
+
+
+def _render_reports(
+    tx: Transaction, heading: Spans, reports: Sequence[Update], texts: Texts, speech: Speech
+) -> Iterator[Element]:
+    """A heading that ends with the group's state, and the reports below it."""
+    states = (report.state for report in reports if report.withdrawn_at is None)
+    remark = next((name_state(state, speech) for state in states if state), "")
+    yield speech.paragraph(*heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
+    for report in reports:
+        if report.withdrawn_at is not None:
+            yield speech.text("The report was withdrawn.", Style.MUTED)
+            continue
+        yield from render_text_and_links(_reword_report(report, texts, speech), speech)
+        who = keep_person(tx, report.member_id, report.author_organisation_id, speech, report.meeting_id)
+        yield speech.text("Reported by {who}", Style.MUTED, who=who)
+
+
+def _reword_report(report: Update, texts: Texts, speech: Speech) -> Update:
+    """The report as minuted. A reworded text includes the links."""
+    original = texts.find_report(report)
+    text = texts.read(original, speech.language)
+    minuted = replace(report, request=texts.read(texts.find_request(report), speech.language))
+    return minuted if text == original.recorded else replace(minuted, text=text, markdown_from=1, links=())
+
+
+def _write_outcome(original: Original, texts: Texts, speech: Speech) -> str:
+    """A decision or an action has its own remark, because it also appears in a list."""
+    text = texts.read(original, speech.language)
+    is_missing = texts.lacks_translation(original, speech.language)
+    return speech.words("{text} (not translated)", text=text) if is_missing else text
+
+
+def _render_decisions(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> Iterator[Element]:
+    """Each decision begins with its reference, by which the sheet finds its item."""
+    for decision in list_decisions(tx, meeting):
+        text = _write_outcome(texts.find_decision(decision), texts, speech)
+        yield speech.paragraph(Strong(decision.reference), ". ", text)
+
+
+def _render_actions(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> list[Element]:
+    numbers = number_items(tx, meeting)
+    rows = tuple(
+        (
+            numbers.get(action.item_id, NO_ITEM),
+            _write_outcome(texts.find_action(action), texts, speech),
+            _say_owner(tx, action, speech),
+        )
+        for action in tx.days.list_actions(meeting.id)
+    )
+    header = (speech.words("Item"), speech.words("Action"), speech.words("Owner"))
+    return [speech.table(header, rows)] if rows else []
+
+
+def _say_owner(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
+    who = keep_person(tx, action.member_id, action.organisation_id, speech, action.meeting_id)
+    day = to_local(action.due_at, tx.people.member(action.giver_id).zone).date()
+    return speech.say("{who}, by {day}", who=who, day=day)
+
+
+_WORDED: Mapping[Part, Callable[[Transaction, Meeting, Texts, Speech], Iterable[Element]]] = {
+    Part.AGENDA: _render_agenda,
+    Part.UPDATES: _render_other_reports,
+    Part.DECISIONS: _render_decisions,
+    Part.ACTIONS: _render_actions,
+}
+_FIXED: Mapping[Part, Callable[[Transaction, Meeting, Speech], Iterable[Element]]] = {
+    Part.MEETING: render_meeting,
+    Part.ATTENDANCE: render_attendance,
+    Part.VOTES: render_votes,
+    Part.ELECTIONS: render_elections,
+}

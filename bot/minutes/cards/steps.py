@@ -1,0 +1,186 @@
+"""The secretariat's next step with the minutes: draft them, send them round, publish them (RULES §3)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
+from bot.domain.meetings.routine import Routine
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.rolls import build_plenary_roll
+from bot.domain.votes.votes import Vote
+from bot.facts import minutes as facts
+from bot.facts.meetings import read_meeting
+from bot.facts.minutes import list_minutes_calls, read_minutes_state
+from bot.facts.routine import waits_for_certifier, will_plenary_take
+from bot.facts.votes import find_call
+from bot.minutes.cards.minutes import write_title
+from bot.minutes.readers import find_members_version
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Button, Card, Spans, Style, join_sentences
+from bot.votes.cards import consensus, questions
+from bot.votes.cards.endorsements import link_minutes
+
+
+@dataclass(frozen=True, slots=True)
+class NextStep:
+    """What the secretariat does next about the minutes of a meeting. Without a button, it has to wait."""
+
+    title: str
+    text: Spans
+    button: Button | None = None
+    is_routine: bool = False
+    """Plenary takes the step; the button is for somebody who does not want to wait"""
+    fails_at: datetime | None = None
+    """when the minutes are not agreed, if an objection is still left"""
+
+
+def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
+    """None before the meeting, and once its minutes are published."""
+    minutes = tx.minutes.get(meeting.id)
+    if tx.now < meeting.starts_at or meeting.dropped_at or (minutes and minutes.number):
+        return None
+    if minutes is None:
+        return _build_drafting_step(tx, meeting, speech)
+    obstacle = facts.find_obstacle(tx, minutes)
+    if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
+        return _build_publishing_step(tx, meeting, speech)
+    if obstacle.vote:
+        return _find_step_of_vote(tx, obstacle.vote, speech)
+    if obstacle.wait is facts.Wait.NEW_VERSION:
+        title = (
+            speech.words("A result has changed")
+            if facts.has_changed_result(tx, minutes)
+            else speech.words("A decision or a note has changed")
+        )
+        again = speech.button("Draft it again", "note", str(meeting.id), MinutesStep.DRAFT.value)
+        return NextStep(title, speech.say("The minutes need a new version."), again)
+    if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
+        return _find_step_of_draft(tx, meeting, speech)
+    return _find_step_of_call(tx, minutes, speech)
+
+
+def _find_step_of_call(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
+    vote = list_minutes_calls(tx, minutes)[-1]
+    title = speech.words("The minutes are sent round")
+    if vote.id not in minutes.calls:
+        return NextStep(title, (questions.name_vote(vote, speech),))
+    call = find_call(tx, vote)
+    if not call.objections:
+        return NextStep(
+            title, speech.say("They are agreed unless somebody objects by {at}.", at=call.ends_at)
+        )
+    texts = (*consensus.render_objections(tx, vote, speech), consensus.render_stopped_clock(call, speech))
+    about = join_sentences(*(text.spans for text in texts))
+    return NextStep(speech.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
+
+
+def _build_drafting_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+    draft = speech.button("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+    advice = speech.say("I draft them from the facts.")
+    is_routine = will_plenary_take(tx, Routine.DRAFT, meeting.id)
+    return NextStep(speech.words("Write the minutes"), advice, draft, is_routine)
+
+
+def _build_publishing_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+    publish = speech.button("Publish", "note", str(meeting.id), MinutesStep.PUBLISH.value)
+    if will_plenary_take(tx, Routine.PUBLISH, meeting.id):
+        advice = speech.say("They are agreed. I publish them after a day’s notice, or you can do it now.")
+        return NextStep(speech.words("I publish the minutes"), advice, publish, is_routine=True)
+    advice = speech.say("They are agreed. Once published, they can no longer change.")
+    return NextStep(speech.words("Publish the minutes"), advice, publish)
+
+
+def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
+    if vote.result is None:
+        closes = speech.say(
+            "The minutes wait for vote {number}. It closes {at}.", number=vote.id, at=vote.closes_at
+        )
+        return NextStep(speech.words("A vote is still open"), closes)
+    waits = speech.say("The minutes wait until vote {number} is final.", number=vote.id)
+    if waits_for_certifier(tx, vote):
+        certify = speech.button("Make it final", "certify", str(vote.id))
+        return NextStep(speech.words("Make vote {number} final", number=vote.id), waits, certify)
+    return NextStep(speech.words("A result is not final yet"), waits)
+
+
+def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+    signed_up = build_plenary_roll(tx.sign_ups.registrations(meeting.id), tx.organisations.by_id())
+    if tx.community.needs_sign_up and not signed_up:
+        why = speech.say("Only organisations that signed up for the meeting can vote.")
+        remedy = speech.say("Mark who was there. Then press “Send it round”.")
+        mark = speech.button("Mark who is there", "attendance", str(meeting.id))
+        title = speech.words("Nobody could agree to the minutes")
+        return NextStep(title, join_sentences(why, remedy), mark)
+    for vote in facts.list_minuted_votes(tx, meeting):
+        if waits_for_certifier(tx, vote):
+            then = speech.say("Then you can send the minutes round.")
+            return NextStep(
+                speech.words("Make vote {number} final", number=vote.id),
+                then,
+                speech.button("Make it final", "certify", str(vote.id)),
+            )
+    circulate = speech.button("Send it round", "note", str(meeting.id), MinutesStep.CIRCULATE.value)
+    advice = speech.say("Read and correct them first. They are agreed unless somebody objects.")
+    return NextStep(speech.words("Send the minutes round"), advice, circulate)
+
+
+def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> list[Button]:
+    """The buttons to correct the minutes and to take their next step."""
+    meeting = str(minutes.meeting_id)
+    state = read_minutes_state(tx, minutes)
+    buttons = (
+        [speech.button("Correct it", "edit-minutes", meeting)] if can_take(MinutesStep.DRAFT, state) else []
+    )
+    step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), speech)
+    is_draft = state is MinutesState.DRAFT
+    if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
+        buttons.append(speech.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
+    if step and step.button:
+        buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
+    elif state is MinutesState.CIRCULATED:
+        buttons.append(speech.button("Draft it again", "note", meeting, MinutesStep.DRAFT.value))
+    return buttons
+
+
+def render_unsent(tx: Transaction, minutes: Minutes, speech: Speech, url: str) -> Card:
+    """The answer to a member who asks for a draft, or for a version that members do not read."""
+    title = write_title(tx, minutes, speech)
+    if find_members_version(tx, minutes):
+        why = speech.text(
+            "Only the secretariat and the chair can read this version. "
+            "It was not sent round, or words were struck from it."
+        )
+        return speech.card(title, why, link_minutes(minutes.meeting_id, speech, url))
+    return speech.card(
+        title,
+        speech.text("This is still a draft. You can read it when it is sent round."),
+        speech.button("See the meeting", "meeting", str(minutes.meeting_id)),
+    )
+
+
+_NEWS = {
+    MinutesState.DRAFT: marked("Minutes to correct: {meeting}"),
+    MinutesState.AGREED: marked("Minutes to publish: {meeting}"),
+}
+
+
+def render_next_step(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    minutes = tx.minutes.get(prompt.subject_id)
+    meeting = tx.meetings.get(prompt.subject_id)
+    state = read_minutes_state(tx, minutes) if minutes else None
+    step = find_next_step(tx, meeting, speech) if meeting else None
+    if minutes is None or meeting is None or step is None or state not in _NEWS:
+        return None
+    return speech.card(
+        speech.words(_NEWS[state], meeting=meeting),
+        speech.paragraph(f"{step.title}. ", *step.text),
+        speech.button("Read it", "note", str(minutes.meeting_id)),
+        *build_step_buttons(tx, minutes, speech),
+    )

@@ -1,0 +1,176 @@
+"""What a version of the minutes stores next to its parts, and what no correction changes.
+
+That is how many took part, and for each vote, election and decision its item, its result and its proof.
+It also has the day of each item, and the items that were not reached.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from bot.domain.elections.elections import Election, ElectionState
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.votes.endorsements import gives_endorsement
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.elections.cards.elections import name_election
+from bot.facts.decisions import list_decisions
+from bot.facts.minutes import list_minuted_elections
+from bot.minutes.cards.attendance import say_participation
+from bot.minutes.cards.course import Course, Day, read_course
+from bot.minutes.cards.parts import NO_ITEM, list_minuted_items, number_items
+from bot.minutes.cards.persons import keep_person
+from bot.minutes.cards.votes import (
+    list_election_votes,
+    list_plain_votes,
+    say_endorsement,
+    say_result,
+    say_tally,
+)
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card, Element, Fields, Link, Spans, Strong, Text, join_list, plain
+from bot.votes.cards.questions import name_vote
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    item: str
+    """the number of its item, or `NO_ITEM`"""
+    result: Spans = ()
+    """empty if it decides nothing, as a straw poll"""
+    link: Spans = ()
+    """leads to the arithmetic"""
+    statement: Spans = ()
+    """replaces the question in the list of decisions"""
+
+
+@dataclass(frozen=True, slots=True)
+class Summary:
+    """The outcomes by the words with which they begin in their part: “Vote 3”, or “1.2” for a decision."""
+
+    participation: Spans
+    votes: Mapping[str, Outcome]
+    elections: Mapping[str, Outcome]
+    decisions: Mapping[str, Outcome]
+    course: Course
+
+
+def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
+    """The summary as a card, which is how versions store it. `read_summary` reads it."""
+    items = {
+        vote.id: str(minuted.number)
+        for minuted in list_minuted_items(tx, meeting)
+        for vote in minuted.proceedings.votes
+    }
+    votes = {
+        name_vote(vote, speech): _sum_up_vote(tx, vote, items.get(vote.id, NO_ITEM), speech)
+        for vote in list_plain_votes(tx, meeting)
+    }
+    elections = {
+        name_election(tx, election, speech): _sum_up_election(tx, meeting, election, items, speech)
+        for election in list_minuted_elections(tx, meeting)
+    }
+    numbers = number_items(tx, meeting)
+    agreed = speech.say("Agreed in the room")
+    decisions = {
+        entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
+        for entry in list_decisions(tx, meeting)
+    }
+    lists = (Fields(tuple(_write_pairs(one)), speech.language) for one in (votes, elections, decisions))
+    participation = speech.paragraph(*say_participation(tx, meeting, speech))
+    course = _write_course(read_course(tx, meeting, speech), speech)
+    return speech.card(speech.words("Decided"), participation, *lists, *course)
+
+
+def _write_course(course: Course, speech: Speech) -> tuple[Fields, Fields]:
+    days = ((number, (day.date.isoformat(), day.title)) for number, day in course.days.items())
+    return speech.fields(days), speech.fields(course.unreached.items())
+
+
+def _read_course(stored: Sequence[Element]) -> Course:
+    """Earlier versions have none."""
+    match stored:
+        case (Fields(pairs=pairs), Fields(pairs=unreached)):
+            days = {key: Day(date.fromisoformat(plain(day[:1])), plain(day[1:])) for key, day in pairs}
+            return Course(days, dict(unreached))
+        case _:
+            return Course({}, {})
+
+
+def _write_pairs(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spans]]:
+    for name, outcome in outcomes.items():
+        yield "name", (name,)
+        yield "item", (outcome.item,)
+        yield "result", outcome.result
+        yield "link", outcome.link
+        yield "statement", outcome.statement
+
+
+def read_summary(card: Card | None) -> Summary | None:
+    """None for a version that was drafted without item numbers."""
+    match card.body if card else ():
+        case (Text(spans=participation), Fields() as votes, Fields() as elections, Fields() as agreed, *more):
+            outcomes = (_read_pairs(votes), _read_pairs(elections), _read_pairs(agreed))
+            return Summary(participation, *outcomes, _read_course(more))
+        case _:
+            return None
+
+
+def _read_pairs(fields: Fields) -> dict[str, Outcome]:
+    entries: list[dict[str, Spans]] = []
+    for key, value in fields.pairs:
+        if key == "name":
+            entries.append({})
+        entries[-1][key] = value
+    return {
+        plain(e["name"]): Outcome(plain(e["item"]), e["result"], e["link"], e.get("statement", ()))
+        for e in entries
+    }
+
+
+def _sum_up_vote(tx: Transaction, vote: Vote, item: str, speech: Speech) -> Outcome:
+    decides = not vote.rule.straw and vote.state is not VoteState.VOID
+    result = say_result(tx, vote, speech) if decides else ()
+    if vote.state not in COUNTED_STATES:
+        return Outcome(item, result)
+    statement = say_endorsement(tx, vote, speech)
+    if statement and gives_endorsement(vote):
+        result = say_tally(tx, vote, speech) or result
+    return Outcome(item, result, _link_count(vote, speech), statement)
+
+
+def _link_count(vote: Vote, speech: Speech) -> Spans:
+    return (Link(speech.words("Check this result"), f"/votes/{vote.id}"),)
+
+
+def _sum_up_election(
+    tx: Transaction, meeting: Meeting, election: Election, items: Mapping[int, str], speech: Speech
+) -> Outcome:
+    votes = list_election_votes(tx, meeting, election)
+    item = items.get(votes[0].id, NO_ITEM) if votes else NO_ITEM
+    result = _say_elected(tx, election, speech)
+    counted = [vote for vote in votes if vote.state in COUNTED_STATES]
+    if not counted:
+        return Outcome(item, result)
+    return Outcome(item, result, _link_count(counted[-1], speech))
+
+
+def _say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
+    votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
+    votes = [vote for vote in votes if vote.state is not VoteState.VOID]  # such as a replaced draft
+    seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
+    people = join_list(
+        (keep_person(tx, c.member_id, c.organisation_id, speech, election.meeting_id),) for c in seated
+    )
+    if any(vote.result is None for vote in votes):
+        word = speech.words("Still open")
+    elif not all(map(is_final, votes)):
+        word = speech.words("Not final yet")
+    elif election.state is ElectionState.SETTLED and not people:
+        word = speech.words("No seat filled")
+    else:
+        word = speech.words("Elected") if people else speech.words("Not decided")
+    return speech.say("{label}: {text}", label=Strong(word), text=people) if people else (Strong(word),)

@@ -1,0 +1,229 @@
+"""Votes and elections in the minutes: the question, then the result in one sentence."""
+
+from __future__ import annotations
+
+from bot.domain.counting.figures import Contest
+from bot.domain.counting.motion import Tally
+from bot.domain.elections.elections import Election
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Kind
+from bot.domain.votes.endorsements import Subject, SubjectKind, gives_endorsement
+from bot.domain.votes.history import is_final
+from bot.domain.votes.votes import COUNTED_STATES, Result, Vote, VoteState
+from bot.elections.cards import elections
+from bot.facts import elections as election_facts
+from bot.facts.elections import name_seat
+from bot.facts.minutes import list_minuted_elections, list_minuted_votes
+from bot.facts.votes import find_shown_figures
+from bot.minutes.cards.persons import keep_person, keep_voters, mark_persons
+from bot.phrases import Cell, Speech
+from bot.ports import Transaction
+from bot.views import Element, Person, Spans, Strong, Style, Table, Text, join_sentences, plain
+from bot.votes.cards import consensus, count_stages, endorsements, history, results
+from bot.votes.cards.questions import name_vote, say_question
+
+
+def list_plain_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """The votes in the minutes that belong to no election."""
+    return [vote for vote in list_minuted_votes(tx, meeting) if tx.elections.of_vote(vote.id) is None]
+
+
+def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -> list[Vote]:
+    own = {held.vote_id for held in tx.elections.votes(election.id)}
+    return [vote for vote in list_minuted_votes(tx, meeting) if vote.id in own]
+
+
+def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    body: list[Element] = []
+    for vote in list_plain_votes(tx, meeting):
+        body.append(speech.paragraph(Strong(name_vote(vote, speech)), style=Style.SUBHEADING))
+        body.append(speech.paragraph(_write_motion(tx, vote, speech)))
+        body += _render_result(tx, vote, speech)
+    return body
+
+
+def write_question(vote: Vote, speech: Speech) -> str:
+    return plain(say_question(vote.rule, speech))
+
+
+def name_topic(tx: Transaction, vote: Vote, speech: Speech) -> str:
+    """“Endorsement of …”, the name of an election, or the question of any other vote."""
+    if election := tx.elections.of_vote(vote.id):
+        return elections.name_election(tx, election, speech)
+    if not _seeks_endorsement(vote):
+        return write_question(vote, speech)
+    return speech.words("Endorsement of {subject}", subject=_name_subject(tx, vote, speech))
+
+
+def _write_motion(tx: Transaction, vote: Vote, speech: Speech) -> str:
+    """A question that somebody has typed stays, because it can contain conditions."""
+    question = write_question(vote, speech)
+    if not _seeks_endorsement(vote):
+        return question
+    usual = endorsements.write_endorsement_question(tx, Subject.parse(vote.rule.subject), speech)
+    return name_topic(tx, vote, speech) if question == usual else question
+
+
+def _seeks_endorsement(vote: Vote) -> bool:
+    return bool(vote.rule.endorses and vote.rule.subject and not vote.rule.withdraws)
+
+
+def _name_subject(tx: Transaction, vote: Vote, speech: Speech) -> str:
+    subject = Subject.parse(vote.rule.subject)
+    name = endorsements.name_subject(tx, subject, speech)
+    if subject.kind is SubjectKind.MANDATE:
+        return speech.words("the {mandate}", mandate=name)
+    if subject.version > 1:
+        return speech.words("“{title}”, version {version}", title=name, version=subject.version)
+    return speech.words("“{title}”", title=name)
+
+
+def say_endorsement(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """“The meeting endorsed …” once that is final, otherwise “Endorsement of …”. Nothing for other votes."""
+    if not _seeks_endorsement(vote):
+        return ()
+    if not gives_endorsement(vote):
+        return (name_topic(tx, vote, speech),)
+    return speech.say("The meeting endorsed {subject}.", subject=_name_subject(tx, vote, speech))
+
+
+def _render_result(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
+    sentences = join_sentences(say_result(tx, vote, speech), _say_turnout(tx, vote, speech))
+    body: list[Element] = [speech.paragraph(*sentences)]
+    if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
+        body += consensus.render_objections(tx, vote, speech)
+    elif vote.state in COUNTED_STATES and (figures := find_shown_figures(tx, vote)):
+        body += history.render_vetoes(tx, vote, speech)
+        if isinstance(figures, Contest) and tx.elections.of_vote(vote.id) is None:
+            body.append(_render_options(vote, figures, speech))
+    if vote.rule.subject:
+        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech, has_number=False)
+        body.append(speech.paragraph(*subject, style=Style.MUTED))
+    render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
+    return keep_voters((*body, *render_history(tx, vote, speech)), speech)
+
+
+def _render_options(vote: Vote, contest: Contest, speech: Speech) -> Text:
+    """All options with their numbers, because the result only names the winner."""
+    chart = results.render_chart(vote.rule, contest, speech)
+    numbers = " · ".join(f"{option} ({number})" for option, number in chart.bars)
+    return speech.text("{label}: {text}", label=chart.title, text=numbers)
+
+
+def say_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """“Endorsed, with 21 for, 4 against and 2 abstained.” A result that can still change says so."""
+    if vote.state is VoteState.VOID:
+        return (Strong(speech.words("Cancelled.")),)
+    if vote.result is None:
+        return speech.say("It is open until {at}.", at=vote.closes_at)
+    return join_sentences(_say_outcome(tx, vote, speech), _say_finality(vote, speech))
+
+
+def say_tally(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    """The numbers without the outcome; nothing if the vote keeps them secret."""
+    tally = find_shown_figures(tx, vote)
+    if not isinstance(tally, Tally):
+        return ()
+    return speech.say(
+        "{yes} for, {no} against, {abstain} abstained.", yes=tally.yes, no=tally.no, abstain=tally.abstain
+    )
+
+
+def _say_finality(vote: Vote, speech: Speech) -> Spans:
+    return () if is_final(vote) else speech.say("Not final yet.")
+
+
+def _say_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    word = _name_outcome(vote, speech)
+    figures = find_shown_figures(tx, vote)
+    if not word or figures is None or isinstance(figures, Contest):
+        return results.say_outcome(tx, vote, speech)
+    return speech.say(
+        "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
+        outcome=Strong(word),
+        yes=figures.yes,
+        no=figures.no,
+        abstain=figures.abstain,
+    )
+
+
+def _name_outcome(vote: Vote, speech: Speech) -> str:
+    """The word for a motion that has passed or was rejected; "" for any other result."""
+    endorses = vote.rule.endorses and not vote.rule.withdraws and vote.state is VoteState.CERTIFIED
+    if vote.result is Result.PASSED:
+        return speech.words("Endorsed") if endorses else speech.words("Passed")
+    return speech.words("Rejected") if vote.result is Result.NOT_PASSED else ""
+
+
+def _say_turnout(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+    figures = find_shown_figures(tx, vote) if _has_count(vote) else None
+    return join_sentences(*results.say_turnout(figures, speech)) if figures else ()
+
+
+def _has_count(vote: Vote) -> bool:
+    return vote.state in COUNTED_STATES and vote.rule.kind is not Kind.CONSENSUS
+
+
+def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+    """Each election with its seats. The whole counts follow, because visitors cannot open the votes."""
+    body: list[Element] = []
+    counts: list[Element] = []
+    for election in list_minuted_elections(tx, meeting):
+        body.append(speech.paragraph(elections.name_election(tx, election, speech), style=Style.SUBHEADING))
+        body.append(_render_seats(tx, election, speech))
+        labels = list_candidate_labels(tx, election, speech)
+        for vote in list_election_votes(tx, meeting, election):
+            body += mark_persons((_render_question(vote, speech), *_render_result(tx, vote, speech)), labels)
+            counts += mark_persons(_render_count(tx, vote, speech), labels)
+    heading = speech.paragraph(name_counts(speech), style=Style.SUBHEADING)
+    return [*body, heading, *counts] if counts else body
+
+
+def name_counts(speech: Speech) -> str:
+    return speech.words("How the elections were counted")
+
+
+def _render_question(vote: Vote, speech: Speech) -> Text:
+    return speech.text(
+        "{label}: {text}", label=Strong(name_vote(vote, speech)), text=write_question(vote, speech)
+    )
+
+
+def _render_count(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+    figures = find_shown_figures(tx, vote) if _has_count(vote) else None
+    stages = count_stages.render_count(vote.rule, figures, speech) if isinstance(figures, Contest) else []
+    return [_render_question(vote, speech), *map(_flatten_heading, stages)] if stages else []
+
+
+def _flatten_heading(element: Element) -> Element:
+    """Turns headings into normal text, because they would look like parts of the minutes."""
+    if not isinstance(element, Text) or element.style is not Style.HEADING:
+        return element
+    return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
+
+
+def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
+    holders = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
+    rows: list[tuple[Cell, ...]] = []
+    for slug in election.seats:
+        holder = holders.get(slug)
+        person = (
+            keep_person(tx, holder.member_id, holder.organisation_id, speech, election.meeting_id)
+            if holder
+            else speech.words("not filled")
+        )
+        rows.append((name_seat(tx, slug, speech), person))
+    return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
+
+
+def list_candidate_labels(tx: Transaction, election: Election, speech: Speech) -> dict[str, Person]:
+    """The names of the candidates, now and as options in the votes."""
+    labels: dict[str, Person] = {}
+    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
+    for candidate in tx.elections.candidates(election.id):
+        who = keep_person(tx, candidate.member_id, candidate.organisation_id, speech, election.meeting_id)
+        labels[election_facts.name_candidate(tx, candidate)] = who
+        for vote in filter(None, votes_held):
+            options = (option for option in vote.rule.options if option.key == candidate.key)
+            labels |= {text: who for option in options for _, text in option.names}
+    return labels

@@ -1,0 +1,331 @@
+"""The commands that replace whole parts of the minutes. Cards and pages offer `edit-minutes` instead."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form, open_other_form
+from bot.commands.params import find_language, list_languages, offer_names
+from bot.commands.registry import Router
+from bot.domain.meetings.minute_texts import MinuteText
+from bot.domain.meetings.minutes import Part
+from bot.domain.policy import Action
+from bot.domain.prose import quote_plain
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.text_limits import LIMIT
+from bot.domain.titled_links import spell_out_lines
+from bot.facts.decisions import list_decisions
+from bot.meetings.jobs import open_job_form
+from bot.minutes import earlier_versions
+from bot.minutes.cards import editors
+from bot.minutes.cards.parts import ORDER, TITLES, render_minutes_part
+from bot.minutes.commands.minutes import MEETING, find_minutes
+from bot.minutes.commands.saving import Editing, open_editing
+from bot.minutes.commands.texts import LONGEST_BOX, PART_BOXES
+from bot.minutes.content import read_content
+from bot.minutes.references import read_decisions
+from bot.minutes.replaced_parts import find_part_text
+from bot.minutes.texts import Kind, Original, digest_text, tidy_lines
+from bot.phrases import marked
+from bot.requests import Reply
+from bot.views import Form, Paragraph, Style
+from bot.votes.cards.endorsements import link_minutes
+
+router = Router()
+
+YES = "yes"
+TRANSLATION = Param(
+    "translation",
+    Takes.WORD,
+    "Other languages",
+    optional=True,
+    hint="Without this, their readers get your text too.",
+    options=lambda ctx: [(YES, ctx.speech.words("Leave them: this is a translation"))],
+)
+_TEXT = Param("text", Takes.TEXT, "Text", optional=True, shaped=True, limit=LONGEST_BOX)
+_KEYS = (
+    replace(MEETING, key=True),
+    Param("part", Takes.WORD, "Part", optional=True, key=True, options=offer_names("note part", Part)),
+    Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages),
+)
+
+
+def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not (ctx.request.args.tokens or ctx.request.args.by_name):  # as in “correct the minutes”
+        return open_job_form(ctx, "edit-minutes", values)
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    part = _read_part(ctx)
+    shown = {"meeting": ctx.text("meeting"), "part": part or "", "language": ctx.text("language")}
+    if part:
+        shown[f"text-{part}"] = values.get("text", "")
+    return open_job_form(ctx, "correct-parts", shown)
+
+
+@router.command(
+    "correct",
+    Action.ADMINISTER,
+    summary="Correct a part of the minutes",
+    example="correct 1 agenda en The pilot was discussed at length.",
+    params=(*_KEYS, _TEXT),
+    title="Correct the minutes",
+    submit="Save the correction",
+    form=_choose_form,
+)
+def correct(ctx: Context) -> Reply:
+    """Takes one typed part, or a released form with a box for each part."""
+    editing = _open_minutes(ctx)
+    part = _read_part(ctx)
+    language = _read_language(ctx)
+    if not (part and ctx.text("text")):
+        return correct_parts(ctx)
+    ctx.exact["language"] = language
+    text = ctx.text("text")
+    if part is Part.DECISIONS:
+        text = spell_out_lines(ctx.speech.prose(text).lines) if text != editors.AS_RECORDED else text
+    return _save_parts(editing, {part: text})
+
+
+def _open_minutes(ctx: Context) -> Editing:
+    find_minutes(ctx)
+    return open_editing(ctx)
+
+
+def _read_part(ctx: Context) -> Part | None:
+    unknown = marked("The minutes have no part called “{word}”.")
+    return ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
+
+
+def _read_language(ctx: Context) -> str:
+    languages = ctx.tx.community.languages
+    if not ctx.text("language"):
+        return ctx.language if ctx.language in languages else languages[0]
+    if code := find_language(ctx, ctx.text("language")):
+        return code
+    raise Refusal(
+        "The minutes are not written in “{language}”.",
+        language=ctx.text("language"),
+        remedy=phrase("Choose one of: {codes}.", codes=", ".join(languages)),
+    )
+
+
+def _find_original(editing: Editing, part: Part) -> Original:
+    speech = editing.ctx.speeches(_read_language(editing.ctx))
+    drafted = render_minutes_part(editing.ctx.tx, editing.meeting, part, editing.texts, speech)
+    return find_part_text(editing.texts, part, drafted, speech)
+
+
+def _read_decisions(editing: Editing) -> dict[Original, str]:
+    """Each decision with its words in the language of the request."""
+    originals = map(editing.texts.find_decision, list_decisions(editing.ctx.tx, editing.meeting))
+    return {one: tidy_lines(editing.texts.read(one, _read_language(editing.ctx))) for one in originals}
+
+
+def _write_box(editing: Editing, part: Part) -> str:
+    if part is Part.DECISIONS:
+        return "\n".join(f"{one.subject}. {text}" for one, text in _read_decisions(editing).items())
+    return editing.texts.read(_find_original(editing, part), _read_language(editing.ctx))
+
+
+def _is_replaced_elsewhere(editing: Editing, part: Part | None) -> bool:
+    """Whether a part has its original in another language, so that a text is a translation by default."""
+    original = part and editing.texts.find_part(part)
+    return bool(original and original.language != _read_language(editing.ctx))
+
+
+def _read_saved(ctx: Context) -> Saved:
+    """One part, or each part that has a text. A very long one needs its own form."""
+    ctx.authorise(Action.ADMINISTER)
+    editing = _open_minutes(ctx)
+    if part := _read_part(ctx):
+        return Saved({f"text-{part}": _write_box(editing, part)})
+    texts = {f"text-{which}": _write_box(editing, which) for which in ORDER}
+    sent = ctx.request.args.fields
+    return Saved({name: text for name, text in texts.items() if 0 < len(text) <= LIMIT or name in sent})
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    editing = _open_minutes(ctx)
+    boxes = (
+        Paragraph(
+            name,
+            ctx.speech.words(TITLES[part]),
+            values[name],
+            optional=True,
+            limit=editors.find_limit(_find_original(editing, part)),
+            shaped=part is not Part.DECISIONS,
+        )
+        for part in Part
+        if (name := f"text-{part}") in values
+    )
+    mark = YES if _is_replaced_elsewhere(editing, _read_part(ctx)) else ""
+    intro = (
+        ctx.muted("This changes the text, not the tables. To undo all corrections, write only “-”."),
+        link_minutes(editing.meeting.id, ctx.speech, ctx.url),
+        *editing.render_round(),
+    )
+    params = (*_KEYS, TRANSLATION) if len(ctx.tx.community.languages) > 1 else _KEYS
+    shown = {TRANSLATION.name: mark, **values, "language": _read_language(ctx)}
+    form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
+    return replace(form, inputs=(*boxes, *form.inputs))
+
+
+@router.command(
+    "correct-parts",
+    Action.ADMINISTER,
+    hidden=True,
+    never_asks=True,  # its form says who gets a message
+    summary="Correct the minutes",
+    example="correct-parts 1",
+    params=(*_KEYS, *PART_BOXES, TRANSLATION),
+    submit="Save the correction",
+    stored=_read_saved,
+    form=_build_form,
+)
+def correct_parts(ctx: Context) -> Reply:
+    fields = ctx.request.args.fields
+    sent = {part: ctx.text(name) or fields[name] for part in Part if (name := f"text-{part}") in fields}
+    if not sent:
+        return Reply(open_form(ctx, ctx.words))
+    editing = _open_minutes(ctx)
+    return _save_parts(editing, {part: text for part, text in sent.items() if _is_touched(editing, part)})
+
+
+def _is_touched(editing: Editing, part: Part) -> bool:
+    """A released form says in “PART-was” which text its box began with. It overwrites no newer one."""
+    ctx = editing.ctx
+    fields = ctx.request.args.fields
+    present = digest_text(_write_box(editing, part))
+    was = fields.get(f"{part}-was", present)
+    if digest_text(fields[f"text-{part}"]) in (was, present):
+        return False
+    stored = read_content(find_minutes(ctx).latest.content).part(part, _read_language(ctx))
+    if was not in (present, digest_text(earlier_versions.write_plain_part(stored))):
+        raise Refusal(
+            "“{part}” has changed while you were writing.",
+            part=stored.title,
+            remedy="Open it again and repeat your change.",
+        ).offer("Correct it", "correct", ctx.text("meeting"), part.value, _read_language(ctx))
+    return True
+
+
+def _save_parts(editing: Editing, changes: Mapping[Part, str]) -> Reply:
+    ctx = editing.ctx
+    if not changes:
+        raise Refusal("Nothing has changed since version {number}.", number=find_minutes(ctx).latest.number)
+    form = None
+    for part, text in changes.items():
+        default = YES if _is_replaced_elsewhere(editing, part) else ""
+        is_translation = ctx.request.args.by_name.get(TRANSLATION.name, default) == YES
+        if part is not Part.DECISIONS:
+            _replace_part(editing, _find_original(editing, part), text, is_translation=is_translation)
+        elif is_translation or text == editors.AS_RECORDED:
+            _translate_decisions(editing, text)
+        else:
+            form = _open_decision_form(editing, text)
+    if form and len(changes) == 1:
+        return Reply(form)
+    shown = [ctx.speech.prose(ctx.text("text"))] if ctx.text("text") not in ("", editors.AS_RECORDED) else []
+    saved = editing.finish(Kind.PART.of(next(iter(changes))), *shown)
+    if form is None:
+        return saved
+    return Reply(replace(form, intro=(ctx.speech.text("I have saved your other changes."), *form.intro)))
+
+
+def _replace_part(editing: Editing, original: Original, text: str, *, is_translation: bool) -> None:
+    language = _read_language(editing.ctx)
+    if is_translation and original.language != language:
+        editing.save_translation(original, language, text)
+        return
+    if original.language not in ("", language):
+        editing.store(MinuteText(original.key, original.language, None))
+    editing.save_original(replace(original, language=language), text)
+
+
+def _split_decisions(ctx: Context, text: str) -> list[tuple[str, str]]:
+    return read_decisions(ctx.speech.card("", *map(ctx.speech.paragraph, tidy_lines(text).splitlines())))
+
+
+def _translate_decisions(editing: Editing, text: str) -> None:
+    """An empty text takes the translations back."""
+    language = _read_language(editing.ctx)
+    present = _read_decisions(editing)
+    lines = _split_decisions(editing.ctx, "" if text == editors.AS_RECORDED else text)
+    if lines and sorted(reference for reference, _ in lines) != sorted(str(one.subject) for one in present):
+        raise Refusal(
+            "A translation needs each decision once, and no other.",
+            remedy="Begin each decision with its number.",
+        )
+    editing.save_translation(_find_original(editing, Part.DECISIONS), language, "")
+    for original in present:
+        own = dict(lines).get(str(original.subject), "")
+        editing.save_translation(original, language, "" if own == tidy_lines(original.text) else own)
+
+
+def _open_decision_form(editing: Editing, text: str) -> Form:
+    """The form of the first decision whose line differs, or else that for a new one. Nothing is saved."""
+    ctx = editing.ctx
+    lines = _split_decisions(ctx, text)
+    present = {str(one.subject): words for one, words in _read_decisions(editing).items()}
+    new = "\n".join(words for number, words in lines if words != present.get(number))
+    changed = [number for number, words in present.items() if (number, words) not in lines]
+    if changed:
+        typed = dict(lines).get(changed[0]) or dict(lines).get("")
+        form = open_other_form(
+            ctx, "correct-decision", {"entry": changed[0], **({"text": typed} if typed else {})}
+        )
+    else:
+        form = open_other_form(ctx, "decide", {"meeting": str(editing.meeting.id), "text": new})
+    notice = ctx.speech.text(
+        "A decision changes only in its own form, so I have not saved this:", Style.NOTICE
+    )
+    return replace(form, intro=(notice, ctx.speech.prose(quote_plain(text or "—")), *form.intro))
+
+
+@router.command(
+    "correct-passage",
+    Action.ADMINISTER,
+    hidden=True,
+    never_asks=True,  # its form says who gets a message
+    summary="Correct an item of the minutes",
+    example="correct-passage 1 2",
+    params=(_KEYS[0], Param("number", Takes.NUMBER, "Item", key=True), _KEYS[2], _TEXT, TRANSLATION),
+    title="Correct the minutes",
+    submit="Save the correction",
+)
+def correct_passage(ctx: Context) -> Reply:
+    """Opens the item's editor. The one box of a released form replaces its report and its discussion."""
+    editing = _open_minutes(ctx)
+    passage = next((one for one in editing.list_passages() if one.number == ctx.number("number") > 0), None)
+    keys = {"meeting": str(editing.meeting.id)}
+    if editing.texts.find_part(Part.AGENDA):
+        return Reply(_open_replaced_agenda(editing, keys))
+    if passage is None:
+        refusal = Refusal("The minutes have no item {number}.", number=ctx.text("number"))
+        raise refusal.offer("Read it", "note", ctx.text("meeting"))
+    *others, discussion = passage.own
+    text = ctx.text("text")
+    if "text" not in ctx.request.args.fields or text == editors.AS_RECORDED:
+        typed = {editors.name_box(discussion): text} if text not in ("", editors.AS_RECORDED) else {}
+        return Reply(open_other_form(ctx, "edit-minutes", {**keys, "passage": passage.key, **typed}))
+    if ctx.text(TRANSLATION.name) == YES:
+        editing.save_translation(discussion if discussion.text else others[-1], _read_language(ctx), text)
+        return editing.finish(passage.key)
+    for original in passage.own[1:]:
+        editing.save_original(original, text if original is discussion else "")
+    return editing.finish(passage.key)
+
+
+def _open_replaced_agenda(editing: Editing, keys: Mapping[str, str]) -> Form:
+    """Its one editor, with the text that was meant for an item above it."""
+    ctx = editing.ctx
+    form = open_other_form(ctx, "edit-minutes", {**keys, "passage": Kind.PART.of(Part.AGENDA)})
+    if not ctx.text("text"):
+        return form
+    notice = ctx.speech.text("The items are now one text, so I have not saved this:", Style.NOTICE)
+    return replace(form, intro=(notice, ctx.speech.prose(ctx.text("text")), *form.intro))

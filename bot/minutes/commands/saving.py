@@ -1,0 +1,122 @@
+"""Saves texts of the minutes, and tells their writer what has changed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.commands.context import Context
+from bot.domain.expecting import expect
+from bot.domain.meetings.agenda import LONGEST_TITLE
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minute_texts import MinuteText
+from bot.domain.meetings.minutes import Minutes, MinutesState
+from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.text_limits import check_length
+from bot.facts.minutes import read_minutes_state
+from bot.meetings.decisions import write_notes
+from bot.meetings.meeting_choice import find_meeting
+from bot.minutes.cards import editors
+from bot.minutes.commands.minutes import refuse_before_start, refuse_settled
+from bot.minutes.content import read_content
+from bot.minutes.drafts import read_texts
+from bot.minutes.passages import Passage, list_passages
+from bot.minutes.texts import Kind, Original, Texts, digest_text
+from bot.minutes.versions import draft_minutes
+from bot.requests import Reply
+from bot.views import Element, Language, Text
+
+
+@dataclass(frozen=True, slots=True)
+class Editing:
+    """One request to change the minutes. `texts` are those from before it."""
+
+    ctx: Context
+    meeting: Meeting
+    minutes: Minutes | None
+    texts: Texts
+
+    def list_passages(self) -> list[Passage]:
+        return list_passages(self.ctx.tx, self.meeting, self.texts, self.ctx.speech)
+
+    def find_passage(self) -> Passage:
+        for passage in self.list_passages():
+            if passage.key == self.ctx.text("passage"):
+                return passage
+        refusal = Refusal("The minutes no longer have this text.")
+        raise refusal.offer("Correct the minutes", "edit-minutes", str(self.meeting.id))
+
+    def list_language_rows(self, passage: Passage) -> list[editors.Row]:
+        return [
+            *editors.list_language_rows(self.ctx.tx, self.meeting.id, passage, self.texts, self.ctx.speech)
+        ]
+
+    def render_round(self) -> list[Text]:
+        if self.minutes and read_minutes_state(self.ctx.tx, self.minutes) is MinutesState.CIRCULATED:
+            return [self.ctx.speech.text("If you correct it, everybody who can vote gets a message.")]
+        return []
+
+    def save_original(self, original: Original, text: str) -> None:
+        """An emptied title or part goes back to what is recorded. Any other emptied text is struck."""
+        text = _check_length(original, text)
+        if text == original.text and original.kind is not Kind.PART:  # a part may change its language
+            return
+        if original.kind is Kind.DISCUSSION:
+            item = expect(self.ctx.tx.agenda.get(int(original.subject)))
+            write_notes(self.ctx.tx, item, text, self.ctx.member.id, is_correction=True)
+            return
+        is_emptied = not text and original.kind in (Kind.TITLE, Kind.PART)
+        is_recorded = is_emptied or text in (editors.AS_RECORDED, original.recorded)
+        language = original.language if original.kind is Kind.PART else ""
+        self.store(MinuteText(original.key, language, None if is_recorded else text))
+
+    def save_translation(self, original: Original, language: Language, text: str, digest: str = "") -> None:
+        """`digest` is that of the original which the writer has seen; by default the present one."""
+        text = _check_length(original, text)
+        if text not in ("", editors.AS_RECORDED):
+            self.store(MinuteText(original.key, language, text, digest or digest_text(original.text)))
+        elif self.texts.find_translation(original, language):
+            self.store(MinuteText(original.key, language, None))
+
+    def store(self, text: MinuteText) -> None:
+        self.ctx.tx.minute_texts.set(self.meeting.id, text, self.ctx.member.id)
+
+    def finish(self, key: str, *shown: Element) -> Reply:
+        """Stores a new version, once the minutes have a first one, and offers to translate the passage."""
+        ctx = self.ctx
+        body: list[Element] = []
+        if self.minutes:
+            latest = draft_minutes(ctx.tx, self.meeting, ctx.speeches, ctx.member.id).latest
+            body.append(ctx.speech.text("This is version {number}.", number=latest.number))
+            body += (*shown, *editors.render_replaced(read_content(latest.content), ctx.speech))
+        after = Editing(ctx, self.meeting, None, Texts(ctx.tx, self.meeting.id))
+        passages = (passage for passage in after.list_passages() if passage.key == key)
+        rows = [
+            row for passage in passages for row in after.list_language_rows(passage) if row.tone != "good"
+        ]
+        if rows:
+            body.append(ctx.muted("Until you translate it, readers in other languages get the original."))
+        return ctx.done(
+            "Corrected",
+            *body,
+            ctx.button("Read it", "note", str(self.meeting.id)) if self.minutes else None,
+            *(row.buttons[0] for row in rows),
+        )
+
+
+def open_editing(ctx: Context) -> Editing:
+    """Refuses if the meeting has not begun, or if its minutes can no longer change."""
+    meeting = find_meeting(ctx, or_cancelled=False)
+    refuse_before_start(ctx, meeting)
+    minutes = ctx.tx.minutes.get(meeting.id)
+    if minutes:
+        refuse_settled(ctx, minutes)
+    return Editing(ctx, meeting, minutes, read_texts(ctx.tx, meeting.id, minutes, ctx.speech))
+
+
+def _check_length(original: Original, text: str) -> str:
+    limit = editors.find_limit(original)
+    if original.kind is Kind.TITLE:
+        text = " ".join(text.split())
+        limit = max(LONGEST_TITLE, len(original.text))
+    with name_parameter(editors.name_box(original)):
+        return check_length(text, limit, phrase("The text is too long: {length} characters of {limit}."))

@@ -1,0 +1,55 @@
+"""Drafts the content of the minutes from the facts and the secretariat's texts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Minutes, MinutesState, Part
+from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
+from bot.minutes.cards.parts import render_minutes_part
+from bot.minutes.cards.summary import render_outcomes
+from bot.minutes.content import Content, read_content
+from bot.minutes.earlier_drafts import list_earlier_texts
+from bot.minutes.replaced_parts import drop_reports, find_replacement
+from bot.minutes.texts import Texts
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.views import Card
+
+
+def read_texts(tx: Transaction, meeting_id: int, minutes: Minutes | None, speech: Speech) -> Texts:
+    return Texts(tx, meeting_id, list_earlier_texts(tx, minutes, speech))
+
+
+def draft_content(
+    tx: Transaction, meeting: Meeting, minutes: Minutes | None, speeches: Iterable[Speech]
+) -> Content:
+    """The minutes as they are now, in the languages of `speeches`."""
+    spoken = tuple(speeches)
+    texts = read_texts(tx, meeting.id, minutes, spoken[0])
+    withdrawn = [report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at]
+    parts: dict[Part, list[Card]] = {part: [] for part in Part}
+    replaced = set()
+    for speech in spoken:
+        for part in Part:
+            card = render_minutes_part(tx, meeting, part, texts, speech)
+            if replacement := find_replacement(texts, part, card, speech):
+                card = drop_reports(texts, replacement, withdrawn, speech)
+                replaced.add((part, speech.language))
+            parts[part].append(card)
+    return Content(
+        parts,
+        {},
+        [render_outcomes(tx, meeting, speech) for speech in spoken],
+        list_results(tx, meeting),
+        _find_overturned_call(tx, minutes) if minutes else None,
+        list_entry_versions(tx, meeting),
+        read_content(minutes.latest.content).typed_names if minutes else None,
+        frozenset(replaced),
+    )
+
+
+def _find_overturned_call(tx: Transaction, minutes: Minutes) -> int | None:
+    is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
+    return minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else minutes.latest.overturns

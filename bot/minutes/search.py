@@ -1,0 +1,40 @@
+"""Puts published minutes into the search index, once for each edition."""
+
+from __future__ import annotations
+
+from bot.commands.due_timers import DueTimer, Steps
+from bot.domain.expecting import expect
+from bot.domain.meetings.minutes import Edition, Minutes
+from bot.domain.meetings.search import PieceKind
+from bot.minutes.cards.minutes import render_edition
+from bot.minutes.content import read_content
+from bot.phrases import Speech, Speeches
+from bot.ports import Transaction
+from bot.ports.timers import TimerKind
+from bot.views import write_words
+
+EDITIONS = {PieceKind.MINUTES: Edition.MEMBERS, PieceKind.PUBLIC_MINUTES: Edition.PUBLIC}
+
+
+def write_edition(tx: Transaction, minutes: Minutes, kind: PieceKind, speech: Speech) -> str:
+    content = read_content(minutes.latest.content)
+    card = render_edition(tx, minutes, content, minutes.latest, EDITIONS[kind], speech)
+    return f"{write_words(card.body)}\n{card.title}"
+
+
+def index_minutes(tx: Transaction, minutes: Minutes, speeches: Speeches) -> None:
+    at = expect(minutes.published_at)
+    for kind in EDITIONS:
+        texts = (write_edition(tx, minutes, kind, speeches(code)) for code in tx.community.languages)
+        lines = dict.fromkeys(line for text in texts for line in text.splitlines())
+        tx.archive.add_or_update(
+            kind, minutes.meeting_id, "\n".join(lines), at, meeting_id=minutes.meeting_id
+        )
+
+
+def _index_when_due(due: DueTimer) -> None:
+    for meeting_id in due.tx.minutes.list_unindexed()[:1]:
+        index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.speeches)
+
+
+INDEX_TIMERS: Steps = {TimerKind.MINUTES_INDEX: _index_when_due}

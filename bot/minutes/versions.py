@@ -1,0 +1,148 @@
+"""Drafts and stores versions of the minutes, for commands, timers and the end of a consensus call."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.domain.instants import to_local
+from bot.domain.keys import Key, join_key
+from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.meetings.minutes import Minutes, MinutesState
+from bot.domain.meetings.routine import Routine
+from bot.domain.profiles import Kind
+from bot.domain.votes.consensus import LEFT
+from bot.domain.votes.votes import Vote
+from bot.facts import votes as vote_facts
+from bot.facts.meetings import find_phases, read_meeting
+from bot.facts.minutes import (
+    can_publish,
+    find_minutes_of,
+    list_awaited_votes,
+    list_minutes_calls,
+    needs_new_version,
+    read_minutes_state,
+)
+from bot.facts.prompts import replan_prompts, tell
+from bot.facts.routine import find_notice, wake_routine, will_plenary_take
+from bot.meetings.audience import show_to_community
+from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
+from bot.minutes.cards.minutes import write_number
+from bot.minutes.drafts import draft_content
+from bot.minutes.earlier_drafts import list_earlier_texts
+from bot.minutes.search import index_minutes
+from bot.minutes.typed_names import note_typed_names
+from bot.phrases import Speeches
+from bot.ports import Transaction
+from bot.ports.timers import TimerKind
+from bot.votes.officers import list_certifiers
+
+
+def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
+    """Stores a version if anything has changed. During a consensus call, the other voters get a message."""
+    before = tx.minutes.get(meeting.id)
+    spoken = [speeches(language) for language in tx.community.languages]
+    for earlier in list_earlier_texts(tx, before, spoken[0]):
+        tx.minute_texts.add(meeting.id, earlier, by)
+    content = draft_content(tx, meeting, before, spoken)
+    text = note_typed_names(tx, meeting.id, content).to_json()
+    if before and before.latest.content == text:
+        return before
+    minutes = tx.minutes.add(meeting.id, text, by)
+    tx.log.append(
+        "note-drafted",
+        Key.MINUTES.of(meeting.id),
+        {"version": minutes.latest.number, "hash": minutes.latest.hash},
+        by,
+    )
+    for vote in list_minutes_calls(tx, minutes)[-1:]:
+        if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
+            _circulate_again(tx, minutes, vote, by)
+    return minutes
+
+
+def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote, by: int | None) -> None:
+    """Gives everybody at least 48 hours to object to a correction, as after an objection."""
+    call = vote_facts.find_call(tx, vote)
+    if not call.objections and call.closes_at < tx.now + LEFT:
+        tx.votes.extend(vote.id, tx.now + LEFT)
+        tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
+    key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
+    readers = vote_facts.list_asked(tx, vote) - {by}
+    tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, readers)
+
+
+def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
+    """Brings agreed minutes up to date and publishes them. The caller has asked `find_obstacle`."""
+    draft_minutes(tx, meeting, speeches, None)
+    published = tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
+    key = Key.MINUTES.of(meeting.id)
+    facts = {"number": write_number(tx, published), "hash": published.latest.hash}
+    tx.log.append("note-published", key, facts, by)
+    index_minutes(tx, published, speeches)
+    show_to_community(tx, key)
+    wake_routine(tx)
+    replan_prompts(tx)  # for the link to the minutes
+    return published
+
+
+def follow_changed_entry(tx: Transaction, meeting_id: int) -> None:
+    """Takes back the notice that Plenary will publish the minutes, after a decision or a note has changed."""
+    if find_notice(tx, Routine.PUBLISH, meeting_id):
+        wake_routine(tx)
+
+
+def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
+    """Plans when the minutes are drafted, unless somebody does it earlier. It can run again without harm."""
+    due = find_phases(tx, meeting)[Phase.RECORD]
+    # Each time has its own key, because a timer that has fired cannot be set again.
+    tx.timers.set(
+        Key.MEETING.of(meeting.id, "note", f"{due:%Y-%m-%dT%H:%M:%S}"),
+        TimerKind.MINUTES_DRAFT,
+        meeting.id,
+        due,
+    )
+
+
+def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches: Speeches) -> None:
+    """Drafts the minutes, unless their deadline has moved, and asks the secretariat to check them."""
+    meeting = tx.meetings.get(meeting_id)
+    if meeting is None or meeting.dropped_at is not None or find_phases(tx, meeting)[Phase.RECORD] != due_at:
+        return
+    if tx.minutes.get(meeting_id) is None:
+        draft_minutes(tx, meeting, speeches, None)
+        ask_secretariat(tx, meeting_id, "drafted")
+
+
+def ask_next_step(tx: Transaction, vote: Vote) -> None:
+    """Asks the secretariat for the next step after a vote that the minutes have waited for."""
+    if minutes := find_minutes_of(tx, vote):
+        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+    elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)):
+        if can_publish(tx, minutes):
+            ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+        elif tx.community.runs_itself and _can_go_round_first_time(tx, minutes):
+            ask_secretariat(tx, minutes.meeting_id, "counted")
+
+
+def _can_go_round_first_time(tx: Transaction, minutes: Minutes) -> bool:
+    """Plenary drafts the minutes while votes are still open, so it asks again when a result is final."""
+    return not minutes.calls and not list_awaited_votes(tx, read_meeting(tx, minutes.meeting_id))
+
+
+def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
+    """Asks the secretariat for the next step, once for each occasion, unless Plenary takes it."""
+    minutes = tx.minutes.get(meeting_id)
+    if (
+        minutes
+        and will_plenary_take(tx, Routine.PUBLISH, meeting_id)
+        and read_minutes_state(tx, minutes) is MinutesState.AGREED
+        and not needs_new_version(tx, minutes)
+    ):
+        return
+    tell(
+        tx,
+        Key.MINUTES.of(meeting_id, occasion),
+        MINUTES_STEP,
+        meeting_id,
+        (m.id for m in list_certifiers(tx)),
+    )

@@ -1,0 +1,22 @@
+"""The words with which a sentence names a group."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import Group
+from bot.domain.typed_words import Names, cache_names, split_words
+
+
+def collect_group_names(ctx: Context) -> Names:
+    groups = (group for group in ctx.tx.groups.all() if group.kind is not GroupKind.PLENARY)
+    called = {group.slug: group.entry.list_names() for group in groups}
+    return cache_names(called, ctx.speech.vocabulary.words("small", "group"))
+
+
+def list_named_groups(ctx: Context, text: str) -> list[Group]:
+    """The groups that a text names clearly, in its order."""
+    mentions = collect_group_names(ctx).find_mentions([word.text for word in split_words(text)])
+    slugs = dict.fromkeys(slug for mention in mentions if len(mention.keys) == 1 for slug in mention.keys)
+    groups = {group.slug: group for group in ctx.tx.groups.all()}
+    return [groups[slug] for slug in slugs]

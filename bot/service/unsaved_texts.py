@@ -1,0 +1,123 @@
+"""Shows writers a text that Plenary has not stored, unless the answer already shows or carries it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import fields, is_dataclass, replace
+
+from bot.commands.command import Command, Param
+from bot.commands.context import Context
+from bot.commands.fitting import FREE
+from bot.commands.proposals import LEFT_OUT, SURE
+from bot.domain.prose import LONGEST_SHAPE, quote_plain
+from bot.domain.spelling import replace_ids
+from bot.domain.titled_links import spell_out_links
+from bot.domain.typed_words import split_texts
+from bot.phrases import Speech
+from bot.requests import Reply, Request
+from bot.views import Card, Prose, Text
+
+_SHORTEST_SENTENCE = 4
+_SECRET_PARAMS = ("choice", "code")
+_WORD = re.compile(r"[^\W_]+")
+_SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4,5}(?:[-–—][A-Z\d]{4,5})+\b")
+"""A token, a code or a receipt."""
+
+
+def quote_values(ctx: Context, reply: Reply) -> Reply:
+    """The answer of a command that has stored nothing, with the texts of its line or form."""
+    request = ctx.request
+    command = ctx.command
+    if command.reads or request.is_link or (request.is_guess and reply.refused):  # see `quote_request`
+        return reply
+    if request.args.line or (request.args.named and request.clicked_at is None):
+        return quote_texts(reply, _list_typed_texts(ctx), ctx.speech)
+    if reply.refused and SURE in request.args.by_name:  # the button of a question carries its texts
+        return quote_texts(reply, list_texts(command, request.args.by_name), ctx.speech)
+    if request.form or not (ctx.in_chat or reply.refused):  # a page shows its refused form again
+        return quote_texts(reply, list_texts(command, request.args.fields), ctx.speech)
+    return reply
+
+
+def quote_request(reply: Reply, request: Request, command: Command | None, speech: Speech) -> Reply:
+    """The answer with a whole line or form, because no command has said which of its words are a text."""
+    if request.form:
+        return quote_texts(reply, list_texts(command, request.args.by_name), speech)
+    line = request.args.line[: LONGEST_SHAPE + 1]
+    if len(line.split()) < _SHORTEST_SENTENCE or _may_have_secret(line, reply, command, speech):
+        return reply
+    return quote_texts(reply, [_write_plain(line)], speech)
+
+
+def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:
+    """The Markdown of each value that has several words, and is neither a choice nor a code."""
+    params = {param.name: param for param in command.params} if command else {}
+    for name, value in values.items():
+        param = params.get(name)
+        is_picked = bool(param and param.options and param.takes not in FREE)
+        is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
+        words = [word for word in value.split() if any(map(str.isalpha, word))]
+        if len(words) > 1 and not is_choice and name not in (*_SECRET_PARAMS, LEFT_OUT):
+            yield value if param and param.shaped else _write_plain(value)
+
+
+def quote_texts(reply: Reply, texts: Iterable[str], speech: Speech) -> Reply:
+    """The reply with each of these Markdown texts that it lacks, if only their writer reads it."""
+    quotes = [speech.prose(_SECRET.sub("…", _cut_text(text))) for text in texts]
+    if not quotes or reply.public or reply.posted:
+        return reply
+    view = reply.view
+    kept = set(_list_words(view))
+    lost = [quote for quote in quotes if not kept.issuperset(_list_words(quote.lines))]
+    if not lost:
+        return reply
+    notes: tuple[Text | Prose, ...] = (speech.text("You wrote:"), *lost)
+    if isinstance(view, Card):
+        return replace(reply, view=view.add_notes(*notes))
+    return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
+
+
+def _list_typed_texts(ctx: Context) -> Iterator[str]:
+    """The free texts of a typed command, and the words for which it has no place."""
+    free = [param for param in ctx.command.params if _is_free(param)]
+    values = {param.name: ctx.words.get(param.name, "") for param in free}
+    if free and not ctx.words:  # it was refused before its words got their places
+        values[""] = ctx.request.args.source
+    return list_texts(ctx.command, {"": ctx.unplaced, **values})
+
+
+def _may_have_secret(line: str, reply: Reply, command: Command | None, speech: Speech) -> bool:
+    """Whether a line may have a ballot's choice or a code."""
+    if command:
+        return _is_ballot(command) or any(param.name in _SECRET_PARAMS for param in command.params)
+    is_about_vote = not speech.vocabulary.words("vote").isdisjoint(split_texts(line))
+    return is_about_vote or any(button.command == "vote" for button in reply.view.buttons)
+
+
+def _is_free(param: Param) -> bool:
+    return param.takes in FREE and param.name not in _SECRET_PARAMS
+
+
+def _is_ballot(command: Command | None) -> bool:
+    return command is not None and (command.casts or command.is_part_of_ballot)
+
+
+def _write_plain(text: str) -> str:
+    return quote_plain(replace_ids(spell_out_links(_SECRET.sub("…", text))))
+
+
+def _cut_text(text: str) -> str:
+    """Each platform shortens it further if it must."""
+    return text if len(text) <= LONGEST_SHAPE else f"{text[: LONGEST_SHAPE - 1]}…"
+
+
+def _list_words(part: object) -> Iterator[str]:
+    """The words in a view or in a part of it, including those that its buttons and inputs send."""
+    if isinstance(part, str):
+        yield from _WORD.findall(part)
+    elif isinstance(part, tuple):
+        for inner in part:
+            yield from _list_words(inner)
+    elif is_dataclass(part):
+        yield from _list_words(tuple(getattr(part, field.name) for field in fields(part)))

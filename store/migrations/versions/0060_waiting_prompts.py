@@ -1,0 +1,20 @@
+"""Adds ways to find the waiting prompts of one reader, and those of one kind."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0060"
+down_revision = "0059"
+
+INDEXES = {
+    "ix_deliveries_reader": ["member_id", "kind"],
+    "ix_deliveries_turn_of_kind": ["kind", "platform", "tenant", "urgency", "next_at"],
+}
+
+
+def upgrade() -> None:
+    waiting = sa.text("state = 'new'")
+    for name, columns in INDEXES.items():
+        op.create_index(name, "deliveries", columns, sqlite_where=waiting, postgresql_where=waiting)

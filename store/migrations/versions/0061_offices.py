@@ -1,0 +1,16 @@
+"""Adds the offices that a club creates by electing somebody, and the agenda item of an election."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0061"
+down_revision = "0060"
+
+
+def upgrade() -> None:
+    big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+    op.add_column("seats", sa.Column("office", sa.Text(), nullable=True))
+    op.add_column("elections", sa.Column("office", sa.Text(), nullable=True))
+    op.add_column("elections", sa.Column("item_id", big, nullable=True))

@@ -1,0 +1,15 @@
+"""Notes when somebody has given an agenda item its length, which may be the usual one."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0063"
+down_revision = "0062"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("agenda_items", sa.Column("timed_at", big, nullable=True))

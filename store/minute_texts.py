@@ -1,0 +1,34 @@
+"""The secretariat's own wordings and translations of the texts in the minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict
+from functools import partial
+
+from sqlalchemy import select
+
+from bot.domain.meetings.minute_texts import MinuteText
+from store.schema.meetings import minute_texts
+from store.statements.queries import read_row
+from store.statements.subject import Subject
+
+_KEY = ("meeting_id", "key", "language")
+
+
+class MinuteTexts(Subject):
+    def of_meeting(self, meeting_id: int) -> Sequence[MinuteText]:
+        query = select(minute_texts).filter_by(meeting_id=meeting_id).order_by(*_KEY)
+        read = partial(self._list, partial(read_row, MinuteText), query)
+        return self._sql.remember(("minute texts", meeting_id), read)
+
+    def add(self, meeting_id: int, text: MinuteText, member_id: int | None) -> None:
+        """Does nothing if there is a text with the same key and language."""
+        self._sql.insert_if_new(minute_texts, **self._list_values(meeting_id, text, member_id))
+
+    def set(self, meeting_id: int, text: MinuteText, member_id: int | None) -> None:
+        """Replaces the text with the same key and language."""
+        self._sql.upsert(minute_texts, _KEY, **self._list_values(meeting_id, text, member_id))
+
+    def _list_values(self, meeting_id: int, text: MinuteText, member_id: int | None) -> dict[str, object]:
+        return {**asdict(text), "meeting_id": meeting_id, "member_id": member_id, "at": self._sql.now}

@@ -1,0 +1,53 @@
+"""A club's secretary gets few messages about a meeting and its minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from tests.people.club_life import MEMBER, SECRETARY
+from tests.people.new_club import NewClub
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def club(tmp_path: Path) -> Iterator[NewClub]:
+    with NewClub(tmp_path) as club:
+        yield club
+
+
+def plan_meeting(club: NewClub, days: int, hour: int) -> None:
+    begins = (club.now + timedelta(days=days)).replace(hour=hour, minute=0)
+    club.do(lambda tx: tx.meetings.add("Evening", begins, begins + timedelta(hours=1), "UTC", "m"))
+    club.acts(SECRETARY, f"new group Woodwork with “{MEMBER}”")
+
+
+@pytest.mark.parametrize("hour", [10, 18, 19, 21])
+def test_the_last_reminders_come_with_the_briefing(club: NewClub, hour: int) -> None:
+    plan_meeting(club, 8, hour)
+
+    club.waits(8)
+
+    texts = [sent.text for sent in club.platform.sent if sent.user == SECRETARY]
+    (briefing,) = (text for text in texts if "Briefing for" in text)
+    assert "Missing before" in briefing
+    assert "Are you coming" in briefing
+
+
+def test_only_the_others_hear_that_the_secretary_has_sent_and_corrected_the_minutes(club: NewClub) -> None:
+    plan_meeting(club, 1, 18)
+    club.waits(2)
+
+    club.acts(SECRETARY, "note 1 draft")
+    club.acts(SECRETARY, "note 1 circulate")
+    club.acts(SECRETARY, "correct 1 agenda en The lathe was discussed.")
+    club.waits(1)
+
+    for words in ("are ready", "were corrected"):
+        readers = {sent.user for sent in club.platform.sent if words in sent.text}
+        assert MEMBER in readers
+        assert SECRETARY not in readers

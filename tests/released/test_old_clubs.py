@@ -1,0 +1,149 @@
+"""Four clubs that release 271ebfa has stored go on with the current version (README.md)."""
+
+from __future__ import annotations
+
+import tarfile
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from adapters.clock import list_occurrences
+from adapters.community import read_stored, write_community
+from adapters.program.file_changes import describe_changes
+from adapters.program.maintenance import Maintenance
+from bot.domain.expecting import expect
+from bot.domain.people.people import Platform
+from bot.domain.votes.votes import VoteState
+from bot.facts.votes import read_vote
+from bot.meetings.calendar import plan_calendar
+from bot.people.founding import load_community
+from bot.ports import Transaction
+from tests.people.club_life import LEAD, MEMBER, SECRETARY, SILENT, VOTERS
+from tests.rigs.recorder import Recorder
+from tests.rigs.timely import Timely
+
+pytestmark = pytest.mark.slow
+
+PACKED = Path(__file__).with_name("271ebfa") / "clubs.tar.xz"
+
+
+def unpack(folder: Path, name: str) -> Path:
+    with tarfile.open(PACKED) as packed:
+        packed.extractall(folder, filter="data")
+    return folder / name
+
+
+class OldClub(Timely):
+    """A stored club, just after the first start of the current version."""
+
+    def __init__(self, folder: Path, name: str) -> None:
+        folder = unpack(folder, name)
+        self.source = (folder / "community.yaml").read_text("utf-8")
+        self._stopped_at = datetime.fromisoformat((folder / "now").read_text("utf-8"))
+        super().__init__(folder, url=f"sqlite:///{folder / 'plenary.db'}")
+        self._asked = 1000  # the earlier requests have the lower numbers
+        self.platform = Recorder(lambda: self.now)
+        self.connect({(Platform.WEB, "web"): self.platform}, self._read_seconds)
+        self.do(self._start)
+        self.ticks()
+
+    def _found(self, tx: Transaction) -> None:
+        self.now = self._stopped_at
+
+    def _start(self, tx: Transaction) -> None:
+        load_community(tx, read_stored(self.source), self.source)
+        plan_calendar(tx, list_occurrences)
+
+    def _read_seconds(self) -> float:
+        return self.now.timestamp()
+
+    def wait(self, days: int) -> None:
+        """Also sends the messages, because Plenary gives notice before it takes a step by itself."""
+        self.later(days=days)
+        self.ticks()
+
+    def list_meetings(self) -> list[str]:
+        return [f"{one.starts_at:%m-%d}" for one in self.do(lambda tx: tx.meetings.upcoming())]
+
+
+@pytest.mark.parametrize("name", ["setup", "own-profiles", "board"])
+def test_the_upgrade_sends_nothing_and_the_export_means_the_same(tmp_path: Path, name: str) -> None:
+    with OldClub(tmp_path, name) as club:
+        club.redraw()
+        club.ticks()
+        exported = read_stored(write_community(read_stored(club.source)))
+
+        assert (club.platform.sent, club.platform.edited) == ([], {})
+        assert club.do(lambda tx: describe_changes(tx, exported)) == ["Loading it would change nothing."]
+
+
+def test_open_votes_keep_their_voters_and_a_draft_asks_everybody(tmp_path: Path) -> None:
+    with OldClub(tmp_path, "setup") as club:
+        for number in (4, 5):  # a motion and a show of hands
+            assert "You are not in this vote" in club.reads(SILENT, f"vote {number} yes")
+            for name in (SECRETARY, MEMBER):
+                assert "You voted Yes" in club.reads(name, f"vote {number} yes")
+        club.does(SECRETARY, "open 3")
+        club.fire()
+
+        assert "You voted Yes" in club.reads(SILENT, "vote 3 yes")
+        assert club.do(lambda tx: read_vote(tx, 4).state) is VoteState.OPEN
+        assert "Challenged" in club.reads(LEAD, "challenge 1 wrong count", is_sure=True)
+
+
+def test_minutes_that_go_round_are_published(tmp_path: Path) -> None:
+    with OldClub(tmp_path, "setup") as club:
+        club.wait(10)
+        club.wait(2)
+
+        assert "Minutes No. 2026/1" in club.reads(SECRETARY, "note 1")
+
+
+def test_an_election_follows_the_files_own_profile(tmp_path: Path) -> None:
+    with OldClub(tmp_path, "own-profiles") as club:
+        club.does(SECRETARY, "open 1")
+        club.now = club.do(lambda tx: expect(tx.meetings.get(1)).starts_at)
+        club.fire()
+        for name in VOTERS:
+            club.does(name, "vote 1 A")
+        assert "You are not in this vote" in club.reads(SILENT, "vote 1 A")
+        club.later(days=5)
+        assert club.do(lambda tx: read_vote(tx, 1).state) is VoteState.CLOSED  # and not final yet
+
+        club.wait(4)
+        club.wait(2)
+
+        holders = club.do(lambda tx: [tx.people.member(expect(one.holder_id)).name for one in tx.seats.all()])
+        assert holders == [MEMBER, LEAD]
+
+
+def test_an_election_that_was_called_for_a_meeting_waits_for_it(tmp_path: Path) -> None:
+    with OldClub(tmp_path, "board") as club:
+        club.later(days=9)
+
+        meeting = club.do(lambda tx: expect(tx.meetings.get(1)))
+        vote = club.do(lambda tx: read_vote(tx, 1))
+        assert (vote.opens_at, vote.closes_at) == (meeting.starts_at, meeting.starts_at + timedelta(days=5))
+
+
+def test_doubled_meetings_are_cancelled_with_one_message(tmp_path: Path) -> None:
+    with OldClub(tmp_path, "doubled") as club:
+        club.later(hours=1)
+        club.ticks()
+
+        assert club.list_meetings() == ["10-06", "11-03"]
+        assert sorted(message.user for message in club.platform.sent) == sorted((*VOTERS, SILENT))
+
+
+def test_the_check_says_that_it_cannot_read_the_old_database(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder = unpack(tmp_path, "doubled")
+    (folder / "plenary.db").rename(folder / "plenary.sqlite")
+    monkeypatch.setenv("PLENARY_DATA", str(folder))
+
+    (line,) = Maintenance().compare_community((folder / "community.yaml").read_text("utf-8"), "file")
+
+    assert "was not compared" in line
+    assert "plenary migrate" in line

@@ -1,0 +1,150 @@
+"""A club decides and elects with what `plenary setup` has written. Nobody opens a file."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from tests.rigs.forker import Forker
+from tests.scenarios.new_town import NewTown, set_up_town
+from tests.scenarios.people import Person, counted, shown, sure, told
+from tests.scenarios.slack_person import SlackPerson
+from tests.scenarios.town import CHANNEL, TEAM
+
+NAMES = ("Sol Okafor", "Ana Ruiz", "Ben Okoro", "Cleo Vega", "Dev Rao", "Eli Stone")
+EVENING = datetime(2027, 3, 11, 18, tzinfo=ZoneInfo("Europe/Dublin"))
+"""The first meeting that the setup plans."""
+WORDS = r"consensus call|focal point|phase|site|session|output|seat|code"
+CODE = r"(?<!Receipt )\b\w{4}-\w{4}-\w{4}\b|[0-9a-f]{64}"
+UNUSED = re.compile(rf".{{0,50}}(?:\b(?:{WORDS})s?\b|{CODE}).{{0,30}}", re.IGNORECASE)
+
+
+@dataclass
+class Club:
+    """Sol is the secretary. Eli does not come to the meeting, and votes from home."""
+
+    town: NewTown
+    read: list[str] = field(default_factory=list)
+    """the answers and forms that people have seen"""
+
+    def __post_init__(self) -> None:
+        self.people = [self.town.newcomer("slack", name=name) for name in NAMES]
+        self.sol = self.people[0]
+
+    def notes(self, answer: str) -> str:
+        self.read.append(answer)
+        return answer
+
+    def agrees(self, person: Person, answer: str) -> str:
+        return self.notes(sure(person, self.notes(answer)))
+
+    def does(self, person: Person, line: str) -> str:
+        return self.agrees(person, person.says(line))
+
+    def presses(self, person: Person, button: str, containing: str = "") -> str:
+        return self.agrees(person, person.presses(button, containing))
+
+    def fills(self, person: Person, **fields: str) -> str:
+        return self.agrees(person, person.fills(**fields))
+
+    def go_to(self, at: datetime) -> None:
+        self.town.later(seconds=(at - self.town.now).total_seconds())
+
+
+@pytest.fixture
+def club(forker: Forker, tmp_path: Path) -> Iterator[Club]:
+    with set_up_town(forker, tmp_path, "slack") as town:
+        yield Club(town)
+
+
+def start(club: Club) -> None:
+    club.town.slack.add_channel(TEAM, CHANNEL, "general", [person.user for person in club.people])
+    sol = club.sol
+    assert isinstance(sol, SlackPerson)
+    club.notes(sol.says(f"start {club.town.code}", channel=CHANNEL))
+    sol._sent(lambda: sol.client.press(sol.user, sol.sees("Show meetings here"), "Show meetings here"))
+    club.town.await_in_channel("meeting")
+    for person in club.people[1:]:
+        club.does(person, "")
+
+
+def vote_in_secret_between_meetings(club: Club) -> None:
+    club.notes(club.sol.says("vote Buy a bandsaw for 400 euro?"))
+    preview = club.notes(club.sol.fills(secret="secret"))
+    assert "Everybody decides" in preview
+    assert "It is secret." in preview
+    club.presses(club.sol, "Open the vote")
+    assert "in secret" in club.town.await_in_channel("or until all have")
+    for person in club.people:
+        assert counted(club.presses(person, "Yes", "bandsaw"))
+    club.town.await_in_channel("Passed")
+
+
+def call_the_election(club: Club) -> None:
+    club.notes(club.sol.says("call-election"))
+    club.fills(club.sol, office="Treasurer", when="1")
+    club.town.await_in_channel("Treasurer")
+    for person in club.people[1:3]:
+        club.presses(person, "Stand for election")
+
+
+def open_the_meeting(club: Club) -> None:
+    club.go_to(EVENING - timedelta(days=2, hours=6))
+    told(club.people[1], "Briefing for")
+    club.does(club.people[1], "briefing")
+    club.go_to(EVENING + timedelta(minutes=1))
+    club.does(club.sol, f"attendance 1 {', '.join(NAMES[:5])} in")
+    club.does(club.sol, "agenda")
+
+
+def ask_the_room(club: Club) -> None:
+    club.presses(club.sol, "Next item")
+    club.notes(club.sol.presses("Ask the room"))
+    club.fills(club.sol, question="Which evening do we open?", options="Monday\nFriday")
+    club.town.await_in_channel("Which evening")
+    for person in club.people[:5]:
+        assert counted(club.presses(person, "Friday", "Which evening"))
+    club.notes(shown(club.sol, "decisions", "Friday"))
+
+
+def elect_the_treasurer(club: Club) -> None:
+    club.does(club.sol, "agenda")
+    club.presses(club.sol, "Next: open the vote on “Election: Treasurer”")
+    club.town.await_in_channel("0 of 6 have voted")
+    for person in club.people:
+        assert counted(club.does(person, "vote 3 Ana Ruiz"))
+    told(club.people[1], "elected")
+    assert re.search(r"Treasurer\W+Ana Ruiz", club.does(club.people[5], "show assembly"))
+
+
+def let_the_minutes_stand(club: Club) -> None:
+    club.town.later(days=15)
+    told(club.sol, "Minutes to correct")
+    club.does(club.sol, "note 1")
+    club.presses(club.sol, "Send it round")
+    club.town.later(days=11)
+    told(club.sol, "Tomorrow I publish the minutes")
+    club.town.later(days=1, hours=1)
+    club.town.await_in_channel("are published")
+
+
+@pytest.mark.timeout(400)
+def test_a_club_has_its_decision_and_its_treasurer_on_the_same_evening(club: Club) -> None:
+    start(club)
+    vote_in_secret_between_meetings(club)
+    call_the_election(club)
+    open_the_meeting(club)
+    ask_the_room(club)
+    elect_the_treasurer(club)
+    assert club.town.now < EVENING + timedelta(hours=2)
+    let_the_minutes_stand(club)
+
+    club.town.rests()
+    messages = [text for person in club.people for text in person.reads()]
+    assert UNUSED.findall("\n".join((*club.read, *messages, *club.town.read_channel()))) == []

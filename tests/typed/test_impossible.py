@@ -1,0 +1,106 @@
+"""If Plenary cannot do something, it says so and offers the nearest thing."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.home.cards.impossible import IMPOSSIBLE
+from bot.home.cards.offers import OFFERS
+from tests.rigs.office import REGISTRY, Office, as_card, as_form, read_untouched
+from tests.typed.stage import Stage
+
+NOTICE = "Tell all members that the car park is closed"
+
+
+def test_every_entry_is_an_intention_and_offers_commands() -> None:
+    assert IMPOSSIBLE.keys() <= OFFERS.keys()
+    assert {offer.command for _, offers in IMPOSSIBLE.values() for offer in offers} <= {*REGISTRY.commands}
+
+
+@pytest.mark.parametrize(
+    ("who", "line", "title", "commands"),
+    [
+        ("delegate", "may I give Tom a proxy?", "to a proxy", ["delegate", "votes", "away", "contact"]),
+        ("secretary", NOTICE, "a message to all members", ["background"]),
+        ("lead", NOTICE, "a message to all members", ["preview-update", "contact"]),
+        ("lead", "remind me on Friday to sign the lease", "personal reminder", ["action", "home", "contact"]),
+        ("delegate", "remind me on Friday to sign the lease", "personal reminder", ["home", "contact"]),
+        ("secretary", "download the attendees as a spreadsheet", "cannot export", ["meeting", "people"]),
+        ("lead", "put Tom in training please", "the secretariat adds them", ["role", "join", "contact"]),
+        ("lead", "I'd like to pass training on to Amina", "name a new lead", ["handover", "contact"]),
+        ("lead", "can we close down our working group", "closes and reopens", ["review", "contact"]),
+        ("lead", "can we rename our working group", "rename or describe", ["contact"]),
+        ("delegate", "am I able to change my vote later on?", "until the vote closes", ["votes"]),
+        ("delegate", "can the other members see how I voted?", "who sees your choice", ["votes"]),
+        ("lead", "pls chase the non voters", "I remind voters", ["votes", "preview-update"]),
+        ("lead", "remind folks about next week's call", "before each call", ["preview-update", "calls"]),
+        ("delegate", "I'd like to invite a colleague", "can invite people", ["contact"]),
+        ("delegate", "what's the email of Tom?", "contact details", ["people", "contact"]),
+        ("delegate", "send Tom a private message", "to one person", ["preview-update", "people"]),
+        ("delegate", "peux-tu traduire ce fichier ?", "cannot translate", ["preview-update", "language"]),
+        ("lead", "could you record and transcribe our call", "record or transcribe", ["update", "updates"]),
+        ("delegate", "please book me a train to Lyon", "book, order or pay", ["contact"]),
+        ("delegate", "envíame el excel de tarifas", "fetch or send files", ["find", "links"]),
+    ],
+)
+def test_the_reader_gets_only_offers_that_they_may_use(
+    stage: Stage, who: str, line: str, title: str, commands: list[str]
+) -> None:
+    answer = stage.types(who, line)
+    card = as_card(answer.reply.view)
+
+    assert not answer.changed
+    assert title in card.title
+    assert [button.command for button in card.buttons][: len(commands)] == commands
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "our flight to Goma is booked",
+        "can anyone translate this into Arabic?",
+        "the recording of the course is on the drive",
+        "quelqu'un a le fichier des tarifs ?",
+        "ya pedimos las lonas para Cali",
+        "Spreadsheet with fuel prices updated for September",
+    ],
+)
+def test_news_and_questions_to_colleagues_about_such_things_are_posted(stage: Stage, line: str) -> None:
+    assert as_card(stage.types("delegate", line).reply.view).buttons[0].command == "post-update"
+
+
+def test_a_reader_who_can_do_it_gets_the_button_instead(stage: Stage) -> None:
+    card = as_card(stage.types("secretary", "put Tom in training please").reply.view)
+
+    assert card.buttons[0].label == "Add somebody to Training"
+
+
+@pytest.mark.parametrize(
+    ("who", "line", "label"),
+    [
+        ("secretary", "set up a group for the drivers", "New group"),
+        ("secretary", "nudge leads re reports", "Remind the leads"),
+        ("secretary", "push people to sign up", "Remind to sign up"),
+        ("lead", "who hasn't shared anything yet", "Who has sent no news"),
+        ("lead", "we're stalled, no funding", "The group’s report"),
+        ("delegate", "no pings on the weekend", "Not at weekends"),
+    ],
+)
+def test_the_offer_suits_the_role_and_the_subject(stage: Stage, who: str, line: str, label: str) -> None:
+    assert label in [button.label for button in as_card(stage.types(who, line).reply.view).buttons]
+
+
+def test_a_message_to_all_follows_the_words_of_the_briefing_in_their_form(prepared: Office) -> None:
+    prepared.does("secretary", "background meeting 1 Welcome to Rome.")
+
+    form = as_form(prepared.chats_form("secretary", prepared.chats("secretary", NOTICE).buttons[0]))
+
+    assert read_untouched(form)["text"] == f"Welcome to Rome.\n\n{NOTICE}"
+
+
+def test_the_form_of_an_action_has_the_words_of_a_reminder(prepared: Office) -> None:
+    line = "remind me on Friday to sign the lease"
+
+    form = as_form(prepared.chats_form("lead", prepared.chats("lead", line).buttons[0]))
+
+    assert read_untouched(form)["text"] == line
