@@ -112,6 +112,9 @@ class Handlers:
         if message := workspace.replies.proposals.take(request.identity, reply):
             self._posts.run(workspace.replies.close_proposal(message, reply, request))
 
+    def show_modal(self, workspace: Workspace, view: str, modal: Json) -> None:
+        self._modals.run(workspace.replies.replace_modal(view, modal))
+
     async def answer_command(self, workspace: Workspace, command: Command) -> Json | None:
         """Returns the message for the acknowledgement, unless the answer takes another way."""
         asking = asyncio.create_task(self._ask(workspace, command.request))

@@ -10,6 +10,7 @@ from typing import assert_never
 from adapters.chat import form_values, ranking
 from adapters.chat.pickers import build_words_line
 from adapters.slack.buttons import LONGEST_OPTION_VALUE
+from adapters.slack.folding import fold_blocks
 from adapters.slack.pickers import render_pickers
 from adapters.slack.rich_text import read_input, write_input
 from adapters.slack.shortening import LONGEST_LABEL, MESSAGE, MOST_PARTS, MOST_SECTIONS
@@ -67,13 +68,20 @@ def predict_untouched(field: Input, speech: Speech) -> str:
     return form_values.predict_untouched(field)
 
 
+def list_rare(form: Form, speech: Speech) -> list[Input]:
+    """The inputs behind *More*. They are empty, because Slack sends no value of a hidden input."""
+    folded = (field for field in form.inputs if form_values.is_folded(form, field))
+    return [field for field in folded if not predict_untouched(field, speech)]
+
+
 def render_inputs(form: Form, speech: Speech) -> list[Json]:
-    """The blocks of all inputs. Slack cannot fold any, so the rare ones come last, under a heading."""
-    rare = [field for field in form.inputs if form_values.is_folded(form, field)]
-    first = [block for field in form.inputs if field not in rare for block in render_input(field, speech)]
+    """The blocks of all inputs, the rare ones last."""
+    rare = list_rare(form, speech)
+    ordered = sorted(form.inputs, key=lambda field: form_values.is_folded(form, field))
+    first = [block for field in ordered if field not in rare for block in render_input(field, speech)]
     last = [block for field in rare for block in render_input(field, speech)]
-    heading = [{"type": "divider"}, render_label(speech.words("More"))] if last else []
-    return [*first, *heading, *last]
+    more = fold_blocks(last, speech.words("More")) if last else None
+    return [*first, more] if more else [*first, *last]
 
 
 def render_input(field: Input, speech: Speech) -> list[Json]:

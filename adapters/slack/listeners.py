@@ -19,6 +19,7 @@ from adapters.slack.acts import Act
 from adapters.slack.api import get_quiet_logger
 from adapters.slack.button_data import ACTION
 from adapters.slack.fields import DEEPEST, epoch_at, identifier_at
+from adapters.slack.folding import UNFOLD, unfold_modal
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
 from adapters.slack.workspace import Workspace
@@ -45,6 +46,7 @@ class Listeners:
         app.event("message")(self._on_message)
         app.command(ANY)(self._on_command)  # each workspace may have its own name for it
         app.view(ANY)(self._on_submission)  # the modals of version 0.1.0 have no callback id
+        app.action(UNFOLD)(self._on_unfold)
         app.message_shortcut(payloads.PUT_TO_VOTE)(self._on_put_to_vote)
         app.message_shortcut(payloads.POST_AS_UPDATE)(self._on_post_as_update)
         app.event("app_home_opened")(self._on_home_opened)
@@ -79,6 +81,11 @@ class Listeners:
     async def _on_press(self, ack: AsyncAck, call: Call) -> None:
         if press := await call.read(payloads.read_press):
             await self._handlers.answer_press(call.workspace, press)
+        await ack()
+
+    async def _on_unfold(self, ack: AsyncAck, call: Call) -> None:
+        if press := await call.read(payloads.read_press):
+            self._handlers.show_modal(call.workspace, press.view, unfold_modal(call.payload))
         await ack()
 
     async def _on_command(self, ack: AsyncAck, call: Call) -> None:

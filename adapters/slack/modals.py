@@ -11,7 +11,7 @@ from adapters.chat import ranking
 from adapters.chat.form_values import list_carried
 from adapters.slack.button_data import ACTION, ModalData, fits_modal, write_modal_data
 from adapters.slack.buttons import render_actions
-from adapters.slack.inputs import is_cut, is_offered, predict_untouched, render_inputs
+from adapters.slack.inputs import is_cut, is_offered, list_rare, predict_untouched, render_inputs
 from adapters.slack.pickers import write_missing_errors
 from adapters.slack.render import render_blocks
 from adapters.slack.shortening import VIEW, Room
@@ -52,6 +52,7 @@ def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
     if loses_text or (ranking.is_ballot(form) and not _is_whole(form, blocks)):
         return None
     carried = list_carried(form, lambda field: predict_untouched(field, speech))
+    carried |= {field.name: "" for field in list_rare(form, speech)}
     data = replace(data, args=carried, needed=write_missing_errors(form.inputs, speech))
     return _render_modal(form, blocks, place, data) if fits_modal(data) else None
 

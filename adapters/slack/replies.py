@@ -160,7 +160,9 @@ class Replies:
 
     async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:
         """Shows a reply in an open modal."""
-        modal = renew_inputs(self.render_modal(reply.view, request, step))
+        await self.replace_modal(view, renew_inputs(self.render_modal(reply.view, request, step)))
+
+    async def replace_modal(self, view: str, modal: Json) -> None:
         await call_slack(self._client.views_update(view_id=view, view=modal))
 
     async def open_modal(

@@ -75,14 +75,23 @@ class SlackPerson:
 
     def fills(self, **fields: str) -> str:
         """Submits the open modal."""
-        front = self.slack.modals(self.team, self.user)[-1]
+        front = self._unfold()
         kinds = {
             b["element"]["action_id"]: b["element"]["type"] for b in front.blocks if b["type"] == "input"
         }
         return self._submitted({name: given(name, kinds.get(name), fields[name]) for name in fields})
 
+    def _unfold(self) -> View:
+        """The open modal with all its inputs."""
+        front = self.slack.modals(self.team, self.user)[-1]
+        if "More" in labels(front.blocks):
+            self.client.press(self.user, front, "More")
+            until(lambda: "More" not in labels(front.blocks))
+        return front
+
     def forces(self, **texts: str) -> str:
         """Submits the open modal without the checks of Slack's client."""
+        self._unfold()
 
         def alter(payload: dict[str, Any]) -> None:
             for block in payload["view"]["state"]["values"].values():

@@ -9,11 +9,13 @@ import pytest
 
 from adapters.text.catalogues import load_speeches
 from bot.commands.seen_values import SEEN, compare_with_seen, write_seen
+from bot.domain.spelling import hash_text
 from bot.requests import Args, Reply, Request
 from bot.views import Button, Choice, Form, Line, Paragraph, Several
 from tests.adapters.slack.rig import Core, scene
 from tests.adapters.teams.rig import add_ann, serve_teams, teams_bot
 from tests.rigs.waiting import until
+from tests.standins.slack.filling import state_of
 from tests.standins.teams import text_of
 
 pytestmark = pytest.mark.slow
@@ -174,6 +176,57 @@ def test_rare_inputs_come_last_and_other_buttons_send_no_input(filler: Filler) -
         "cancel call",
         Args.from_names({"call": "3"}),
     )
+
+
+SHORT = Form(
+    "Start a vote",
+    "call",
+    (Line("question", "Question"), Line("closes", "Closes", optional=True, holds="moment")),
+    "Preview",
+    "en",
+    folded=("closes",),
+)
+
+
+def test_a_folded_input_that_nobody_opens_is_sent_empty(filler: Filler) -> None:
+    assert filler.sends(SHORT, {"question": "Lunch?"}).args.fields == {"question": "Lunch?", "closes": ""}
+
+
+def test_slack_shows_rare_inputs_after_a_press_and_keeps_what_is_typed() -> None:
+    with scene() as here:
+        here.core.replies["open"] = Reply(SHORT)
+        here.people.command("UANN", "/wg", "open", channel="C1")
+        (modal,) = until(lambda: here.slack.modals("T1", "UANN"))
+        assert "Closes" not in here.slack.text_of(modal)
+        modal.state = state_of(modal.blocks, {"question": "Lunch?"}, modal.state)
+
+        here.people.press("UANN", modal, "More")
+        until(lambda: "Closes" in here.slack.text_of(modal))
+        here.people.submit("UANN", values={"closes": "in 3d"})
+
+        assert here.core.last.args.fields == {"question": "Lunch?", "closes": "in 3d"}
+        assert here.slack.violations == []
+
+
+def test_inputs_that_no_button_can_carry_are_shown_at_once(filler: Filler) -> None:
+    options = tuple((str(number), hash_text(str(number))) for number in range(90))
+    form = replace(SHORT, inputs=(Choice("on", "Endorsement of", options, optional=True),), folded=("on",))
+
+    assert filler.sends(form, {"on": "7"}).args.fields == {"on": "7"}
+
+
+@pytest.mark.parametrize("value", ['["unfold"]', '["unfold", "spoilt"]', '["unfold", "é"]'])
+def test_slack_refuses_a_button_that_carries_no_inputs(value: str) -> None:
+    with scene() as here:
+        here.core.replies["open"] = Reply(SHORT)
+        here.people.command("UANN", "/wg", "open", channel="C1")
+        (modal,) = until(lambda: here.slack.modals("T1", "UANN"))
+
+        sent = here.people.press(
+            "UANN", modal, "More", alter=lambda one: one["actions"][0].update(value=value)
+        )
+
+        assert sent.status == 400
 
 
 def test_slack_shows_the_values_of_an_overtaken_form_and_not_its_own_older_ones() -> None:
