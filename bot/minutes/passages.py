@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from bot.domain.meetings.actions import ActionPoint
-from bot.domain.meetings.agenda import Item, SourceKind
+from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Part
@@ -50,11 +50,9 @@ def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speec
     """A part that was replaced as a whole is one passage, in place of its items or reports."""
     passages: list[Passage] = []
     if not texts.find_part(Part.AGENDA):
-        items = list_minuted_items(tx, meeting)
-        passages += (
-            _describe_item(tx, one, texts, speech) for one in (*items, *list_dropped_items(tx, meeting))
-        )
-        passages.append(_describe_new_item(items, speech))
+        items = (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting))
+        passages += (_describe_item(tx, one, texts, speech) for one in items)
+        passages.append(_describe_new_item(passages, speech))
     if not texts.find_part(Part.UPDATES):
         for report in list_other_reports(tx, meeting):
             name = speech.words("Report of {group}", group=tx.groups.get(report.group_id))
@@ -81,9 +79,9 @@ def _describe_item(tx: Transaction, minuted: MinutedItem, texts: Texts, speech: 
     return Passage(f"item-{minuted.item.id}", name, own, outcomes, held.votes, minuted.item, minuted.number)
 
 
-def _describe_new_item(items: Sequence[MinutedItem], speech: Speech) -> Passage:
-    has_other_business = any(one.item.source_kind is SourceKind.OTHER_BUSINESS for one in items)
-    title = "" if has_other_business else speech.words("Any other business")
+def _describe_new_item(items: Sequence[Passage], speech: Speech) -> Passage:
+    usual = speech.words("Any other business")
+    title = "" if any(item.own[0].text == usual for item in items) else usual
     own = (Original(Kind.TITLE, 0, title, ""), Original(Kind.DISCUSSION, 0, "", ""))
     return Passage(NEW_ITEM, speech.words("A new item"), own)
 

@@ -118,6 +118,16 @@ def test_an_item_is_added_after_the_meeting(minuted: HeldMeeting) -> None:
     assert ". Keys\nDede asked for one.\n" in read(minuted.edition())
 
 
+def test_other_business_is_proposed_as_a_title_until_there_is_such_an_item(minuted: HeldMeeting) -> None:
+    save(minuted, open_editor(minuted, "Any other business"), {"title": "Keys"})
+    form = open_editor(minuted, "A new item")
+    assert form.inputs[0].value == "Any other business"
+
+    save(minuted, form, {"title": "Any other business", DISCUSSION: "Dede asked for a key."})
+
+    assert open_editor(minuted, "A new item").inputs[0].value == ""
+
+
 def test_readers_get_the_original_with_a_remark_until_it_is_translated(minuted: HeldMeeting) -> None:
     assert f"{NOTE}\n{REMARK}" in read_item(minuted, "fr")
     assert "original" not in read(minuted.edition())

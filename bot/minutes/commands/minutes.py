@@ -100,8 +100,9 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     if _is_too_early(ctx, minutes):
         return Reply(render_unsent(ctx.tx, minutes, ctx.speech, ctx.url))
     card = cards.render_summary(ctx.tx, minutes, ctx.speech, ctx.url)
+    may_sign_in = ctx.has_pages and ctx.in_chat
     private = (
-        ctx.muted("Names are in the members’ edition only: sign in to read it.") if ctx.has_pages else None
+        ctx.muted("Names are in the members’ edition only: sign in to read it.") if may_sign_in else None
     )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     buttons = [*buttons, *_offer_objecting(ctx, minutes)]
