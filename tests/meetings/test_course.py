@@ -152,6 +152,19 @@ def test_other_answers_name_the_current_item_and_lead_on(at_fleet: Room, line: s
     assert card.buttons[0].label == "Next: Fuel"
 
 
+def test_the_answers_about_a_vote_in_the_room_lead_on(at_fleet: Room) -> None:
+    office = at_fleet.office
+    at_fleet.says("ana", "attend 1 in")
+
+    for line in ("ask the room “Shall we take a break?”", "close 1 The room has spoken."):
+        card = office.chats("chair", line)
+        if card.is_step:
+            card = office.presses("chair", card, card.buttons[0].label)
+
+        assert "Now: Fleet" in words(card.body)
+        assert card.buttons[0].label == "Next: Fuel"
+
+
 def test_an_item_that_next_leaves_within_a_minute_was_reached(room: Room) -> None:
     for title in ("Fleet", "Fuel"):
         room.says("clerk", f"item {title}")
