@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from pathlib import Path
 
 import pytest
@@ -53,6 +54,7 @@ def is_quick_run(config: pytest.Config) -> bool:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--reverse", action="store_true", help="run the tests of each folder from last to first")
+    parser.addoption("--lab-until", type=int, metavar="UNIX_TIME", help="start no laboratory test after this")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -81,6 +83,13 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if config.getoption("reverse"):
         items.reverse()
     items.sort(key=_rank_folder)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    until = item.config.getoption("lab_until")
+    if until is not None and time.time() > until and item.get_closest_marker("lab"):
+        pytest.skip("the time was over before this part of the laboratory; run `make lab`")
 
 
 def pytest_fixture_setup(fixturedef: pytest.FixtureDef[object], request: pytest.FixtureRequest) -> None:
