@@ -51,7 +51,6 @@ ELECTION_SETTLED = PromptKind(
     notices.render_settled,
     afterwards=notices.render_progress,
     waits=True,
-    is_chore=True,
     right=Action.ADMINISTER,
 )
 ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled, is_moment=True)
@@ -61,12 +60,7 @@ SEAT_OFFERED = PromptKind(
     "seat-offered", notices.render_offer, afterwards=notices.render_offer_over, is_to_do=True
 )
 TERM_ENDING = PromptKind(
-    "term-ending",
-    seats.render_term_ending,
-    topic=seats.name_topic,
-    waits=True,
-    is_chore=True,
-    right=Action.ADMINISTER,
+    "term-ending", seats.render_term_ending, topic=seats.name_topic, waits=True, right=Action.ADMINISTER
 )
 TERM_ENDED = PromptKind("term-ended", seats.render_term_ended, topic=seats.name_topic, is_moment=True)
 

@@ -51,8 +51,6 @@ class PromptKind:
     """whether it waits for a suitable hour of its reader and is sent with everything else due then"""
     collects: bool = False
     """whether it waits for corrections, so that no other message takes it along early; see `tell_change`"""
-    is_chore: bool = False
-    """whether it is office work without a deadline, which a club gets with a later message. It `waits`"""
     has_secret: bool = False
     """whether it has a secret, which `bot.people.code_mails` makes while writing the mail"""
     awaited: bool = False

@@ -14,9 +14,6 @@ from bot.phrases import marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
-CHORES_WAIT = timedelta(days=7)
-"""In a club, a chore gets a message of its own only if no other has taken it along by then."""
-
 
 def tell(
     tx: Transaction,
@@ -30,9 +27,8 @@ def tell(
     """Sends a message to those of these members whom it is for. The same `key` is never sent twice."""
     audience = choose_audience(tx, kind, list_recipients(tx, {*members}), subject_id)
     readers = (one.member.id for one, way in audience if way.is_planned)
-    due = tx.now + CHORES_WAIT if kind.is_chore and tx.community.is_of_people else tx.now
     prompts = [
-        Prompt(join_key(key, m), kind.name, subject_id, due, deadline or due, about, m) for m in readers
+        Prompt(join_key(key, m), kind.name, subject_id, tx.now, deadline or tx.now, about, m) for m in readers
     ]
     if tx.deliveries.plan(prompts):
         tx.drawings.note_told(subject_id)

@@ -294,7 +294,6 @@ REST = PromptKind(
     lifecycle.render_rest_proposal,
     afterwards=lifecycle.render_state,
     waits=True,
-    is_chore=True,
     waits_for_return=True,
     right=Action.REST_GROUP,
 )

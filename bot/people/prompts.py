@@ -129,20 +129,11 @@ WORKSPACE_WAITS = PromptKind(
 )
 ADMITTED = PromptKind("admitted", workspaces.render_admitted, is_moment=True, right=Action.HELP)
 
-LEFT = PromptKind(
-    "left",
-    leaving.render_left,
-    topic=marked("Somebody has left"),
-    waits=True,
-    is_chore=True,
-    right=Action.HELP,
-)
+LEFT = PromptKind("left", leaving.render_left, topic=marked("Somebody has left"), right=Action.HELP)
 ACTION_OWNERLESS = PromptKind(
     "action-ownerless",
     leaving.render_ownerless,
     topic=marked("An action without an owner"),
-    waits=True,
-    is_chore=True,
     right=Action.ADMINISTER,
 )
 TO_BE_FORGOTTEN = PromptKind(

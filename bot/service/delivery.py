@@ -36,7 +36,6 @@ SOON = timedelta(seconds=2)
 """How long to wait before a reply looks again for the message that it answers."""
 
 _COLLECTING = frozenset(kind.name for kind in KINDS.values() if kind.collects)
-_CHORES = frozenset(kind.name for kind in KINDS.values() if kind.is_chore)
 _PATIENT = (WAITING - URGENT) & REMINDERS.keys()
 
 Route = tuple[int, Connection, int]
@@ -116,7 +115,6 @@ class Deliverer:
             own_prompts,
             besides=(REWRITTEN.name,),
             never_early=_COLLECTING,
-            always_early=_CHORES,
         )
         changed = tx.slots.claim(connection, edits, LEASE, own_slots, posted=True)
         edits = max(edits - len(changed), 0)

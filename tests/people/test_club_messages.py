@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from bot.facts.routine import wake_routine
 from tests.people.club_life import MEMBER, SECRETARY
 from tests.people.new_club import NewClub
 
@@ -52,35 +51,3 @@ def test_only_the_others_hear_that_the_secretary_has_sent_and_corrected_the_minu
         readers = {sent.user for sent in club.platform.sent if words in sent.text}
         assert MEMBER in readers
         assert SECRETARY not in readers
-
-
-def list_chores(club: NewClub) -> list[str]:
-    texts = (sent.text for sent in club.platform.sent if sent.user == SECRETARY)
-    return [text for text in texts if "Minutes to correct" in text]
-
-
-def hold_meeting(club: NewClub) -> None:
-    plan_meeting(club, 1, 18)
-    club.do(wake_routine)
-    club.waits(1)
-    club.now = club.now.replace(hour=18, minute=5)
-
-
-def test_a_chore_comes_with_the_next_message(club: NewClub) -> None:
-    hold_meeting(club)
-    club.acts(SECRETARY, "decide 1 “We open on Sunday.”")
-
-    club.waits(2)
-
-    (message,) = list_chores(club)
-    assert "We open on Sunday." in message
-
-
-def test_a_chore_comes_alone_after_a_week(club: NewClub) -> None:
-    hold_meeting(club)
-
-    club.waits(6)
-    assert list_chores(club) == []
-
-    club.waits(2)
-    assert len(list_chores(club)) == 1
