@@ -17,6 +17,8 @@ OF_UNUSED = re.compile(
 )
 """Focal points, phases, sites, sessions, outputs and seats. It reads of each once it uses it."""
 OF_PROCEDURE = re.compile(
-    r"consens[uo]|fingerprint|empreinte|huella|\bhash|\b[0-9A-F]{4}-[0-9A-F]{4}-", re.IGNORECASE
+    r"consens[uo]|fingerprint|empreinte|huella|\bhash"
+    r"|(?<!Receipt )(?<!Reçu )(?<!Recibo )(?<!-)\b[0-9A-F]{4}-[0-9A-F]{4}-",  # a receipt can look like a code
+    re.IGNORECASE,
 )
 """Consensus calls, fingerprints and the codes of rules. The details of a vote and the record have codes."""
