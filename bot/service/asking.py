@@ -134,10 +134,12 @@ def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speec
 
 def _describe_places(ctx: Context) -> Iterator[Element]:
     """Each time that was typed for another place, by the clocks there. A new call shows its own."""
+    if ctx.command.name == "call":
+        return
     speech = ctx.speech
     own = ctx.member.zone
     times = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
-    for param in () if ctx.command.name == "call" else times:
+    for param in times:
         words = split_period(ctx.words.get(param.name, "")).start
         for meant in find_dates(words, ctx.now, own, speech.vocabulary, speech.zones_of)[:1]:
             local, _, zone = meant.rpartition(" ")
