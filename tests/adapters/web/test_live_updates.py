@@ -122,8 +122,8 @@ def test_a_check_in_sends_counts_to_the_hall_and_draws_only_its_own_page(
 @pytest.mark.parametrize("path", [PAGE, f"{PAGE}/screen", "/chat", "/votes/4"])
 def test_check_ins_ballots_and_notes_of_others_change_no_part(hall: Website, path: str) -> None:
     ana, omar, chair = hall.member("Ana Reyes"), hall.member("Omar Haddad"), hall.member(CHAIR)
+    begin_minute(hall)  # first, because the minutes of an item count from its start
     act(hall, chair, "item 1 now")
-    begin_minute(hall)
     before = Stream(ana, path).address
 
     for browser, line in ((omar, f"attend {NUMBER} in"), (omar, "vote 4 yes"), (chair, "save-notes 1 Costs")):
