@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
@@ -94,7 +94,7 @@ def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     return held_at is not None and held_at >= meeting.starts_at - EARLY
 
 
-def find_vote_item(items: list[Item], vote: Vote) -> Item | None:
+def find_vote_item(items: Iterable[Item], vote: Vote) -> Item | None:
     return next((item for item in items if item.source == Source(SourceKind.VOTE, vote.id)), None)
 
 

@@ -12,6 +12,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.instants import read_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Actor
 from bot.domain.profiles import Body, Profile
 from bot.domain.refusal import Refusal, name_parameter
@@ -21,6 +22,7 @@ from bot.domain.votes.votes import Vote, VoteState, may_close_after
 from bot.facts.agenda import suggest_items, was_on_agenda
 from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
+from bot.facts.routine import will_plenary_take
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -150,6 +152,8 @@ def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
         return None
     if obstacle := find_opening_obstacle(ctx.tx, vote):
         return ctx.speech.explain(obstacle)
+    if vote.opens_at and vote.opens_at > ctx.now and will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
+        return drafts.render_who_opens(ctx.tx, vote, ctx.speech)
     return ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY)
 
 

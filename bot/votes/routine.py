@@ -4,16 +4,30 @@ from __future__ import annotations
 
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
+from bot.domain.meetings.agenda import ItemState
 from bot.domain.meetings.routine import Routine
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import put_on_agenda
 from bot.facts.meetings import read_meeting
-from bot.facts.routine import has_missed_item
+from bot.facts.routine import find_vote_item, has_missed_item, wake_routine, will_plenary_take
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes import prompts
 from bot.votes.officers import list_openers
 from bot.votes.opening import open_vote
+
+
+def leave_to_item(tx: Transaction, vote: Vote) -> bool:
+    """Accepts a draft for the agenda if the community runs itself. Returns whether its item will open it."""
+    if not tx.community.runs_itself or tx.elections.of_vote(vote.id):
+        return False
+    put_on_agenda(tx, vote)
+    item = find_vote_item(tx.agenda.of_meeting(expect(vote.meeting_id)), vote)
+    if item and item.state is ItemState.PROPOSED:
+        tx.agenda.change(item.id, state=ItemState.ACCEPTED)
+    wake_routine(tx)
+    return will_plenary_take(tx, Routine.OPEN, vote.id)
 
 
 def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:

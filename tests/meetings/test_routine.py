@@ -157,9 +157,25 @@ def test_a_vote_that_is_handed_in_during_the_meeting_opens_at_its_time(running: 
     assert reach(running, find_planned_time(running, item)) is VoteState.OPEN
 
 
-def test_an_endorsement_that_somebody_has_scheduled_opens_with_the_meeting(running: HeldMeeting) -> None:
+@pytest.mark.parametrize("is_accepted", [True, False])
+def test_an_endorsement_that_is_opened_ahead_waits_for_its_item(
+    running: HeldMeeting, is_accepted: bool
+) -> None:
+    item = prepare(running, ENDORSEMENT, is_accepted=is_accepted)
+
+    running.office.does("clerk", "open 1")
+
+    assert "I open it at the meeting." in running.office.says("clerk", "drafts 1")
+    assert reach(running, running.first.starts_at) is VoteState.DRAFT
+    assert reach(running, find_planned_time(running, item)) is VoteState.OPEN
+
+
+def test_an_endorsement_that_was_scheduled_by_hand_opens_with_the_meeting(running: HeldMeeting) -> None:
+    switch(running, "no")
     prepare(running, ENDORSEMENT)
     running.office.does("clerk", "open 1")
+    switch(running, "yes")
+
     assert reach(running, running.first.starts_at) is VoteState.OPEN
 
 
