@@ -60,6 +60,11 @@ def print_secretary(life: Life) -> None:
     print(f"  Private messages to the secretary: {weekly:.1f} a week ({kinds})", flush=True)
 
 
+def print_buttons(life: Life) -> None:
+    labels = ", ".join(sorted(life.member_buttons))
+    print(f"  Buttons in messages to plain members: {len(life.member_buttons)} ({labels})", flush=True)
+
+
 def find_earliest(lives: Sequence[Life]) -> dict[Breach, Life]:
     """Each breach with the run that came to it soonest, because that is the quickest to shorten."""
     pairs = [(breach, life) for life in lives for breach in life.breaches]
@@ -92,6 +97,7 @@ def main() -> int:
             count = sum(not known.find_entry(breach) for breach in life.breaches)
             print(f"{life.plan}: {len(life.story)} acts, new breaches: {count}", flush=True)
             print_secretary(life)
+            print_buttons(life)
         earliest = find_earliest(lives)
         new = [one for one in earliest if not known.find_entry(one)]
         wanted = [one for one in earliest if options.tell in str(one)] if options.tell else new

@@ -121,6 +121,14 @@ class Judge:
         own = (one for one in self.world.messages.values() if self.find_reader(one)[0] is secretary)
         return Counter(witnesses.name_kind(self.world, message) for message in own)
 
+    def list_member_buttons(self) -> set[str]:
+        """The labels in the English messages to channels, and to people who have never led anything."""
+        leaders = witnesses.list_leaders(self.world)
+        english = (one for one in self.world.messages.values() if one.card.language == "en")
+        plain = (one for one in english if self.find_reader(one)[1] not in leaders)
+        buttons = (button for one in plain for button in (*one.old_buttons, *one.card.buttons))
+        return {witnesses.name_button(button) for button in buttons}
+
     def notice_new_file(self) -> bool:
         """Whether the community file was edited since the last call."""
         before, self._file = self._file, self.world.file.read_text("utf-8")

@@ -83,6 +83,8 @@ class Life:
     """whether each has answered"""
     to_secretary: Counter[str] = field(default_factory=Counter)
     """the kinds of all private messages and mails that Plenary has sent to the first secretary by itself"""
+    member_buttons: set[str] = field(default_factory=set)
+    """the labels that plain members have got in such messages"""
 
 
 def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None = None) -> Life:
@@ -220,6 +222,7 @@ class _Run:
         self._survives(self._rest_at_last)
         self.life.commands = self.crowd.done
         self.life.to_secretary = self._judge.count_to_secretary()
+        self.life.member_buttons = self._judge.list_member_buttons()
         if self.life.plan.is_club and self.life.plan.is_ordinary:
             self._judge.check_end()
         self.life.kinds = {

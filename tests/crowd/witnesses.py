@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.commands.proposals import ONCE
+from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.people.people import Member
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.prompts.prompts import Prompt
@@ -19,7 +20,7 @@ from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from bot.service.live_cards import render_posted
 from bot.service.sent_cards import render_message
-from bot.views import Card
+from bot.views import Button, Card
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.screens import Person
 from tests.crowd.world import URL, Message, World
@@ -101,6 +102,21 @@ def name_kind(world: World, message: Message) -> str:
     return f"channel {key.partition(':')[0]}" if key else "that Plenary has forgotten"
 
 
+def list_leaders(world: World) -> set[int]:
+    """The members who have an office, or have ever been in charge of a group."""
+    roles = world.query("SELECT member_id, role FROM memberships")
+    in_charge = {member_id for member_id, role in roles if role in IN_CHARGE}
+    return in_charge | {member_id for (member_id,) in world.query("SELECT member_id FROM community_roles")}
+
+
+def name_button(button: Button) -> str:
+    """Its label without numbers. All options that members have written count as one."""
+    is_option = button.command in ("vote", "answer") and len(button.args) == 2 and button.args[1].isdecimal()
+    return (
+        "an option" if is_option and button.label not in ("Yes", "No") else re.sub(r"\d+", "N", button.label)
+    )
+
+
 def draw_again(world: World, message: Message) -> Card | None:
     """None if Plenary has forgotten the message."""
 
@@ -131,13 +147,15 @@ def find_recipient(world: World, message: Message) -> Member | None:
 def list_due_times(world: World, prompt: Prompt) -> list[int]:
     """When each message was due that a reader has got about the same thing and deadline.
 
-    Nudges do not count. A change of a meeting may move a deadline, so the count begins again.
+    Nudges do not count. The count begins again after a change of a meeting, which may move a deadline, and
+    after two people have become one, because each has had their own messages.
     """
     rows = world.query(
         "SELECT min(due_at) FROM deliveries WHERE (kind, subject_id, unit, member_id, deadline) ="
         " (SELECT kind, subject_id, unit, member_id, deadline FROM deliveries WHERE key = ?)"
         " AND state = 'sent' AND key NOT LIKE 'nudge%'"
-        " AND sent_at > (SELECT coalesce(max(at), 0) FROM events WHERE subject LIKE 'meeting:%' AND actor_id)"
+        " AND sent_at > (SELECT coalesce(max(at), 0) FROM events WHERE subject LIKE 'meeting:%' AND actor_id"
+        " OR kind = 'accounts-linked' AND subject = 'member:' || deliveries.member_id)"
         " GROUP BY reference",
         prompt.key,
     )

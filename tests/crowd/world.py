@@ -28,7 +28,7 @@ from bot.sending import Couriers
 from bot.service import handling
 from bot.service.dispatch import NotForUs
 from bot.service.erasure import erase_due_people
-from bot.views import Card
+from bot.views import Button, Card
 from tests.crowd.screens import Person, read_view
 from tests.rigs.mail_office import SERVER
 from tests.rigs.migrated import migrated
@@ -97,6 +97,8 @@ class Message:
     card: Card
     text: str
     edits: list[Edit] = field(default_factory=list)
+    old_buttons: list[Button] = field(default_factory=list)
+    """those that it had before its edits"""
 
     @property
     def changed_at(self) -> datetime:
@@ -127,6 +129,7 @@ class Tap:
         if message is None:  # an answer, which the adapter has posted itself
             return
         message.edits.append(Edit(self._world.now, len(self._world.exchanges)))
+        message.old_buttons += message.card.buttons
         message.card = card
         message.text = read_view(card)
 
