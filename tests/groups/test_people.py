@@ -56,14 +56,14 @@ def test_nobody_has_a_standing_or_is_missed_as_an_organisation(club: Club) -> No
 
 def test_the_first_mandate_brings_mandates_and_endorsement(club: Club) -> None:
     club.says("Ana", "update woodwork: The lathe works.")
-    assert "Mandate" not in reads(club, "Ana", "show woodwork")
+    assert "Mandate" not in reads(club, "Ana", "show woodwork everything")
     assert "not endorsed" not in reads(club, "Ana", "show woodwork everything")
 
     form = open_form(club, "Ana", "amend woodwork")
     save_form(club, "Ana", form, purpose="Build", objectives="A bench", start="2026-09-01", end="2028-12-31")
     club.does("Sam", "adopt woodwork under “Decision 1”")
 
-    assert "Mandate" in reads(club, "Ana", "show woodwork")
+    assert "Mandate" in reads(club, "Ana", "show woodwork everything")
     assert "not endorsed" in reads(club, "Ana", "show woodwork everything")
 
 

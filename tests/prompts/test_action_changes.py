@@ -15,7 +15,7 @@ def test_the_former_owner_gets_a_message(with_ana: Prompted) -> None:
     with_ana.does("clerk", "reassign 1 ben")
 
     (told,) = [sent for sent in with_ana.later(hours=1) if sent.user == "ana"]
-    assert told.text == "Your action 1\nBook the hall\nIt is no longer yours."
+    assert told.text == "Your action\nBook the hall\nIt is no longer yours."
 
 
 @pytest.mark.parametrize(("due", "days", "change"), [("171h", 0, ""), ("10d", 5, "reassign 1 ben")])

@@ -15,7 +15,7 @@ from bot.facts.changes import Facts, find_outdated, read_heard
 from bot.groups.cards import call_series, calls
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Style, Text, link_button
+from bot.views import Card, Style, Text
 
 CHANGED = "call-changed"
 SERIES_CHANGED = "series-changed"
@@ -145,7 +145,7 @@ def render_series_change(
         _describe_earlier_times(outdated.get("pattern", ""), series, speech),
         *describe_changes(outdated, series, speech),
         call_series.offer_dates(tx, series, speech),
-        link_button(speech.words("Link to join"), series.link) if series.link else None,
+        calls.offer_joining(series, speech, Style.NORMAL),
     )
 
 

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
 from bot.domain.calendar_events import Event
+from bot.domain.groups.call_series import Series
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.instants import to_local
@@ -122,8 +123,8 @@ def render_channels(tx: Transaction, call: Call, speech: Speech) -> Text | None:
     return shown if count else None
 
 
-def offer_joining(call: Call, speech: Speech) -> Button | None:
-    return link_button(speech.words("Join the call"), call.link, Style.PRIMARY) if call.link else None
+def offer_joining(call: Call | Series, speech: Speech, style: Style = Style.PRIMARY) -> Button | None:
+    return link_button(speech.words("Join the call"), call.link, style) if call.link else None
 
 
 def offer_excuse(call: Call, speech: Speech, *, is_absent: bool = False) -> Button:
@@ -153,8 +154,7 @@ def list_buttons(call: Call, now: datetime, speech: Speech, excuse: Button | Non
     if call.is_live(now):
         buttons = [offer_joining(call, speech), speech.button("I am here", "in call", str(call.id))]
     else:
-        link = link_button(speech.words("Link to join"), call.link) if call.link else None
-        buttons = [offer_calendar(call, now, speech), excuse, link]
+        buttons = [offer_calendar(call, now, speech), excuse, offer_joining(call, speech, Style.NORMAL)]
     return [button for button in buttons if button]
 
 

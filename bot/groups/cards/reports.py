@@ -203,7 +203,9 @@ def describe_facts(tx: Transaction, facts: GroupFacts, speech: Speech, url: str)
     for vote in facts.decisions:
         question = Link(name_question(vote.rule, speech), f"{url}/votes/{vote.id}")
         yield (*speech.say("Decided: {question}", question=question), " · ", *say_outcome(tx, vote, speech))
-    if facts.joined:
+    if facts.joined and facts.joined == facts.taking_part:
+        yield speech.count("{count} organisation takes part", "{count} organisations take part", facts.joined)
+    elif facts.joined:
         yield speech.count(
             "{count} organisation joined, {all} in all",
             "{count} organisations joined, {all} in all",

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from bot.commands.access import offer_confirmation
 from bot.commands.command import Effect
 from bot.commands.context import Context
@@ -56,11 +58,8 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
         buttons.append(ctx.button("Write an update", "update", group.slug))
     if active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         buttons.append(ctx.button("Prepare a vote", "motion", group.slug))
-    if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
-        buttons.append(ctx.button("Mandate", "mandate", group.slug))
-    buttons.append(ctx.button("Outputs", "outputs", group.slug))
-    if group in list_groups_with_standing(ctx.tx):
-        buttons.append(ctx.button("Taking part", "standing", group.slug))
+    if not ctx.is_brief:
+        buttons += _offer_details(ctx, group)
     if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Hand-over sheet", "handover", group.slug))
     if ctx.may_run(group.id):
@@ -69,6 +68,14 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
     if mine and group.kind in JOINABLE:
         buttons.append(ctx.button("Leave", "leave", group.slug))
     return ctx.show(group.title_in(ctx.language), *body, *buttons, *offer_changes(ctx, group))
+
+
+def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
+    if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
+        yield ctx.button("Mandate", "mandate", group.slug)
+    yield ctx.button("Outputs", "outputs", group.slug)
+    if group in list_groups_with_standing(ctx.tx):
+        yield ctx.button("Taking part", "standing", group.slug)
 
 
 def _show_to_newcomer(ctx: Context, group: Group) -> Reply:

@@ -189,9 +189,6 @@ def withdraw_update(ctx: Context) -> Reply:
     return ctx.done(
         "Withdrawn",
         ctx.speech.text(
-            "Update {number} is withdrawn. Its text is gone, its number stays.", number=update.id
-        ),
-        ctx.speech.text(
             "The group’s report still repeats it. I have asked for it to be taken out.", Style.NOTICE
         )
         if list_copying_reports(ctx.tx, update)

@@ -18,6 +18,7 @@ from bot.domain.groups.standing import Absence
 from bot.domain.instants import put_off, read_instant, to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
+from bot.facts.people import list_mandate_partners
 from bot.people.absences import change_absence, plan_absence, write_last_day
 from bot.people.cards.absences import describe_mandates, render_stand_in
 from bot.requests import Args, Reply
@@ -186,12 +187,13 @@ def _change(ctx: Context, until: datetime | None) -> None:
 
 
 def _show_absence(ctx: Context, until: datetime) -> Reply:
+    has_partners = bool(list_mandate_partners(ctx.tx, ctx.member.id))
     return ctx.done(
         "Away",
         ctx.speech.text("You are away until {at}.", at=until),
         *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.speech)),
         ctx.muted("You can still vote. The last vote counts."),
-        ctx.muted("I have told those who share a mandate with you."),
+        ctx.muted("I have told those who share a mandate with you.") if has_partners else None,
         ctx.button("I am back", "away", "back", style=Style.PRIMARY),
         _offer_form(ctx),
     )

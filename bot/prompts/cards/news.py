@@ -46,7 +46,6 @@ def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -
         speech.button("See votes", "votes"),
         speech.button("Read updates", "updates"),
         speech.button("Decisions", "decisions"),
-        speech.button("Actions", "actions"),
     )
 
 

@@ -68,7 +68,7 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
         # The person who cancels a vote sees this message first, while the ballots are still hidden.
         *(own_ballots.render_own_vote(tx, vote, member, speech) if is_counted else ()),
         *endorsements.render_worth(tx, vote, speech),
-        speech.button("See the result", "web", f"votes/{vote.id}"),
+        speech.button("See result", "web", f"votes/{vote.id}"),
     )
 
 
