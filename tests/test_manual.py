@@ -10,8 +10,11 @@ import yaml
 from babel.messages.pofile import read_po
 
 ROOT = Path(__file__).parents[1]
-PAGES = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")]
-GUIDES = ("members", "leads", "first-week", "meeting", "secretariat")
+CHECKLISTS = [
+    page for folder in ("adapters", "bot", "store", "tests") for page in (ROOT / folder).rglob("README.md")
+]
+PAGES = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), *CHECKLISTS]
+GUIDES = ("members", "leads", "club", "first-week", "meeting", "secretariat")
 
 
 def read_guide(name: str) -> str:
@@ -43,9 +46,9 @@ def test_every_button_in_a_guide_is_a_text_of_the_product(guide: str) -> None:
     assert {label.casefold() for label in re.findall(r"\*([^*]+)\*", prose)} - texts <= {"like this"}
 
 
-def test_every_path_in_the_page_for_contributors_exists() -> None:
-    page = (ROOT / "CONTRIBUTING.md").read_text("utf-8")
-    paths = re.findall(r"`((?:bot|adapters|store|tests|manifest|docs)/[a-z_/.*-]*)`", page)
+def test_every_path_in_the_pages_for_contributors_exists() -> None:
+    text = "".join(page.read_text("utf-8") for page in (ROOT / "CONTRIBUTING.md", *CHECKLISTS))
+    paths = re.findall(r"`((?:bot|adapters|store|tests|manifest|docs)/[a-z_/.*-]*)`", text)
 
     assert [
         path for path in paths if not any(ROOT.glob(path)) and ".it." not in path and "/it." not in path
@@ -62,7 +65,7 @@ def test_the_table_of_reminders_has_every_default_one() -> None:
 def test_the_readme_and_the_manual_stay_within_their_word_limit() -> None:
     pages = [ROOT / "README.md", *(ROOT / "docs").glob("*.md")]
 
-    assert sum(len(page.read_text("utf-8").split()) for page in pages) <= 21_700
+    assert sum(len(page.read_text("utf-8").split()) for page in pages) < 21_660
 
 
 def test_the_page_for_members_is_read_in_three_minutes() -> None:
