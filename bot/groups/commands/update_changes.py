@@ -186,8 +186,8 @@ def withdraw_update(ctx: Context) -> Reply:
     elif update.is_deleted and not ctx.request.is_deleted:
         ctx.tx.updates.keep_withdrawn(update.id)
     group = ctx.tx.groups.get(update.group_id)
-    return ctx.done(
-        "Withdrawn",
+    return ctx.show(
+        ctx.speech.words("Withdrawn"),
         ctx.speech.text("Update {number} is withdrawn.", number=update.id),
         ctx.speech.text(
             "The group’s report still repeats it. I have asked for it to be taken out.", Style.NOTICE
