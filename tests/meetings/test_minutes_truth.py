@@ -117,6 +117,22 @@ def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(
     assert not any("well." in minutes for minutes in read_editions(minuted))
 
 
+@pytest.mark.parametrize(("name", "line"), [("ana", "withdraw {}"), ("clerk", "hide update {} It is wrong.")])
+def test_a_report_stays_in_published_minutes_and_the_question_says_so(
+    minuted: HeldMeeting, name: str, line: str
+) -> None:
+    (report,) = (one for one in minuted.office.do(lambda tx: tx.updates.list_reports(1)) if one.is_report)
+    line = line.format(report.id)
+    assert "Its text will be gone." in minuted.says(name, line)
+    minuted.circulate()
+    minuted.passes(days=10)
+    minuted.office.confirms("clerk", "note 1 publish")
+
+    assert "Its text stays in the published minutes." in minuted.says(name, line)
+    minuted.office.confirms(name, line)
+    assert "All well." in read(minuted.edition())
+
+
 def test_struck_words_are_in_no_edition_up_to_the_published_one(minuted: HeldMeeting) -> None:
     words = " for lower prices"
     reword(minuted, Part.AGENDA, "Alba Aid asked", "Alba Aid a demandé", "fr", translation="yes")

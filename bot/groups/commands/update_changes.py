@@ -209,13 +209,20 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
     ctx.confirm(
         ctx.speech.words("Withdraw update {number}?", number=update.id),
         *cards.render_body(ctx.tx, update, ctx.speech),
-        ctx.muted("Its text will be gone. You cannot undo this."),
+        _warn_of_loss(ctx, update),
         ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
         back,
         yes=ctx.speech.words("Yes, withdraw it"),
         erases=True,
         quotes=Key.POSTED.of(update.id),
     )
+
+
+def _warn_of_loss(ctx: Context, update: Update) -> Element:
+    minutes = ctx.tx.minutes.get(update.meeting_id) if update.is_report and update.meeting_id else None
+    if minutes and minutes.published_at:
+        return ctx.muted("Its text stays in the published minutes. You cannot undo this.")
+    return ctx.muted("Its text will be gone. You cannot undo this.")
 
 
 def _find_own_draft(ctx: Context) -> Vote | None:
@@ -231,8 +238,7 @@ def _find_hideable(ctx: Context) -> Update:
 
 def _warn_of_hiding(ctx: Context, update: Update) -> tuple[Element, ...]:
     text = ctx.speech.paragraph(cards.shorten_update(update, 3 * EXCERPT, ctx.speech))
-    warning = ctx.muted("Its text will be gone. You cannot undo this.")
-    return (cards.render_author(ctx.tx, update, ctx.speech), text, warning)
+    return (cards.render_author(ctx.tx, update, ctx.speech), text, _warn_of_loss(ctx, update))
 
 
 def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
