@@ -64,6 +64,7 @@ def test_the_first_mandate_brings_mandates_and_endorsement(club: Club) -> None:
     club.does("Sam", "adopt woodwork under “Decision 1”")
 
     assert "Mandate" in reads(club, "Ana", "show woodwork everything")
+    assert "Mandate" not in [button.label for button in club.chats("Ana", "show woodwork").buttons]
     assert "not endorsed" in reads(club, "Ana", "show woodwork everything")
 
 

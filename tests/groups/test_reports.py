@@ -120,6 +120,14 @@ def test_the_facts_are_added_and_stay_as_they_were_when_the_meeting_began(room: 
     assert "Later" not in report
 
 
+def test_a_group_whose_organisations_are_all_new_says_only_how_many_take_part(room: Room) -> None:
+    room.office.now += DAY
+    add_eve(room, {"partnerships": Role.REPRESENTATIVE})
+    room.says("clerk", "report partnerships on track: All is well.")
+
+    assert "1 organisation takes part" in room.says("bob", "report partnerships")
+
+
 @pytest.mark.parametrize(("attended", "figure"), [(0, []), (1, ["1 call"]), (2, ["2 calls"])])
 def test_a_report_counts_only_calls_at_which_somebody_was(
     room: Room, attended: int, figure: list[str]

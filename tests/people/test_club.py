@@ -87,6 +87,7 @@ def test_somebody_who_is_away_hears_of_no_stand_in(club: Club) -> None:
 
     assert club.do(lambda tx: tx.people.find_by_name("Ana")[0].find_absence_end(tx.now))
     assert "nobody else can vote" not in answer
+    assert "I have told" not in answer
 
 
 def test_somebody_who_has_left_leaves_no_vacancy(club: Club) -> None:
