@@ -18,6 +18,7 @@ from tests.released.opening import CALENDAR, Opened
 from tests.released.redesigned import find_redesign
 from tests.released.reworded import shows
 from tests.scenarios.people import Person, sure
+from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.waiting import until_done
 
 
@@ -111,6 +112,8 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
         person = community.people[row["who"]]
         reader = f"{version.name} {row['who']} {line}"
         answer = again(person, row["act"])
+        if isinstance(person, SlackPerson) and "[More] [" in answer:
+            answer = person.unfolds()
         if not is_same_card(person, row, answer, reader):
             answer = agree(person, row["act"], answer)
         if not is_same_card(person, row, answer, reader):

@@ -81,6 +81,10 @@ class SlackPerson:
         }
         return self._submitted({name: given(name, kinds.get(name), fields[name]) for name in fields})
 
+    def unfolds(self) -> str:
+        """Presses *More* in the open modal, and reads it."""
+        return tidy(self.slack.text_of(self._unfold().content))
+
     def _unfold(self) -> View:
         """The open modal with all its inputs."""
         front = self.slack.modals(self.team, self.user)[-1]
