@@ -53,7 +53,7 @@ def _lead(stage: Town, platform: str) -> Person:
 def _opens(stage: Town, *numbers: int) -> None:
     for number in numbers:
         assert "with the meeting" in do(stage.secretary, f"open {number}")
-    stage.later(days=1, seconds=1)
+    stage.later(days=1, hours=4)  # each opens at the planned time of its item
     until(lambda: all("have voted" in stage.secretary.says(f"vote {number}") for number in numbers))
 
 
