@@ -108,7 +108,7 @@ STEPS = (
     Step(datetime(2026, 9, 22, 13, tzinfo=UTC), (REPORT, SIGN_UP)),
     Step(datetime(2026, 10, 14, 8, tzinfo=UTC), (READ,)),
     Step(datetime(2026, 10, 21, 8, tzinfo=UTC), BALLOTS),
-    Step(datetime(2026, 10, 30, 17, tzinfo=UTC)),
+    Step(datetime(2026, 10, 30, 14, tzinfo=UTC)),
 )
 """Their texts are in `templates/demo/tour.html`."""
 
