@@ -90,11 +90,9 @@ class _Inputs:
             case Several(options=options):
                 chosen = ",".join(value for value, _ in options if value in field.values)
                 boxes = {"style": "expanded", "isMultiSelect": True, "wrap": True}
+                described = self._describe(replace(field, label=field.heading))
                 # Checkboxes cannot show a placeholder.
-                return [
-                    render_choices(self._describe(field), options, chosen, **boxes),
-                    *self._render_hint(field.hint),
-                ]
+                return [render_choices(described, options, chosen, **boxes), *self._render_hint(field.hint)]
             case Ranking():
                 return self._render_ranking(field)
             case _:

@@ -181,7 +181,7 @@ def _list_options(ctx: Context, param: Param) -> tuple[tuple[str, str], ...]:
     if param.takes is Takes.GROUP:
         return tuple((g.slug, g.name_in(ctx.language)) for g in ctx.tx.groups.all())
     if param.takes is Takes.FLAG:
-        return ((param.after, ctx.speech.words("yes")),)
+        return ((param.after, ctx.speech.words(param.label)),)
     return ()
 
 

@@ -49,6 +49,7 @@ def test_four_answers_choose_the_rules(club: Office, options: str, secret: str, 
     form = as_form(club.chats_form("Sam", "vote Buy a bandsaw for 400 euro?"))
     short = {field.name: field for field in form.inputs if field.name not in form.folded}
     assert list(short) == ["question", "options", "group", "secret"]
+    assert (short["secret"].heading, short["secret"].options) == ("", (("secret", "Secret"),))
     assert isinstance(group := short["group"], Choice)
     assert dict(group.options)[group.value] == "Everybody (5)"
 

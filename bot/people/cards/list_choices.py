@@ -44,7 +44,7 @@ def build_corrections(tx: Transaction, refused: ListRefused, speech: Speech) -> 
     inputs: list[Input] = [_build_correction(tx, one, speech) for one in [*wrong.values()][:MOST_CHOICES]]
     if isinstance(refused, ListUnclear):
         if refused.can_skip:
-            inputs.append(_build_tick(SKIP, speech.words("Leave out the lines with problems"), speech))
+            inputs.append(_build_tick(SKIP, speech.words("Leave out the lines with problems")))
         inputs += _build_columns(tx, refused.columns, speech)
         # A preselected reading would outlast a correction of the columns, on which it depends.
         inputs += (replace(one, value="", optional=True) for one in _build_lines(refused.doubts, speech))
@@ -60,7 +60,7 @@ def build_choices(
     }
     questions: list[Input] = [_build_question(one, speech) for one in [*similar.values()][:MOST_CHOICES]]
     if len(plan.open_questions) > MOST_CHOICES:
-        questions.append(_build_tick(ALL_NEW, speech.words("All other similar names are new"), speech))
+        questions.append(_build_tick(ALL_NEW, speech.words("All other similar names are new")))
     columns = _build_columns(tx, listed.columns, speech)
     words = [
         Choice(name_choice(column, word), _label_word(word, speech), _list_values(tx, column, speech), value)
@@ -81,8 +81,8 @@ def name_role(role: Role | Rank, speech: Speech) -> str:
     return speech.name("rank" if isinstance(role, Rank) else "role", role.value)
 
 
-def _build_tick(name: str, label: str, speech: Speech) -> Several:
-    return Several(name, label, (("yes", speech.words("yes")),), optional=True)
+def _build_tick(name: str, label: str) -> Several:
+    return Several(name, label, (("yes", label),), optional=True)
 
 
 def _build_columns(tx: Transaction, columns: Sequence[Column], speech: Speech) -> list[Choice]:

@@ -39,7 +39,7 @@ def build_vote_form(choices: Choices, values: Mapping[str, str], speech: Speech)
     if choices.deciders:
         short.append(_build_group(speech.words("Who decides?"), choices.deciders, values))
     if choices.has_secrecy or values.get("secret"):
-        short.append(_build_box("secret", speech.words("Secret"), values, speech))
+        short.append(_build_box("secret", speech.words("Secret"), values))
     more = [
         _build_closes(speech.words("If you leave this empty, the rules decide."), values, speech),
         _build_choice("profile", speech.words("Rules"), choices.rules, values),
@@ -69,8 +69,8 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], speech: 
             _build_question(values, speech),
             _build_options(values, speech),
             _build_closes(plain(speech.say("Otherwise open for {time}.", time=OPEN_FOR)), values, speech),
-            _build_box("several", speech.words("Several answers allowed"), values, speech),
-            _build_box("anonymous", speech.words("Show no names"), values, speech),
+            _build_box("several", speech.words("Several answers allowed"), values),
+            _build_box("anonymous", speech.words("Show no names"), values),
         ),
         speech.words("Ask"),
         speech.language,
@@ -104,9 +104,9 @@ def _build_group(label: str, groups: Pairs, values: Mapping[str, str]) -> Input:
     return Choice("group", label, tuple(groups), chosen if chosen in dict(groups) else "")
 
 
-def _build_box(name: str, label: str, values: Mapping[str, str], speech: Speech) -> Input:
+def _build_box(name: str, label: str, values: Mapping[str, str]) -> Input:
     ticked = (name,) if values.get(name) else ()
-    return Several(name, label, ((name, speech.words("yes")),), ticked, optional=True)
+    return Several(name, label, ((name, label),), ticked, optional=True)
 
 
 def _build_choice(name: str, label: str, options: Pairs, values: Mapping[str, str]) -> Input:
@@ -124,7 +124,7 @@ def _build_endorsement(subjects: Pairs, values: Mapping[str, str], speech: Speec
     return (
         _build_choice("on", speech.words("Endorsement of"), subjects, values),
         Line("until", speech.words("Endorsed until"), values.get("until", ""), optional=True, holds="day"),
-        _build_box("withdrawing", speech.words("Withdraw the endorsement"), values, speech),
+        _build_box("withdrawing", speech.words("Withdraw the endorsement"), values),
     )
 
 
