@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from bot.domain.elections.candidates import Candidate
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.votes.history import find_chair_deadline
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts.minutes import find_minutes_of
+from bot.facts.minutes import find_minutes_of, list_minuted_elections
 from bot.ports import Transaction
 
 
@@ -23,6 +24,12 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
         and vote.state not in (VoteState.DRAFT, VoteState.VOID)
         and find_minutes_of(tx, vote) is None
     ]
+
+
+def list_unopposed(tx: Transaction, meeting: Meeting) -> list[Candidate]:
+    """Those whom the meeting has elected without a vote."""
+    declared = (one for one in list_minuted_elections(tx, meeting) if not tx.elections.votes(one.id))
+    return [winner for one in declared for winner in tx.elections.candidates(one.id) if winner.seat]
 
 
 def list_group_decisions(tx: Transaction, limit: int) -> list[Vote]:

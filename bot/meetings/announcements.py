@@ -183,7 +183,8 @@ def _list_outcomes(tx: Transaction) -> Iterator[Deadline]:
 
 def _list_outcome_readers(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipient]:
     meeting = read_meeting(tx, deadline.subject_id)
-    has_outcome = facts.list_motions(tx, meeting) or facts.list_decisions(tx, meeting)
+    outcomes = (facts.list_motions, facts.list_unopposed, facts.list_decisions)
+    has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
     people = list_everybody(tx) if has_outcome else ()
     return list_untold(tx, (OUTCOME,), deadline, deadline.runs_from - NOT_RESENT_WITHIN, people)
 

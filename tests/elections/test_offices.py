@@ -366,3 +366,15 @@ def test_the_secretary_gets_no_second_message_about_who_is_elected(club: Makers)
 
     assert "Ana" in club.holders().values()
     assert not club.do(lambda tx: tx.deliveries.list_about(("election-settled",), election))
+
+
+def test_somebody_without_a_rival_is_among_what_the_meeting_has_decided(club: Makers) -> None:
+    meeting = club.meeting
+    election = club.call("Treasurer", "Ana", when=meeting.id)
+    club.go_to(meeting.starts_at + timedelta(minutes=5))
+    club.reads("Sam", f"close-nominations {election}", is_sure=True)
+
+    club.go_to(meeting.ends_at + timedelta(days=1))
+
+    assert "Ana is elected Treasurer. [web decisions]" in club.told("Ben")
+    assert "Ana is elected Treasurer." in club.reads("Ben", "decisions")

@@ -26,6 +26,7 @@ from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
 from bot.votes.cards import endorsements, questions
 from bot.votes.cards.results import say_outcome
+from bot.votes.cards.winners import say_seat
 
 MOST_OUTCOMES = 5
 """How many results and decisions to name. The others are behind the button."""
@@ -164,18 +165,18 @@ def render_session(
 def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:
     """The results and decisions of a meeting with the reader's actions. None if there are none."""
     counted = [vote for vote in facts.list_motions(tx, meeting) if vote.state in COUNTED_STATES]
-    decided = facts.list_decisions(tx, meeting)
-    if not counted and not decided:
-        return None
-    lines = [_describe_result(tx, vote, speech) for vote in counted[:MOST_OUTCOMES]]
-    lines += [
-        speech.paragraph(Strong(speech.words("Agreed:")), " ", entry.text)
-        for entry in decided[: MOST_OUTCOMES - len(lines)]
+    agreed = Strong(speech.words("Agreed:"))
+    lines = [
+        *(_describe_result(tx, vote, speech) for vote in counted),
+        *(speech.paragraph(*say_seat(tx, winner, speech)) for winner in facts.list_unopposed(tx, meeting)),
+        *(speech.paragraph(agreed, " ", entry.text) for entry in facts.list_decisions(tx, meeting)),
     ]
+    if not lines:
+        return None
     return speech.card(
         speech.words("What {meeting} decided", meeting=tx.groups.plenary),
-        *lines,
-        *speech.count_more(len(counted) + len(decided) - len(lines)),
+        *lines[:MOST_OUTCOMES],
+        *speech.count_more(len(lines) - MOST_OUTCOMES),
         *_list_own_actions(tx, meeting, member, speech),
         speech.button("All decisions", "web", "decisions"),
     )

@@ -41,7 +41,7 @@ def render_count(rule: Rule, contest: Contest, speech: Speech) -> list[Element]:
 
 def _render_quota(contest: Contest, speech: Speech) -> Iterator[Text]:
     count = contest.count
-    if count.quota is not None:
+    if count.quota is not None and count.valid:
         yield speech.count_text(
             "Quota: {quota}, from {valid} ballots for {count} seat.",
             "Quota: {quota}, from {valid} ballots for {count} seats.",
