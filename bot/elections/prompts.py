@@ -55,7 +55,9 @@ ELECTION_SETTLED = PromptKind(
 )
 ELECTION_CANCELLED = PromptKind("election-cancelled", notices.render_cancelled, is_moment=True)
 
-SEAT_VACANT = PromptKind("seat-vacant", seats.render_vacancy, topic=seats.name_topic, right=Action.ADMINISTER)
+SEAT_VACANT = PromptKind(
+    "seat-vacant", seats.render_vacancy, topic=seats.name_topic, waits=True, right=Action.ADMINISTER
+)
 SEAT_OFFERED = PromptKind(
     "seat-offered", notices.render_offer, afterwards=notices.render_offer_over, is_to_do=True
 )

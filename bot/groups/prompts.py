@@ -200,7 +200,9 @@ UPDATE_COPIED = PromptKind(
     afterwards=report_messages.render_copy_gone,
     waits_for_return=True,
 )
-UPDATE_HIDDEN = PromptKind("update-hidden", updates.render_hidden, topic=updates.name_update_topic)
+UPDATE_HIDDEN = PromptKind(
+    "update-hidden", updates.render_hidden, topic=updates.name_update_topic, waits=True
+)
 
 
 def _list_active_groups(tx: Transaction) -> list[Group]:

@@ -129,11 +129,14 @@ WORKSPACE_WAITS = PromptKind(
 )
 ADMITTED = PromptKind("admitted", workspaces.render_admitted, is_moment=True, right=Action.HELP)
 
-LEFT = PromptKind("left", leaving.render_left, topic=marked("Somebody has left"), right=Action.HELP)
+LEFT = PromptKind(
+    "left", leaving.render_left, topic=marked("Somebody has left"), right=Action.HELP, waits=True
+)
 ACTION_OWNERLESS = PromptKind(
     "action-ownerless",
     leaving.render_ownerless,
     topic=marked("An action without an owner"),
+    waits=True,
     right=Action.ADMINISTER,
 )
 TO_BE_FORGOTTEN = PromptKind(

@@ -177,7 +177,7 @@ CALLED = PromptKind(
     awake=_list_in_session,
 )
 OBJECTED = PromptKind(
-    "objected", consensus.render_objection, afterwards=notices.render_vote_over, topic=_name_topic
+    "objected", consensus.render_objection, afterwards=notices.render_vote_over, topic=_name_topic, waits=True
 )
 RETRACTED = PromptKind(
     "retracted",
@@ -185,6 +185,7 @@ RETRACTED = PromptKind(
     afterwards=notices.render_vote_over,
     is_moment=True,
     topic=_name_topic,
+    waits=True,
 )
 
 UNCLEAR = PromptKind("unclear", notices.render_doubt, afterwards=notices.render_vote_over, topic=_name_topic)

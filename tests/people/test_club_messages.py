@@ -51,3 +51,17 @@ def test_only_the_others_hear_that_the_secretary_has_sent_and_corrected_the_minu
         readers = {sent.user for sent in club.platform.sent if words in sent.text}
         assert MEMBER in readers
         assert SECRETARY not in readers
+
+
+def test_the_secretary_gets_one_message_when_somebody_with_several_actions_leaves(club: NewClub) -> None:
+    plan_meeting(club, 1, 18)
+    club.waits(2)
+    for task in ("Oil the lathe", "Buy glue"):
+        club.acts(SECRETARY, f"action “{task}” “{MEMBER}” in 20d")
+
+    club.acts(SECRETARY, f"left “{MEMBER}” yes")
+    club.waits(1)
+
+    (news,) = (sent.text for sent in club.platform.sent if "has no owner" in sent.text)
+    assert "Oil the lathe" in news
+    assert "Buy glue" in news

@@ -168,3 +168,17 @@ def test_only_those_who_were_asked_hear_of_an_extension(with_ana: Prompted) -> N
     with_ana.does("clerk", "extend 1 by 1 day because Floods")
 
     assert [one.user for one in with_ana.later(days=1) if "closes later" in one.text] == ["ana"]
+
+
+def test_an_objection_at_night_and_its_withdrawal_are_one_message_in_the_morning(called: Prompted) -> None:
+    called.later(hours=23 - called.now.hour)
+    before = len(read_inbox(called, "ana"))
+
+    called.does("ben", "object 1 They leak.")
+    called.later(hours=1)
+    called.does("ben", "retract 1")
+
+    assert len(read_inbox(called, "ana")) == before
+    called.later(hours=10)
+    (news,) = read_inbox(called, "ana")[before:]
+    assert "Nobody objects any more." in news.text
