@@ -15,6 +15,7 @@ EXCEPTIONS = {
     "law 3: offered by a vote that lacks its key, *": "Cards see no keys. An operator can bring one back.",
     "law 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
     "law 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
+    "law 7: removed after publication: /notes/*": "Published minutes cannot change: their hash is fixed.",
     "law 7: reply to a removed update: /my-data*": "People can download all that they have written.",
     "law 9: despite “fewer”: briefing": "It prepares a meeting at which its reader is expected.",
     "law 9: despite “fewer”: eve": "Its reader has signed up.",

@@ -52,13 +52,13 @@ class Ledger:
         self._read = len(self._world.changes)
 
     def _list_removed(self, change: Change) -> Reasons:
-        """Minutes that are already published keep a report, because their hash is fixed."""
         old, new = change.old, change.new
         if change.table == "members" and old.get("name") in NAMES and self._is_erased(old["id"]):
             yield old["name"].split()[-1], "erased name"
         if any(new.get(column) and not old.get(column) for column in ("hidden", "withdrawn_at")):
-            unpublished = (place for place in find_places(old) if not self._contains(_PUBLISHED, place))
-            yield from ((place, f"removed from {change.table}") for place in unpublished)
+            for place in find_places(old):
+                is_published = self._contains(_PUBLISHED, place)
+                yield place, "removed after publication" if is_published else f"removed from {change.table}"
         if change.table == "updates" and (new.get("hidden") or new.get("withdrawn_at")):
             replies = self._world.query("SELECT text FROM remarks WHERE update_id = ?", new["id"])
             yield from (
