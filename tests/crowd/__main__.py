@@ -14,7 +14,7 @@ from textwrap import indent
 from bot.prompts.kinds import KINDS
 from tests.crowd import known
 from tests.crowd.judge import Breach
-from tests.crowd.life import Life, Plan, live
+from tests.crowd.life import MOST_WEEKLY, Life, Plan, count_weekly_messages, live
 from tests.crowd.story import shorten, tell
 from tests.rigs.office import REGISTRY
 
@@ -55,9 +55,19 @@ def print_known(breaches: Collection[Breach]) -> None:
 
 
 def print_secretary(life: Life) -> None:
-    weekly = life.to_secretary.total() / (life.plan.length / timedelta(weeks=1))
+    weekly = count_weekly_messages([life])
     kinds = ", ".join(f"{kind} {count}" for kind, count in life.to_secretary.most_common())
     print(f"  Private messages to the secretary: {weekly:.1f} a week ({kinds})", flush=True)
+
+
+def check_secretaries(lives: Sequence[Life]) -> bool:
+    """Prints the average of the ordinary clubs, and returns whether it is low enough."""
+    clubs = [life for life in lives if life.plan.is_club and life.plan.is_ordinary]
+    if not clubs:
+        return True
+    weekly = count_weekly_messages(clubs)
+    print(f"\nSecretaries of ordinary clubs: {weekly:.1f} messages a week. The limit is {MOST_WEEKLY}.")
+    return weekly <= MOST_WEEKLY
 
 
 def print_buttons(life: Life) -> None:
@@ -109,7 +119,8 @@ def main() -> int:
     print_known(earliest)
     if options.tell and not wanted:
         print(f"\nNo breach has “{options.tell}” in its name.")
-    return int(bool(new))
+    is_calm = check_secretaries(lives)
+    return int(bool(new) or not is_calm)
 
 
 if __name__ == "__main__":

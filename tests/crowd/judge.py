@@ -85,9 +85,6 @@ class Judge:
         if (is_last or self.move % 3 == 0) and not self.world.has_work():
             self._check(laws.AT_REST)
 
-    def check_end(self) -> None:
-        self._check(laws.AT_END)
-
     # What the laws use
 
     def sample(self, things: Sequence[T], most: int = SAMPLE) -> Sequence[T]:

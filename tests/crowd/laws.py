@@ -2,7 +2,7 @@
 
 `ON_ACT` are checked after everything that somebody does, `ON_MESSAGE` for each message that Plenary sends,
 `ON_MOVE` after each sitting or event, `AT_PAUSE` after each burst of moves, and `AT_REST` when Plenary has
-had time to send everything. `AT_END` are checked once, after the run of an ordinary club.
+had time to send everything.
 """
 
 from __future__ import annotations
@@ -35,9 +35,6 @@ ON_MESSAGE: dict[Callable[[Judge, Message], Found], int] = {}
 ON_MOVE: dict[Callable[[Judge], Found], int] = {}
 AT_PAUSE: dict[Callable[[Judge], Found], int] = {}
 AT_REST: dict[Callable[[Judge], Found], int] = {}
-AT_END: dict[Callable[[Judge], Found], int] = {}
-LEAST_WEEKS = 12
-"""An average over a shorter time depends on where its meetings fall."""
 
 
 def law(number: int, when: dict) -> Callable:
@@ -281,16 +278,6 @@ def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Messag
         most = sum(len(rule.at) + len(rule.before) for rule in rules if rule.about == prompt.kind)
         if prompt.kind in ASKING and prompt.unit != ASKED and 0 < most < len(times):
             yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
-
-
-@law(9, AT_END)
-def the_secretary_of_an_ordinary_club_gets_two_messages_a_week(judge: Judge) -> Found:
-    """Every message that Plenary sends by itself counts, also those that any member gets."""
-    first = min(message.at for message in judge.world.messages.values())
-    weeks = (judge.world.now - first) / timedelta(weeks=1)
-    kinds = judge.count_to_secretary()
-    if weeks >= LEAST_WEEKS and kinds.total() > 2 * weeks:
-        yield "the secretary gets too many messages", f"in {weeks:.0f} weeks: {kinds.most_common()}"
 
 
 @law(10, ON_MOVE)

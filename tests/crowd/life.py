@@ -36,6 +36,8 @@ MINUTES_BETWEEN_BURSTS = 2200
 """On average. At this pace a club holds about 30 votes and six elections in a half-year."""
 CALM = 4
 """How many times longer the pauses are at an ordinary pace."""
+MOST_WEEKLY = 2
+"""The most messages that the secretaries of ordinary clubs may get in an average week."""
 QUIET = timedelta(minutes=15)
 """After this time without a move, every message must be up to date."""
 
@@ -85,6 +87,12 @@ class Life:
     """the kinds of all private messages and mails that Plenary has sent to the first secretary by itself"""
     member_buttons: set[str] = field(default_factory=set)
     """the labels that plain members have got in such messages"""
+
+
+def count_weekly_messages(lives: Sequence[Life]) -> float:
+    """How many private messages and mails a secretary has got in an average week."""
+    weeks = sum(life.plan.length / timedelta(weeks=1) for life in lives)
+    return sum(life.to_secretary.total() for life in lives) / weeks
 
 
 def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None = None) -> Life:
@@ -223,8 +231,6 @@ class _Run:
         self.life.commands = self.crowd.done
         self.life.to_secretary = self._judge.count_to_secretary()
         self.life.member_buttons = self._judge.list_member_buttons()
-        if self.life.plan.is_club and self.life.plan.is_ordinary:
-            self._judge.check_end()
         self.life.kinds = {
             kind for (kind,) in world.query("SELECT kind FROM deliveries WHERE state = 'sent'")
         }

@@ -16,7 +16,7 @@ from tests.crowd import founding, known
 from tests.crowd.crowd import Crowd
 from tests.crowd.dice import Dice
 from tests.crowd.judge import Judge
-from tests.crowd.life import Plan, live
+from tests.crowd.life import MOST_WEEKLY, Plan, count_weekly_messages, live
 from tests.crowd.sitting import Sitting
 from tests.crowd.story import shorten, tell
 from tests.rigs.server import ROOT
@@ -26,14 +26,20 @@ THREE_WEEKS = timedelta(weeks=3)
 
 
 @pytest.mark.timeout(1800)
-@pytest.mark.parametrize(
-    "plan", [Plan(1), Plan(2), Plan(4, THREE_WEEKS), Plan(7, THREE_WEEKS), Plan(2, is_ordinary=True)], ids=str
-)
+@pytest.mark.parametrize("plan", [Plan(1), Plan(2), Plan(4, THREE_WEEKS), Plan(7, THREE_WEEKS)], ids=str)
 def test_a_crowd_breaks_no_law(plan: Plan) -> None:
     life = live(plan)
 
     assert known.describe_new(life) == ""
     assert len(life.commands) > 50
+
+
+def test_an_ordinary_club_breaks_no_law_and_its_secretary_gets_few_messages() -> None:
+    life = live(Plan(2, is_ordinary=True))
+
+    assert known.describe_new(life) == ""
+    assert len(life.commands) > 50
+    assert count_weekly_messages([life]) <= MOST_WEEKLY, life.to_secretary
 
 
 @pytest.mark.parametrize("seed", [3, 4])
