@@ -124,6 +124,11 @@ class MessageBuilder:
         asking, writes = self._sort_questions(tx, claimed, member)
         if not asking:
             return PreparedMessage(writes=writes)
+        first = asking[0][0]
+        if first.attempts == 1 and first.message != first.id:
+            # The prompt that gave the message its number may be left out, and get a message of its own.
+            asking = [(replace(delivery, message=first.id), card) for delivery, card in asking]
+            writes = (*writes, _store_number([delivery for delivery, _ in asking]))
         sent = [delivery for delivery, _ in asking]
         if self._is_invited(tx, sent[0].prompt, member):
             return self._build_invitation(tx, sent, member, connection, writes)
@@ -327,6 +332,10 @@ def _write_each(message: Sequence[Delivery], do: Callable[[Transaction, Delivery
             do(tx, delivery)
 
     return write
+
+
+def _store_number(message: Sequence[Delivery]) -> Write:
+    return _write_each(message, lambda tx, delivery: tx.deliveries.join(delivery.id, delivery.message))
 
 
 def _give_back(message: Sequence[Delivery]) -> Write:

@@ -182,3 +182,18 @@ def test_an_objection_at_night_and_its_withdrawal_are_one_message_in_the_morning
     called.later(hours=10)
     (news,) = read_inbox(called, "ana")[before:]
     assert "Nobody objects any more." in news.text
+
+
+def test_a_part_that_waits_for_the_morning_gets_a_message_of_its_own(called: Prompted) -> None:
+    called.does("ana", "update training: The road is shut.")
+    called.later(hours=23 - called.now.hour)
+    before = len(read_inbox(called, "ana"))
+    called.does("ben", "object 1 They leak.")
+    called.does("clerk", "hide update 1 It names a driver.")
+
+    called.later(hours=10)
+
+    hidden, objection = read_inbox(called, "ana")[before:]
+    assert hidden.mark != objection.mark
+    assert "They leak." not in hidden.text
+    assert "They leak." in objection.text
