@@ -87,7 +87,7 @@ def _render_unposted(
         groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
         decline = speech.button("Do not post", "drop-preview", str(draft.id))
     else:
-        groups = list_awaiting_news(tx, member)
+        groups = list_awaiting_news(tx, member) if tx.now < prompt.deadline else ()
         decline = cards.offer_no_news(groups, speech)
     note = speech.text("This is not posted yet.", Style.MUTED)
     return cards.render_preview(draft, groups, speech, note, decline, is_joining=not own) if groups else None
