@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import form_values, ranking
@@ -15,7 +14,7 @@ from adapters.slack.pickers import render_pickers
 from adapters.slack.rich_text import read_input, write_input
 from adapters.slack.shortening import LONGEST_LABEL, MESSAGE, MOST_PARTS, MOST_SECTIONS
 from adapters.slack.spans import NOTHING, Json, render_context, render_label, render_plain
-from adapters.text.card_text import add_limit, cut_text
+from adapters.text.card_text import cut_text
 from bot.domain.prose import write_markdown
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
@@ -96,7 +95,7 @@ def render_input(field: Input, speech: Speech) -> list[Json]:
         case Paragraph(shaped=True):  # a plain input takes 3,000 characters, and has no lists
             lines = speech.prose(field.value).lines
             element = {"type": "rich_text_input", **({"initial_value": write_input(lines)} if lines else {})}
-            return [_render_block(replace(field, hint=add_limit(field, speech)), element)]
+            return [_render_block(field, element)]
         case Paragraph():
             most = min(max(field.limit, len(field.value), 1), LONGEST_INPUT)
             element = {"type": "plain_text_input", "multiline": True, "max_length": most}
@@ -147,10 +146,13 @@ def _render_choice(field: Choice | Several, options: list[Json]) -> Json:
     A choice that is already made is a list too, because most people keep it.
     """
     is_single = isinstance(field, Choice)
-    if len(options) <= MOST_SHOWN and not (isinstance(field, Choice) and field.value):
+    is_closed = field.value if isinstance(field, Choice) else field.menu
+    if len(options) <= MOST_SHOWN and not is_closed:
         element: Json = {"type": "radio_buttons" if is_single else "checkboxes", "options": options}
     else:
         element = {"type": "static_select" if is_single else "multi_static_select", **_group_options(options)}
+    if isinstance(field, Several) and field.menu:
+        element["placeholder"] = render_plain(field.menu, LONGEST_LABEL)
     values = (field.value,) if isinstance(field, Choice) else field.values
     if chosen := [option for option in options if option["value"] in values]:
         element |= {"initial_option": chosen[0]} if is_single else {"initial_options": chosen}

@@ -22,7 +22,7 @@ from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL, Posted
 from adapters.teams.render import CONTENT_TYPE, summarise_view
-from adapters.teams.replies import Replies, name_step
+from adapters.teams.replies import Place, Replies, name_step
 from adapters.teams.rich_text import read_chosen_message
 from bot.commands.rich_text import offer_as_update
 from bot.domain.people.people import IdentityKey
@@ -306,8 +306,11 @@ async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     if reply is None or (reply.refused and arrival.is_refresh):
         return _keep_card("There is no other view of this card.")
     if reply.keeps and OWN_VIEW not in data:
-        if await handlers.wait_briefly(handlers.replies.show_apart(arrival, reply)) is not False:
-            return _write_toast(reply.view)
+        place = await handlers.wait_briefly(handlers.replies.show_apart(arrival, reply))
+        if place is not Place.NOWHERE:
+            return _write_toast(
+                handlers.replies.point_to_answer(reply) if place is Place.HERE else reply.view
+            )
     else:
         await handlers.replies.publish(arrival, reply)
     step = find_step(arrival, data) if reply.settles else ""

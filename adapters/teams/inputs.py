@@ -13,7 +13,6 @@ from adapters.teams.button_data import INPUT
 from adapters.teams.lines import Block, render_heading
 from adapters.teams.markdown import can_escape, write_line
 from adapters.teams.spans import SpanWriter
-from adapters.text.card_text import add_limit
 from bot.domain.prose import Run
 from bot.phrases import Speech
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
@@ -74,13 +73,8 @@ class _Inputs:
                 shape = {"isMultiline": True} if "\n" in field.value else {}
                 return [{"type": "Input.Text", **self._describe(field), **shape, "value": field.value}]
             case Paragraph():
-                text = {
-                    "type": "Input.Text",
-                    **self._describe(field),
-                    "isMultiline": True,
-                    "value": field.value,
-                }
-                return [text, *self._render_hint(add_limit(replace(field, hint=""), self._speech))]
+                shape = {"isMultiline": True}  # with `maxLength`, Teams would silently cut a pasted text
+                return [{"type": "Input.Text", **self._describe(field), **shape, "value": field.value}]
             case Choice(options=options):
                 chosen = field.value if any(field.value == value for value, _ in options) else ""
                 style = "filtered" if len(options) > MANY_CHOICES else "compact"
@@ -89,9 +83,12 @@ class _Inputs:
                 return [render_choices(self._describe(field), options, chosen, style=style)]
             case Several(options=options):
                 chosen = ",".join(value for value, _ in options if value in field.values)
-                boxes = {"style": "expanded", "isMultiSelect": True, "wrap": True}
-                described = self._describe(replace(field, label=field.heading))
-                # Checkboxes cannot show a placeholder.
+                boxes = {
+                    "style": "compact" if field.menu else "expanded",
+                    "isMultiSelect": True,
+                    "wrap": True,
+                }
+                described = self._describe(replace(field, label=field.heading, hint=field.menu))
                 return [render_choices(described, options, chosen, **boxes), *self._render_hint(field.hint)]
             case Ranking():
                 return self._render_ranking(field)

@@ -7,6 +7,7 @@ import logging
 from collections.abc import Coroutine, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from enum import Enum, auto
 from functools import partial
 from typing import Any
 
@@ -35,6 +36,14 @@ CANNOT_WRITE = marked("I cannot write to you privately yet. Add me to your chats
 CANNOT_SHOW = marked("I got this. To see my answers, add me to your chats.")
 
 log = logging.getLogger("plenary.teams")
+
+
+class Place(Enum):
+    """Where the answer to a press has gone."""
+
+    HERE = auto()
+    ELSEWHERE = auto()
+    NOWHERE = auto()
 
 
 class Replies:
@@ -130,20 +139,26 @@ class Replies:
         if message_id := self.proposals.take(arrival.identity, reply):
             self.run_later(self.settle(arrival, message_id, Reply(build_closed_card(reply), settles=True)))
 
-    async def show_apart(self, arrival: Arrival, reply: Reply) -> bool:
-        """Sends the answer to a press as a message of its own; returns False if Teams does not allow that."""
+    async def show_apart(self, arrival: Arrival, reply: Reply) -> Place:
+        """Sends the answer to a press as a message of its own, if Teams allows that."""
         if reply.posted:
-            return True
-        message = self._write(arrival, reply.view)
+            return Place.ELSEWHERE
+        message = {**self._write(arrival, reply.view), "replyToId": arrival.pressed}
         try:
             if reply.public or arrival.conversation.personal:
                 await self.deliver(arrival, reply, arrival.thread, message)
             elif not await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
                 await self.deliver(arrival, reply, *await self._write_privately(arrival, reply.view))
+                return Place.ELSEWHERE
         except Undelivered as error:
             log.info("an answer is shown in the pressed message: %s", type(error).__name__)
-            return False
-        return True
+            return Place.NOWHERE
+        return Place.HERE
+
+    def point_to_answer(self, reply: Reply) -> Card:
+        """What to say next to a pressed button, if the answer is in the same conversation."""
+        speech = self._speeches(reply.view.language)
+        return speech.card(speech.words("See my new message."))
 
     async def settle(self, arrival: Arrival, step: str, reply: Reply) -> None:
         """Edits the message of a step. Teams forgets the card in the answer to a press at the next reload."""

@@ -8,7 +8,7 @@ from dataclasses import replace
 from adapters.text.directions import has_names, isolate_names, isolate_spans
 from adapters.text.prose import find_addresses
 from bot.phrases import Speech
-from bot.views import Card, Link, Paragraph, Span, Spans, Strong, plain
+from bot.views import Card, Link, Span, Spans, Strong, plain
 
 
 def link_addresses(spans: Spans) -> Spans:
@@ -61,11 +61,6 @@ def cut_text(text: str, most: int) -> str:
 def cut_title(title: str, most: int) -> str:
     """A title as one short line, for a notification or the subject of a mail."""
     return cut_text(isolate_names(" ".join(title.split())), most)
-
-
-def add_limit(field: Paragraph, speech: Speech) -> str:
-    """The hint of an input with its limit, which browsers and Teams would enforce by cutting a paste."""
-    return f"{field.hint} {speech.words('At most {limit} characters.', limit=field.limit)}".strip()
 
 
 def mark_repeated(card: Card, speech: Speech) -> Card:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import count, takewhile
 from typing import Any, assert_never
@@ -16,7 +16,7 @@ from jinja2.filters import do_mark_safe
 from adapters.chat import ranking
 from adapters.chat.form_values import is_folded, list_carried
 from adapters.chat.pickers import build_words_line, list_pickers
-from adapters.text.card_text import add_limit, prepare_paragraph
+from adapters.text.card_text import prepare_paragraph
 from adapters.text.directions import isolate_spans
 from adapters.text.prose import read_markdown
 from adapters.text.prose_html import Look, write_html
@@ -214,7 +214,7 @@ class Renderer:
             "actions", buttons=described[: at_once or None], folded=described[at_once:] if at_once else (),
             more=self._reader.speech.words("More"), keys=self.keys, root=self._root, kind=kind,
             labelled_by=labelled_by, form_id=self._form_id,
-            reason=reason and replace(reason, hint=add_limit(reason, self._reader.speech)),
+            reason=reason,
         )  # fmt: skip
 
     def _find_address(self, button: views.Button) -> str:
@@ -302,8 +302,7 @@ class Renderer:
             case views.Line():
                 return self._render_line(field, shared, is_whole=is_whole)
             case views.Paragraph():
-                limited = replace(field, hint=add_limit(field, self._reader.speech))
-                return self._call("paragraph_input", **{**shared, "field": limited})
+                return self._call("paragraph_input", **shared)
             case views.Choice():
                 return self._call("choice", **shared)
             case views.Several():

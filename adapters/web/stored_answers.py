@@ -24,6 +24,8 @@ from bot.reply_json import from_json, to_json
 
 READ = timedelta(hours=1)
 """How long an answer can be loaded again."""
+CONFIRMED = timedelta(minutes=2)
+"""The same for a confirmation on the page from which a button was pressed. It may soon be untrue."""
 FILLED_IN = timedelta(days=1)
 """The same for an answer that contains a form."""
 DONE = "done"
@@ -31,7 +33,7 @@ DONE = "done"
 _KIND = "answer"
 
 
-def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
+def keep_answer(tx: Transaction, answer: Answer, visit: Visit, *, goes_back: bool = False) -> str:
     """Stores an answer for its reader. Returns the last part of the page's address."""
     token = session.new_token()
     content = {
@@ -46,7 +48,9 @@ def keep_answer(tx: Transaction, answer: Answer, visit: Visit) -> str:
         "update": answer.update,
     }
     sealed = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(content).encode())).decode()
-    lasts = FILLED_IN if answer.asks or answer.unsent[0] else READ
+    lasts = CONFIRMED if goes_back else READ
+    if answer.asks or answer.unsent[0]:
+        lasts = FILLED_IN
     tx.codes.issue(token, _KIND, {"sealed": sealed}, tx.now + lasts)
     return token
 

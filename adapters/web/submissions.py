@@ -47,6 +47,18 @@ LARGEST_OF_SECRETARIES = 12 * LONGEST_ON_A_PAGE + forms.LARGEST
 """Bytes of a secretary's form. The longest list fits, even if each character is encoded as twelve."""
 _LINK = "link/"
 """Begins the `at` of a form that a link has opened. Nothing is stored then, so the link is read again."""
+_UPDATE_PAGES = {"read-update": "/updates/{}"}
+"""People can reply there, so it is better than the command's card also after a press on a page."""
+_PAGES = {
+    **_UPDATE_PAGES,
+    "agenda": "/meetings/{}#agenda",
+    "briefing": "/meetings/{}/briefing",
+    "meeting": "/meetings/{}",
+    "replies": "/updates/{}",
+    "result": "/votes/{}",
+    "vote": "/votes/{}",
+}
+"""Where the buttons in mails lead."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -93,7 +105,7 @@ async def carry_out(
         is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.by_name
         if is_sent and back in ("", "/chat", "/desk"):
             return site.redirect("/desk")  # the desk shows the progress
-        if page := _find_report_page(asked, reply) or _find_update_page(asked, reply, visit):
+        if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _UPDATE_PAGES):
             return site.redirect(page)
         if after.session:
             answer = await site.store.read(lambda tx: _build_answer(tx, reply, asked, at, after, typed))
@@ -201,7 +213,7 @@ async def open_link(site: Site, visit: Visit, press: str) -> Response:
         if group and group.state in ACTIVE_STATES:
             return site.redirect(f"/groups/{group.slug}")
     reply = await site.dispatch(asked)
-    if page := _find_report_page(asked, reply) or _find_update_page(asked, reply, visit):
+    if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _PAGES):
         return site.redirect(page)
     return await show_answer(site, visit, Answer(reply), f"{_LINK}{press}")
 
@@ -210,11 +222,11 @@ def _parse_link(press: str, visit: Visit) -> Request:
     return replace(visit.request("", *forms.parse_button(press)), is_link=True)
 
 
-def _find_update_page(asked: Request, reply: Reply, visit: Visit) -> str:
-    """The page of the update that a button shows, because people can reply there."""
-    is_shown = asked.command == "read-update" and visit.sees and not reply.refused
+def _find_page(asked: Request, reply: Reply, visit: Visit, pages: Mapping[str, str]) -> str:
+    """The page of the thing that a button shows, if the button has only its number."""
+    is_shown = asked.command in pages and visit.sees and not reply.refused
     number = read_number(" ".join(asked.args.tokens))
-    return f"/updates/{number}" if is_shown and number else ""
+    return pages[asked.command].format(number) if is_shown and number else ""
 
 
 def _find_report_page(asked: Request, reply: Reply) -> str:

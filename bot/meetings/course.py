@@ -35,7 +35,7 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
         *render_progress(ctx.tx, meeting, ctx.speech),
         Actions(tuple(buttons)),
         ctx.button("Record a decision", "decide", str(meeting.id)),
-        ctx.button("See agenda", "agenda", str(meeting.id)),
+        ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 
 

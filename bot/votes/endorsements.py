@@ -76,7 +76,7 @@ def _find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int =
 
 
 def _offer_vote(refusal: Refusal, vote: Vote) -> Refusal:
-    return refusal.offer("See the vote", "vote", str(vote.id))
+    return refusal.offer("Details", "vote", str(vote.id))
 
 
 def plan_end(tx: Transaction, vote: Vote) -> None:

@@ -100,7 +100,7 @@ def is_visible(ctx: Context, vote: Vote) -> bool:
 def offer_vote(ctx: Context, refusal: Refusal, vote: Vote) -> Refusal:
     """Adds the button to a vote, or to all votes if it is a draft that the reader cannot see."""
     if is_visible(ctx, vote):
-        return refusal.offer("See the vote", "vote", str(vote.id))
+        return refusal.offer("Details", "vote", str(vote.id))
     return refusal.offer("See votes", "votes")
 
 
@@ -126,7 +126,7 @@ def refuse_other_vote(ctx: Context, vote: Vote) -> None:
     if _match_vote(ctx, vote) is stamps.StampMatch.ANOTHER:
         raise Refusal(
             "This is from an earlier vote {number}, which is gone. Nothing was counted.", number=vote.id
-        ).offer("See open votes", "votes")
+        ).offer("See votes", "votes")
 
 
 def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str) -> None:
@@ -144,7 +144,7 @@ def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str)
     if ctx.request.args.pressed or vote.rule.secrecy is Secrecy.OPEN:
         because = ("because", reason) if reason else ()
         refusal.offer("Yes, count it", "vote", stamps.stamp_number(vote), words, *because)
-    raise refusal.offer("See the vote", "vote", stamps.stamp_number(vote))
+    raise refusal.offer("Details", "vote", stamps.stamp_number(vote))
 
 
 def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:

@@ -14,7 +14,7 @@ from textwrap import indent
 from bot.prompts.kinds import KINDS
 from tests.crowd import known
 from tests.crowd.judge import Breach
-from tests.crowd.life import MOST_WEEKLY, Life, Plan, count_weekly_messages, live
+from tests.crowd.life import MOST_BUTTONS, MOST_WEEKLY, Life, Plan, count_buttons, count_weekly_messages, live
 from tests.crowd.story import shorten, tell
 from tests.rigs.office import REGISTRY
 
@@ -60,19 +60,20 @@ def print_secretary(life: Life) -> None:
     print(f"  Private messages to the secretary: {weekly:.1f} a week ({kinds})", flush=True)
 
 
-def check_secretaries(lives: Sequence[Life]) -> bool:
-    """Prints the average of the ordinary clubs, and returns whether it is low enough."""
-    clubs = [life for life in lives if life.plan.is_club and life.plan.is_ordinary]
-    if not clubs:
-        return True
-    weekly = count_weekly_messages(clubs)
-    print(f"\nSecretaries of ordinary clubs: {weekly:.1f} messages a week. The limit is {MOST_WEEKLY}.")
-    return weekly <= MOST_WEEKLY
-
-
 def print_buttons(life: Life) -> None:
-    labels = ", ".join(sorted(life.member_buttons))
-    print(f"  Buttons in messages to plain members: {len(life.member_buttons)} ({labels})", flush=True)
+    most = sorted(max(life.member_buttons, key=len, default=()))
+    average = count_buttons([life])
+    print(f"  Buttons for a plain member: {average:.0f}, at most {len(most)} ({', '.join(most)})", flush=True)
+
+
+def check_averages(lives: Sequence[Life]) -> bool:
+    """Prints the averages of ordinary runs, and returns whether they keep their limits."""
+    clubs = [life for life in lives if life.plan.is_club]
+    weekly = count_weekly_messages(clubs) if clubs else 0
+    buttons = count_buttons(lives)
+    print(f"\nMessages to a club's secretary: {weekly:.1f} a week. The limit is {MOST_WEEKLY}.")
+    print(f"Buttons for a plain member: {buttons:.0f}. The limit is {MOST_BUTTONS}.")
+    return weekly <= MOST_WEEKLY and buttons <= MOST_BUTTONS
 
 
 def find_earliest(lives: Sequence[Life]) -> dict[Breach, Life]:
@@ -119,7 +120,7 @@ def main() -> int:
     print_known(earliest)
     if options.tell and not wanted:
         print(f"\nNo breach has “{options.tell}” in its name.")
-    is_calm = check_secretaries(lives)
+    is_calm = not options.ordinary or check_averages(lives)
     return int(bool(new) or not is_calm)
 
 

@@ -9,10 +9,11 @@ from random import Random
 from typing import TypeVar
 
 from bot.domain.people.people import Platform
+from bot.views import Button
 from tests.crowd import laws, witnesses
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
-from tests.crowd.screens import Person
+from tests.crowd.screens import Offer, Person
 from tests.crowd.world import Message
 
 T = TypeVar("T")
@@ -118,13 +119,25 @@ class Judge:
         own = (one for one in self.world.messages.values() if self.find_reader(one)[0] is secretary)
         return Counter(witnesses.name_kind(self.world, message) for message in own)
 
-    def list_member_buttons(self) -> set[str]:
-        """The labels in the English messages to channels, and to people who have never led anything."""
+    def list_member_buttons(self) -> list[set[str]]:
+        """The labels that each plain member has seen. Only those who read English are counted."""
         leaders = witnesses.list_leaders(self.world)
-        english = (one for one in self.world.messages.values() if one.card.language == "en")
-        plain = (one for one in english if self.find_reader(one)[1] not in leaders)
-        buttons = (button for one in plain for button in (*one.old_buttons, *one.card.buttons))
-        return {witnesses.name_button(button) for button in buttons}
+        members = {self.world.find_member_id(person): person for person in self.crowd.people}
+        plain = (person for number, person in members.items() if number and number not in leaders)
+        return [self._list_seen(person) for person in plain if person.language == "en"]
+
+    def _list_seen(self, person: Person) -> set[str]:
+        """The labels in somebody's messages and all channels, and in the answers to their presses there."""
+        buttons: list[Button | Offer] = []
+        for message in self.world.messages.values():
+            reader, _ = self.find_reader(message)
+            is_shared = not (message.is_mail or message.address.person)
+            if message.card.language == "en" and (reader is person or (is_shared and person.user)):
+                buttons += (*message.old_buttons, *message.card.buttons)
+        for act in self.crowd.acts:
+            if act.person is person and act.cause and act.cause.verb == "reads" and not act.screen.path:
+                buttons += (offer for offer in act.screen.offers if not offer.is_link)
+        return {*map(witnesses.name_button, buttons)}
 
     def notice_new_file(self) -> bool:
         """Whether the community file was edited since the last call."""

@@ -13,6 +13,7 @@ from functools import partial
 from itertools import count
 from pathlib import Path
 from random import Random
+from statistics import fmean
 
 from tests.crowd import founding
 from tests.crowd.browser import Browser
@@ -38,6 +39,8 @@ CALM = 4
 """How many times longer the pauses are at an ordinary pace."""
 MOST_WEEKLY = 2
 """The most messages that the secretaries of ordinary clubs may get in an average week."""
+MOST_BUTTONS = 40
+"""The most that plain members may see on average in an ordinary half-year."""
 QUIET = timedelta(minutes=15)
 """After this time without a move, every message must be up to date."""
 
@@ -85,14 +88,19 @@ class Life:
     """whether each has answered"""
     to_secretary: Counter[str] = field(default_factory=Counter)
     """the kinds of all private messages and mails that Plenary has sent to the first secretary by itself"""
-    member_buttons: set[str] = field(default_factory=set)
-    """the labels that plain members have got in such messages"""
+    member_buttons: list[set[str]] = field(default_factory=list)
+    """the labels that each plain member has seen"""
 
 
 def count_weekly_messages(lives: Sequence[Life]) -> float:
     """How many private messages and mails a secretary has got in an average week."""
     weeks = sum(life.plan.length / timedelta(weeks=1) for life in lives)
     return sum(life.to_secretary.total() for life in lives) / weeks
+
+
+def count_buttons(lives: Sequence[Life]) -> float:
+    """How many different buttons a plain member has seen on average."""
+    return fmean([len(labels) for life in lives for labels in life.member_buttons] or [0])
 
 
 def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None = None) -> Life:

@@ -16,7 +16,7 @@ from tests.crowd import founding, known
 from tests.crowd.crowd import Crowd
 from tests.crowd.dice import Dice
 from tests.crowd.judge import Judge
-from tests.crowd.life import MOST_WEEKLY, Plan, count_weekly_messages, live
+from tests.crowd.life import MOST_BUTTONS, MOST_WEEKLY, Plan, count_buttons, count_weekly_messages, live
 from tests.crowd.sitting import Sitting
 from tests.crowd.story import shorten, tell
 from tests.rigs.server import ROOT
@@ -34,12 +34,13 @@ def test_a_crowd_breaks_no_law(plan: Plan) -> None:
     assert len(life.commands) > 50
 
 
-def test_an_ordinary_club_breaks_no_law_and_its_secretary_gets_few_messages() -> None:
+def test_an_ordinary_club_breaks_no_law_and_has_few_messages_and_buttons() -> None:
     life = live(Plan(2, is_ordinary=True))
 
     assert known.describe_new(life) == ""
     assert len(life.commands) > 50
     assert count_weekly_messages([life]) <= MOST_WEEKLY, life.to_secretary
+    assert 0 < count_buttons([life]) <= MOST_BUTTONS, life.member_buttons
 
 
 @pytest.mark.parametrize("seed", [3, 4])

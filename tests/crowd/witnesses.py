@@ -22,7 +22,7 @@ from bot.service.live_cards import render_posted
 from bot.service.sent_cards import render_message
 from bot.views import Button, Card
 from tests.crowd.crowd import Act, Crowd
-from tests.crowd.screens import Person
+from tests.crowd.screens import Offer, Person
 from tests.crowd.world import URL, Message, World
 from tests.rigs.office import WORDS
 
@@ -109,7 +109,7 @@ def list_leaders(world: World) -> set[int]:
     return in_charge | {member_id for (member_id,) in world.query("SELECT member_id FROM community_roles")}
 
 
-def name_button(button: Button) -> str:
+def name_button(button: Button | Offer) -> str:
     """Its label without numbers. All options that members have written count as one."""
     is_option = button.command in ("vote", "answer") and len(button.args) == 2 and button.args[1].isdecimal()
     return (

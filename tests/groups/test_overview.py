@@ -74,5 +74,5 @@ def test_a_chat_shows_a_group_briefly_and_the_table_of_its_people_on_request(tim
 
 
 def test_only_a_lead_gets_the_button_to_prepare_a_vote(timely: Timely) -> None:
-    assert "Prepare a vote" in timely.says("ana", "show training")
-    assert "Prepare a vote" not in timely.says("ben", "show training")
+    assert "Start a vote" in timely.says("ana", "show training")
+    assert "Start a vote" not in timely.says("ben", "show training")

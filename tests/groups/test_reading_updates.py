@@ -128,7 +128,7 @@ def test_no_platform_has_to_cut_a_list_of_long_updates(room: Room, text: str) ->
             render_view(card, Reader("UTC", ""), WORDS),
         )
         assert "the end is missing" not in repr(drawn), command
-        assert {"Older updates", "Older news", "Read all"} & set(list_labels(card)), command
+        assert {"Older news", "Read all"} & set(list_labels(card)), command
 
 
 @pytest.mark.slow
@@ -139,8 +139,8 @@ def test_older_updates_lead_through_all_of_a_group_once(room: Room) -> None:
         room.says("ana", f"update procurement: Step elsewhere, {number}.")
 
     pages = [room.office.chats("lead", "updates training")]
-    while "Older updates" in list_labels(pages[-1]):
-        pages.append(room.office.presses("lead", pages[-1], "Older updates"))
+    while "Older news" in list_labels(pages[-1]):
+        pages.append(room.office.presses("lead", pages[-1], "Older news"))
 
     steps = [text[:6] for page in pages for text in words(page.body) if text.startswith("Step")]
     assert steps == [f"Step {number}" for number in reversed(range(8))]
@@ -158,9 +158,9 @@ def test_updates_are_read_page_by_page(room: Room) -> None:
     assert "Step 3 of" in first
     assert "Step 2 of" not in first
     assert "Elsewhere" not in first
-    assert "Older updates" in first
+    assert "Older news" in first
     assert "Step 2 of" in older
-    assert "Older updates" not in older
+    assert "Older news" not in older
     assert "is not the number of an update" in room.says("bob", "updates training before long")
 
 

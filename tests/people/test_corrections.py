@@ -136,7 +136,7 @@ def test_a_form_begins_with_what_is_stored(
         ("role training me as lead", "You are lead of Training"),
         (
             "delegate “Blue Ridge Relief” me",
-            "You are delegate of Blue Ridge Relief for the global meeting",
+            "You vote for Blue Ridge Relief",
         ),
     ],
 )

@@ -87,7 +87,7 @@ class TeamsPerson:
         return self._answered(lambda: self.client.press(self.user, message, title, **how))
 
     def _answered(self, press: Callable[[], Answer]) -> str:
-        """The answer takes the message's place, or is a message of its own whose title Teams shows."""
+        """The answer takes the message's place, or is a message of its own."""
         seen = len(self.chat())
         earlier = set(self.teams.log.all())
         self.pressed = answer = self._sent(press)
@@ -95,14 +95,17 @@ class TeamsPerson:
         if is_note(text):
             self._turn_to(until(lambda: self.chat()[seen:])[-1])
         elif answer.toast:
-            self.apart = until(lambda: self._find_titled(answer.toast, earlier))
+            self.apart = until(lambda: self._find_apart(answer, earlier))
         else:
             return text
         return tidy(text_of(self._find_answer()))
 
-    def _find_titled(self, title: str | None, earlier: set[Message]) -> Message | None:
-        new = (message for message in (*self._channels(), *self.chat()) if message not in earlier)
-        return next((message for message in new if message.activity.get("summary") == title), None)
+    def _find_apart(self, answer: Answer, earlier: set[Message]) -> Message | None:
+        """The new message that replies to the pressed one, or whose title Teams has shown."""
+        new = [message for message in (*self._channels(), *self.chat()) if message not in earlier]
+        replies = (one for one in new if one.activity.get("replyToId") == answer.activity["replyToId"])
+        titled = (one for one in new if one.activity.get("summary") == answer.toast)
+        return next(replies, None) or next(titled, None)
 
     def _find_answer(self) -> dict[str, Any]:
         if self.dialog:

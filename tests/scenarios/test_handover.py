@@ -23,10 +23,10 @@ def test_a_new_delegate_gets_the_open_votes_the_dates_and_who_else_there_is(
     stage.secretary.says(f"delegate “{organisation}” {new.mail} letter “letter of {new.name}”")
 
     notice = told(new, f"To start with: {organisation}")
-    assert f"You are delegate of {organisation} for the global meeting." in notice
+    assert f"You vote for {organisation}." in notice
     sheet = new.presses("Hand-over sheet", organisation)
     for words in (
-        f"You are delegate of {organisation} for the global meeting.",
+        f"You vote for {organisation}.",
         f"Letter of mandate: letter of {new.name}.",
         f"{alternate.name}: alternate of {organisation}",
         "Away until",
@@ -37,8 +37,8 @@ def test_a_new_delegate_gets_the_open_votes_the_dates_and_who_else_there_is(
         f"Training {old.name}",
     ):
         assert words in sheet.replace(": ", " ") or words in sheet, sheet
-    assert "You are delegate" in new.says("handover")
-    assert "See the vote" in new.offered()
+    assert "You vote for" in new.says("handover")
+    assert "Details" in new.offered()
 
     old_sheet = old.says("handover")
     assert "Your vote" not in old_sheet

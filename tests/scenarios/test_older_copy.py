@@ -126,7 +126,7 @@ def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_on
     assert again == (question, ranking)
     for voter in copied.voters.values():
         assert f"from an earlier vote {question}" in voter.presses("Yes", "Is this one gone?")
-        assert "Is this one new?" in voter.presses("See open votes")
+        assert "Is this one new?" in voter.presses("See votes")
     assert copied.turnout(question) == "0"
     for voter in copied.voters.values():
         voter.says(f"vote {question}")

@@ -202,9 +202,11 @@ def test_an_oversized_text_is_refused(stage: Town, authors: Authors, platform: s
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
-def test_a_form_names_its_limit_and_keeps_a_longer_text(stage: Town, authors: Authors, platform: str) -> None:
+def test_a_form_names_its_limit_only_for_a_longer_text_and_keeps_that(
+    stage: Town, authors: Authors, platform: str
+) -> None:
     person, text = getattr(authors, platform), f"{'word ' * 700}{platform}"
-    assert "At most 3000 characters" in person.says("update training")
+    assert "3000" not in person.says("update training")
 
     assert "Too long: 3505 characters of 3000" in person.fills(text=text)
 

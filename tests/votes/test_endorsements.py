@@ -213,7 +213,7 @@ def test_while_one_vote_is_about_a_version_another_is_refused_with_the_way_to_it
     for attempt in (f"{MOTION} on 1", f"open {twin}"):
         reply = refused(world, attempt)
         assert f"Vote {number} is already about the endorsement of this version" in read_words(reply)
-        assert buttons(reply)["See the vote"] == ("vote", str(number))
+        assert buttons(reply)["Details"] == ("vote", str(number))
     world.opens(number)
     with pytest.raises(Refusal):
         world.opens(twin)  # like its timer
@@ -260,7 +260,7 @@ def test_what_is_endorsed_for_good_cannot_be_endorsed_again(world: Endorsing) ->
     reply = refused(world, f"{MOTION} on 1")
 
     assert f"This version is endorsed already, by vote {number}" in read_words(reply)
-    assert buttons(reply)["See the vote"] == ("vote", str(number))
+    assert buttons(reply)["Details"] == ("vote", str(number))
 
 
 def test_an_endorsement_is_withdrawn_by_a_vote_of_its_own_also_of_an_earlier_version(

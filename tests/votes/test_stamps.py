@@ -51,7 +51,7 @@ def test_a_button_of_an_earlier_vote_changes_nothing_and_shows_what_is_open(boot
         said, offered = shown(reply)
         assert reply.refused
         assert f"from an earlier vote {vote}" in said
-        assert "Shall we?" in shown(pressed(booth, offered["See open votes"]))[0]
+        assert "Shall we?" in shown(pressed(booth, offered["See votes"]))[0]
     assert list_choices(booth, vote) == []
 
 
@@ -71,7 +71,7 @@ def test_a_button_without_a_stamp_asks_which_vote_was_meant(booth: Office) -> No
     assert "not counted yet" in said
     assert "Shall we?" in said
     assert list_choices(booth, vote) == []
-    assert "You have not voted yet" in shown(pressed(booth, offered["See the vote"]))[0]
+    assert "You have not voted yet" in shown(pressed(booth, offered["Details"]))[0]
     assert not pressed(booth, offered["Yes, count it"]).refused
     assert list_choices(booth, vote) == ["no"]
 
@@ -161,7 +161,7 @@ def test_of_a_secret_ballot_in_a_form_no_choice_is_repeated(tmp_path: Path) -> N
 
         _, offered = shown(office.asks("voter", "cast", Args.from_form({f"vote{vote}": "b > a"})))
 
-        assert list(offered) == ["See the vote"]
+        assert list(offered) == ["Details"]
 
 
 def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from dataclasses import replace
+from functools import partial
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -50,8 +51,9 @@ async def redirect_to_answer(
     starts = new_vote.is_form(at)
     if starts and (number := new_vote.find_draft_number(answer.reply)):
         return site.redirect(f"/drafts/{number}")
+    keep = partial(stored_answers.keep_answer, answer=answer, visit=visit, goes_back=goes_back)
     try:
-        token = await site.store.run(lambda tx: stored_answers.keep_answer(tx, answer, visit), batched=True)
+        token = await site.store.run(keep, batched=True)
     except (Overloaded, CommitUnknown):
         return await show_answer(site, visit, answer)
     if goes_back:

@@ -17,7 +17,6 @@ from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import can_have_outputs
 from bot.domain.instants import to_local
-from bot.domain.text_limits import LIMIT
 from bot.facts.usage import uses_outputs
 from bot.facts.votes import list_open_votes
 from bot.ports import Transaction
@@ -46,7 +45,6 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     call = tx.calls.get_next(group.id)
     return describe_group(tx, group, visit) | {
         **list_posts(tx, latest, visit, names_group=False),
-        "limit": LIMIT,
         "channels": len(tx.conversations.followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
         "call": call,

@@ -26,7 +26,6 @@ from bot.domain.groups.call_series import keep_next_of_series
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import OVER, Group
 from bot.domain.people.people import Member
-from bot.domain.text_limits import LIMIT
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.meetings import find_own_answer
 from bot.facts.page_parts import render_part
@@ -47,7 +46,6 @@ from bot.votes.new_votes import list_askable_groups, may_start
 
 FRESH = timedelta(weeks=2)
 """How long a result counts as news."""
-MOST_TASKS = 3
 MOST_RESULTS = 3
 MOST_POLLS = 5
 MOST_CALLS = 2
@@ -73,11 +71,6 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
     return await site.show(visit, "home.html", lambda tx: build_home(tx, visit, mails=site.mails))
 
 
-def _count_free_rows(*, has_votes: bool, has_duties: bool) -> int:
-    """The room for the secretariat's tasks. A member's own votes and duties come first."""
-    return MOST_TASKS - (2 if has_votes else 0) - (1 if has_duties else 0)
-
-
 def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     """A member's home page. `others` are open votes that need nothing from them."""
     member, speech = expect(visit.member), visit.speech
@@ -85,6 +78,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     waiting = [panel for panel in open_votes if panel["waiting"]]
     tasks = render_part(lambda: list_tasks(tx, speech, mails=mails), []) if visit.runs else []
     duties = [card for _, card in list_duties(tx, member, speech, HERE, besides=ON_DESK if tasks else ())]
+    sign_up = next(filter(_asks_to_sign_up, duties), None)
     number = len(waiting) + len(duties) + len(tasks)
     heading = speech.count_words("{count} thing to do", "{count} things to do", number)
     asker, most_results = visit.find_asker(tx), 1 if number else MOST_RESULTS
@@ -101,20 +95,19 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "awaited": awaited,
         "is_older": read_before(visit) is not None,
         "groups": _list_groups(tx, groups, speech),
-        "limit": LIMIT,
         "news": news,
         "calls": render_part(lambda: _list_calls(tx, groups, speech), []),
         **select_waiting(open_votes, speech),
         "others": [panel for panel in open_votes if not panel["waiting"]],
-        "duties": duties,
+        "duties": sorted(duties, key=lambda duty: duty is not sign_up),
+        "sign_up": sign_up,
         "tasks": tasks,
-        "shown_tasks": tasks[: _count_free_rows(has_votes=bool(waiting), has_duties=bool(duties))],
         "now": tx.now,
         "polls": render_part(lambda: _render_polls(tx, member, speech), []) if visit.sees else (),
         "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])
         if visit.sees
         else (),
-        "meeting": render_part(lambda: _describe_meeting(tx, member, visit, duties, busy=number > 0), None),
+        "meeting": render_part(lambda: _describe_meeting(tx, member, visit, is_asked=bool(sign_up)), None),
         "starts": may_start(asker),
         "asks": bool(list_askable_groups(tx, asker)),
         "more": () if awaited else _list_buttons(visit, several=len(waiting) > 1),
@@ -168,18 +161,15 @@ def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[in
             yield vote.id, outcome, tone, say_question(vote.rule, speech)
 
 
-def _describe_meeting(
-    tx: Transaction, member: Member, visit: Visit, duties: Iterable[Card], *, busy: bool
-) -> Content | None:
+def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked: bool) -> Content | None:
     """The next meeting, and whether the reader takes part."""
     meeting = tx.meetings.next()
     if meeting is None:
         return None
     coming = tuple(render_participation(tx, member, meeting, visit.speech))
-    ahead = meeting.starts_at > tx.now
-    if _has_button(duties, "attend"):
+    if is_asked:
         coming = ()
-    elif ahead and find_own_answer(tx, meeting, member):
+    elif meeting.starts_at > tx.now and find_own_answer(tx, meeting, member):
         # The meeting's page has the buttons.
         coming = tuple(part for part in coming if isinstance(part, Text))
     return {
@@ -188,13 +178,11 @@ def _describe_meeting(
         "at": visit.speech.say("{at}", at=meeting.starts_at),
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language),
         "coming": coming,
-        "folded": busy and ahead and len(coming) > 1,
     }
 
 
-def _has_button(duties: Iterable[Card], command: str) -> bool:
-    """Whether one of the duties already has a button for this command."""
-    return any(button.command == command for card in duties for button in card.buttons)
+def _asks_to_sign_up(duty: Card) -> bool:
+    return any(button.command == "attend" for button in duty.buttons)
 
 
 def _list_buttons(visit: Visit, *, several: bool) -> tuple[Button, ...]:
@@ -202,9 +190,4 @@ def _list_buttons(visit: Visit, *, several: bool) -> tuple[Button, ...]:
     if visit.member and visit.member.organisation_id is None:
         return (speech.button("My organisation", "organisation"), speech.button("Help", "help"))
     at_once = (speech.button("Vote on all", "fill"),) if several else ()
-    return (
-        *at_once,
-        speech.button("What is new", "catch up"),
-        speech.button("Actions", "actions"),
-        speech.button("Help", "help"),
-    )
+    return (*at_once, speech.button("Help", "help"))

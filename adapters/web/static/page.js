@@ -76,6 +76,15 @@ addEventListener("paste", (event) => {
   document.execCommand("insertText", false, text); // unlike other ways, it can be undone
 });
 
+// A confirmation is about one moment. It goes with a reload, or with the next click elsewhere.
+const toast = document.querySelector(".toast");
+if (toast) {
+  const close = toast.querySelector(":scope > a");
+  history.replaceState(null, "", close.href + location.hash);
+  close.addEventListener("click", (event) => event.preventDefault());
+  addEventListener("click", ({ target }) => (toast.hidden ||= !target.closest("#answer")));
+}
+
 // Tapping the options ranks them one after the other; tapping one again takes it out.
 for (const ranking of all(".ranking")) {
   const lists = all("select", ranking);

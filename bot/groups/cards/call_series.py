@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from itertools import dropwhile
 
@@ -115,7 +116,8 @@ def render_series(tx: Transaction, series: Series, reader: Member | None, speech
         speech.paragraph(*join_facts(when, (Strong(call.topic),) if call.topic else ())),
         *(_describe_exceptions(tx, series, speech) if reader else ()),
         describe_end(tx, series, speech),
-        *(buttons if reader else buttons[:2]),
+        *buttons[:2],
+        *(replace(button, style=Style.MUTED) for button in buttons[2:] if reader),
     )
 
 

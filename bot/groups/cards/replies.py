@@ -189,7 +189,7 @@ def render_unconfirmed(_tx: Transaction, _prompt: Prompt, member: Member, speech
     return speech.card(
         speech.words("Your reply stays in its thread"),
         None if member.is_in_community else why,
-        speech.button("Home", "home"),
+        speech.button("My to-do list", "home"),
     )
 
 

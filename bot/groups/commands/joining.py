@@ -38,7 +38,7 @@ def list_groups(ctx: Context) -> Reply:
             "Working groups",
             *cards.render_choice(ctx.tx, offered, own, ctx.speech),
             *render_endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
-            ctx.button("All groups", "groups", "everything", style=Style.MUTED),
+            ctx.button("See groups", "groups", "everything", style=Style.MUTED),
             *offer_new_group(ctx),
         )
     buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in groups)

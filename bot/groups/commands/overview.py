@@ -57,7 +57,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
     if group in list_postable(ctx):
         buttons.append(ctx.button("Write an update", "update", group.slug))
     if active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
-        buttons.append(ctx.button("Prepare a vote", "motion", group.slug))
+        buttons.append(ctx.button("Start a vote", "motion", group.slug))
     if not ctx.is_brief:
         buttons += _offer_details(ctx, group)
     if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
@@ -72,7 +72,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
 
 def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
     if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
-        yield ctx.button("Mandate", "mandate", group.slug)
+        yield ctx.button("Show the mandate", "mandate", group.slug)
     yield ctx.button("Outputs", "outputs", group.slug)
     if group in list_groups_with_standing(ctx.tx):
         yield ctx.button("Taking part", "standing", group.slug)

@@ -100,7 +100,7 @@ def propose(ctx: Context) -> Reply:
         if is_secretary
         else told,
         ctx.button("Show the group", "show", entry.slug),
-        ctx.button("Groups", "groups"),
+        ctx.button("See groups", "groups"),
     )
 
 

@@ -26,7 +26,7 @@ from bot.groups.commands.new_update import is_nothing
 from bot.groups.commands.reports import LEFT_OUT, REPORTED, TEXT
 from bot.groups.report_drafts import find_saved, list_copied, list_saved
 from bot.requests import Reply
-from bot.views import Element, Form, Link, Style, Text, join_sentences
+from bot.views import Element, Form, Link, Several, Style, Text, join_sentences, plain
 
 router = Router()
 
@@ -35,7 +35,6 @@ LONGEST_IN_CHAT = 6000
 MOST_IN_CHAT = 50
 MOST_ON_PAGE = 100
 """How many of the latest updates the form offers to leave out."""
-MOST_UNFOLDED = 10
 IN_OPTION = 55
 """Characters of an update that an option shows, after its day."""
 
@@ -120,21 +119,32 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     group = ctx.group()
     meeting = _find_meeting(ctx)
     offered = _list_offered(ctx)
-    leaving_out = replace(LEAVING_OUT, options=lambda _: offered, rare=len(offered) > MOST_UNFOLDED)
     params = (
         *(param for param in ctx.command.params if param.key),
         replace(STATE, optional=False),
         *([TEXT] if "text" in values else []),
         REQUEST,
-        *([leaving_out] if offered else []),
+        *([replace(LEAVING_OUT, options=lambda _: offered)] if offered else []),
         LINKS,
         KEEP,
     )
     saved = find_saved(ctx.tx, group, meeting)
-    intro = (*_explain_saved(ctx, saved, has_text="text" in values), *_explain_report(ctx, meeting, values))
+    attached = _explain_attached(ctx, meeting, values)
+    intro = (
+        *_explain_saved(ctx, saved, has_text="text" in values),
+        *(() if offered else (attached,)),
+        _explain_readers(ctx, meeting),
+    )
     shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
     form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
-    return replace(form, title=ctx.speech.words("{group}’s report", group=group))
+    menu = ctx.speech.words("Choose updates")
+    inputs = (
+        replace(field, hint=plain(attached.spans), menu=menu)
+        if isinstance(field, Several) and field.name == LEFT_OUT
+        else field
+        for field in form.inputs
+    )
+    return replace(form, title=ctx.speech.words("{group}’s report", group=group), inputs=tuple(inputs))
 
 
 def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
@@ -152,8 +162,7 @@ def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -
         )
 
 
-def _explain_report(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> tuple[Text, Text]:
-    """What is attached, and who reads what."""
+def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> Text:
     speech = ctx.speech
     left_out = values.get(LEFT_OUT, "").split(",")
     attached = sum(str(update.id) not in left_out for update in list_attachable(ctx.tx, ctx.group(), meeting))
@@ -164,13 +173,12 @@ def _explain_report(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -
         attached,
         month=speech.month(since),
     )
-    readers = join_sentences(
-        speech.say("It goes to {meeting}.", meeting=meeting), cards.say_who_reads(speech)
-    )
-    return (
-        updates if attached else speech.text("Updates that come before the meeting will be attached."),
-        speech.paragraph(*readers, style=Style.MUTED),
-    )
+    return updates if attached else speech.text("Updates that come before the meeting will be attached.")
+
+
+def _explain_readers(ctx: Context, meeting: Meeting) -> Text:
+    goes_to = ctx.speech.say("It goes to {meeting}.", meeting=meeting)
+    return ctx.speech.paragraph(*join_sentences(goes_to, cards.say_who_reads(ctx.speech)), style=Style.MUTED)
 
 
 @router.command(

@@ -188,7 +188,6 @@ def withdraw_update(ctx: Context) -> Reply:
     group = ctx.tx.groups.get(update.group_id)
     return ctx.show(
         ctx.speech.words("Withdrawn"),
-        ctx.speech.text("Update {number} is withdrawn.", number=update.id),
         ctx.speech.text(
             "The group’s report still repeats it. I have asked for it to be taken out.", Style.NOTICE
         )

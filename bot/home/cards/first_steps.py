@@ -20,7 +20,7 @@ def render_first_steps(
     plan = speech.button("Plan a meeting", "plan-meeting", form=True)
     channel = _offer_channel(tx, here, speech)
     if not lacks_groups(tx):
-        desk = speech.button("Secretariat", "desk", style=Style.PRIMARY)
+        desk = speech.button("Open Secretariat", "desk", style=Style.PRIMARY)
         return speech.card(title, desk, speech.button("See groups", "groups"), plan, channel)
     if task := find_people_task(tx, speech):
         return speech.card(title, *render_task(task.highlight(), tx.now, speech), channel, more)

@@ -96,7 +96,7 @@ IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
     ),
     "call reminder": (
         marked("I remind the group by myself before each call"),
-        (_POST, Offer(marked("See the next calls"), "calls")),
+        (_POST, Offer(marked("See calls"), "calls")),
     ),
     "invite": (marked("Only the secretariat can invite people"), ()),
     "propose": (marked("Only the secretariat can create a group"), ()),

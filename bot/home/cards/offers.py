@@ -40,7 +40,7 @@ _GROUPS = Offer(marked("See groups"), "groups")
 _GROUP = Offer(marked("Show {group}"), "show", "{group}")
 _MEETING = Offer(marked("See the meeting"), "meeting")
 _SIGN_UP = Offer(marked("Sign up for {meeting}"), "attend")
-_ME = Offer(marked("My profile"), "me")
+_ME = Offer(marked("About you"), "me")
 _UPDATES = (
     Offer(marked("Updates: {group}"), "updates", "{group}"),
     Offer(marked("Read updates"), "updates"),
@@ -48,13 +48,13 @@ _UPDATES = (
 POST = Offer(marked("Post this as an update"), "preview-update", "{text}")
 _WRITE = Offer(marked("Write an update"), "update")
 _REPORT = Offer(marked("Report of {group}"), "report", "{group}")
-_CALLS = Offer(marked("See the next calls"), "calls")
-_OUTPUTS = Offer(marked("See outputs"), "outputs")
+_CALLS = Offer(marked("See calls"), "calls")
+_OUTPUTS = Offer(marked("Outputs"), "outputs")
 _BRIEFING = Offer(marked("Read the briefing"), "briefing")
 _MINUTES = Offer(marked("Read the minutes"), "note")
-_ACTIONS = Offer(marked("See the actions"), "actions")
+_ACTIONS = Offer(marked("Actions"), "actions")
 _DELEGATES = Offer(marked("Who votes for {organisation}"), "delegates", "{organisation}")
-_MY_DATA = Offer(marked("See my data"), "my data")
+_MY_DATA = Offer(marked("What is kept"), "my data")
 _SEARCH = Offer(marked("Search for these words"), "find", "{text}")
 _ASK_FOR_NEWS = (
     Offer(marked("Ask {group} for news"), "ask for news", "{group}"),
@@ -82,7 +82,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "comment": (Offer(marked("Comment on vote {number}"), "comment", "{vote}"), *_also(_VOTE[0]), _VOTES),
     "motion": (
         Offer(marked("Prepare this vote in {group}"), "motion", "{group} {marked}", acts=True),
-        Offer(marked("Prepare a vote"), "motion"),
+        Offer(marked("Start a vote"), "motion"),
     ),
     "drafts": (Offer(marked("My drafts"), "drafts"),),
     "poll": (Offer(marked("Make a poll"), "poll"),),
@@ -98,7 +98,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Cancel vote {number}"), "void", "{vote}"),
         Offer(marked("Cancel a vote"), "void"),
     ),
-    "election": (Offer(marked("See the elections"), "election"),),
+    "election": (Offer(marked("Elections"), "election"),),
     # groups
     "groups": (_GROUPS,),
     "group": (_GROUP, _GROUPS),
@@ -124,9 +124,12 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "mandate": (
         Offer(marked("Mandate: {group}"), "mandate", "{group}"),
-        Offer(marked("See a mandate"), "mandate"),
+        Offer(marked("Show the mandate"), "mandate"),
     ),
-    "propose": (Offer(marked("New group"), "new group"), *_also(Offer(marked("Propose a group"), "propose"))),
+    "propose": (
+        Offer(marked("Create a group"), "new group"),
+        *_also(Offer(marked("Propose a group"), "propose")),
+    ),
     "edit group": (Offer(marked("Edit the group"), "edit group"),),
     "pause group": (Offer(marked("Change a group"), "group"),),
     "close group": (
@@ -157,7 +160,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "endorse": (
         Offer(marked("Outputs: {group}"), "outputs", "{group}"),
         _OUTPUTS,
-        *_also(Offer(marked("Publish an output"), "output"), Offer(marked("Prepare a vote"), "motion")),
+        *_also(Offer(marked("Publish an output"), "output"), Offer(marked("Start a vote"), "motion")),
     ),
     "links": (
         Offer(marked("Links: {group}"), "links", "{group}"),
@@ -178,7 +181,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("No news"), "no-news", acts=True),
     ),
     "updates": _UPDATES,
-    "catch up": (_UPDATES[0], Offer(marked("What is new"), "catch up")),
+    "catch up": (_UPDATES[0], Offer(marked("Catch up"), "catch up")),
     "edit": (Offer(marked("Edit my last update"), "edit", "{update}"), *_UPDATES),
     "withdraw": (Offer(marked("Withdraw my last update"), "withdraw", "{update}"), *_UPDATES),
     "report": (
@@ -260,12 +263,12 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
             Offer(marked("Add a session"), "add-session"), Offer(marked("Cancel a session"), "cancel-session")
         ),
     ),
-    "agenda": (Offer(marked("See the agenda"), "agenda"),),
+    "agenda": (Offer(marked("Agenda"), "agenda"),),
     "item": (Offer(marked("Propose an item"), "item"),),
     "paper": (Offer(marked("Hand in a paper"), "paper"),),
     "briefing": (_BRIEFING,),
     "brief": (Offer(marked("Send the briefing"), "brief"), *_also(_BRIEFING)),
-    "decisions": (Offer(marked("See the decisions"), "decisions"), *_also(_SEARCH)),
+    "decisions": (Offer(marked("Decisions"), "decisions"), *_also(_SEARCH)),
     "decide": (Offer(marked("Record a decision"), "decide"),),
     "minutes": (_MINUTES,),
     "correct": (
@@ -320,8 +323,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(marked("Send my mail to {person}"), "mail", "{address}", acts=True),
         Offer(marked("My mail address"), "mail"),
     ),
-    "web": (Offer(marked("Open in the browser"), "web"),),
-    "link": (Offer(marked("Link my accounts"), "link"),),
+    "web": (Offer(marked("Open on the web"), "web"),),
+    "link": (Offer(marked("Link an account"), "link"),),
     "language": (
         Offer(marked("Switch to {language}"), "language", "{language}", acts=True),
         Offer(marked("Change the language"), "language"),

@@ -6,7 +6,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.domain.community import choose_name
-from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
@@ -54,8 +53,8 @@ def render_start(
             speech.text("Next meeting", Style.HEADING),
             meetings.render_line(meeting, speech),
             *(() if is_asked else render_participation(tx, member, meeting, speech)),
+            Actions((speech.button("Agenda", "agenda"),)),
         ]
-    body.append(_build_news_buttons(meeting, speech))
     if "secretary" in member.community_roles:
         body += [Divider(), speech.text("Secretariat", Style.HEADING), _build_office_buttons(speech)]
     body += [
@@ -83,13 +82,7 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
 
 
 def _build_office_buttons(speech: Speech) -> Actions:
-    return Actions((speech.button("Secretariat", "desk"), speech.button("Enter a report", "report")))
-
-
-def _build_news_buttons(meeting: Meeting | None, speech: Speech) -> Actions:
-    catch_up = speech.button("What is new", "catch up")
-    agenda = (speech.button("Agenda", "agenda"),) if meeting else ()
-    return Actions((catch_up, *agenda, speech.button("Actions", "actions")))
+    return Actions((speech.button("Open Secretariat", "desk"), speech.button("Enter a report", "report")))
 
 
 def _greet(tx: Transaction, member: Member, speeches: Speeches, speech: Speech) -> Card:

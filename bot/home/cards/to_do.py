@@ -49,11 +49,11 @@ def build_to_do(
         mine = Button(to_do, "home", ("1",)) if tasks else None
         return speech.card(title, *_render_secretariat(desk, tx.now, speech), mine)
     buttons = (
-        speech.button("Groups", "groups"),
+        speech.button("See groups", "groups"),
         speech.button("Help", "help"),
         speech.button("Agenda", "agenda", style=Style.MUTED),
-        speech.button("What is new", "catch up", style=Style.MUTED),
-        speech.button("You", "me", style=Style.MUTED),
+        speech.button("Read updates", "updates", style=Style.MUTED),
+        speech.button("About you", "me", style=Style.MUTED),
     )
     if not tasks:
         return speech.card(speech.words("Nothing to do"), *buttons)

@@ -11,11 +11,11 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.addresses import find_calendar_address
 from bot.facts.prompts import replan_prompts
-from bot.home.commands.settings import render_private_link
+from bot.home.commands.settings import give_private_link
 from bot.meetings.calendar_entries import Appointment, ask_for, list_appointments, list_differences
 from bot.meetings.calendar_invitations import invite_now
 from bot.requests import Reply
-from bot.views import Button, Strong, Style, Text
+from bot.views import Strong, Style, Text
 
 router = Router()
 
@@ -36,10 +36,9 @@ def add_to_calendar(ctx: Context) -> Reply:
     coming = [one for one in list_appointments(ctx.tx).values() if path in _list_paths(one)]
     if not coming:
         raise Refusal("This call or meeting is over or cancelled.").offer("See calendars", "calendar")
-    file = f"calendar/{path}.ics"
     address = find_calendar_address(ctx.tx, ctx.member) if ctx.mails else None
     if address is None or coming[0].answers.get(ctx.member.id) is False:
-        return ctx.done("Your calendar file", *_offer_file(ctx, file))
+        return _offer_file(ctx, f"calendar/{path}.ics")
     ask_for(ctx.tx, ctx.member.id, coming)
     _choose_invitations(ctx, is_wanted=True)
     uids = {one.subject.uid for one in coming}
@@ -52,7 +51,7 @@ def add_to_calendar(ctx: Context) -> Reply:
         if missing
         else ctx.speech.text("I have already mailed the invitation to {address}.", address=to),
         _explain_invitations(ctx),
-        ctx.button("Calendar file", "web", file),
+        ctx.button("Details", "calendar"),
         ctx.button("Stop invitations", "calendar-mails", "off"),
     )
 
@@ -64,10 +63,10 @@ def _list_paths(appointment: Appointment) -> tuple[str, ...]:
     return f"sessions/{subject.id}", f"meetings/{subject.meeting_id}"
 
 
-def _offer_file(ctx: Context, file: str) -> tuple[Text | Button, ...]:
+def _offer_file(ctx: Context, file: str) -> Reply:
     if ctx.in_chat:
-        return render_private_link(ctx, ctx.speech.words("Calendar file"), file)
-    return (ctx.button("Calendar file", "web", file, style=Style.PRIMARY),)
+        return give_private_link(ctx, file)
+    return ctx.done("Your calendar file", ctx.button("Add to calendar", "web", file, style=Style.PRIMARY))
 
 
 def _explain_invitations(ctx: Context) -> Text:

@@ -77,7 +77,7 @@ def show_help(ctx: Context) -> Reply:
 
 
 def _show_short(ctx: Context) -> Reply:
-    everything = ctx.button("All commands", "help", "all")
+    everything = ctx.button("Details", "help", "all")
     mine = ctx.button("My to-do list", "home")
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, everything)

@@ -46,7 +46,6 @@ def _read_quiet_hours(ctx: Context) -> Saved:
             Takes.HOURS,
             "Quiet hours",
             optional=True,
-            hint="For example 19:00-08:00",
         ),
         Param(
             "weekends",
@@ -138,7 +137,6 @@ def _read_pause(ctx: Context) -> Saved:
             "until",
             Takes.MOMENT,
             "How long",
-            hint="“3d”, “12h” or a date",
             day=True,
         ),
     ),

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 import secrets
+from dataclasses import replace
+from fnmatch import fnmatchcase
 
 from bot.commands.command import Effect, Param, ReadStored, Saved, Takes
 from bot.commands.context import Context
@@ -18,10 +20,10 @@ from bot.facts.organisations import name_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
 from bot.people.cards.offices import list_seat_fields
-from bot.phrases import Cell
+from bot.phrases import Cell, marked
 from bot.prompts.cards import reminders
 from bot.requests import Reply
-from bot.views import Link, Strong, Style, Text
+from bot.views import Link, Strong
 
 router = Router()
 
@@ -29,6 +31,13 @@ PAGES = re.compile(
     r"my-data|(calendar|calls|decisions|groups|meetings|notes|votes)(/[a-z0-9-]+){0,2}(\.ics)?"
 )
 """Pages that a private link can open, besides the start page."""
+_LINK_NAMES = {
+    "meetings/*/briefing": marked("Open the briefing"),
+    "notes/*": marked("Open the minutes"),
+    "decisions": marked("Open the decisions"),
+    "*.ics": marked("Add to calendar"),
+    "*": marked("Open on the web"),
+}
 
 
 @router.command(
@@ -122,7 +131,9 @@ def set_name(ctx: Context) -> Reply:
     ctx.tx.people.correct(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
-        "Name", ctx.speech.text("Others see you as {name}.", name=Strong(new_name)), ctx.button("You", "me")
+        "Name",
+        ctx.speech.text("Others see you as {name}.", name=Strong(new_name)),
+        ctx.button("About you", "me"),
     )
 
 
@@ -201,17 +212,17 @@ def set_zone(ctx: Context) -> Reply:
     only_shows=True,
 )
 def make_private_link(ctx: Context) -> Reply:
-    link = render_private_link(ctx, ctx.speech.words("Open on the web"), ctx.text("page"))
-    return ctx.done("Your private link", *link)
+    return give_private_link(ctx, ctx.text("page"))
 
 
-def render_private_link(ctx: Context, label: str, page: str) -> tuple[Text, Text]:
-    """Issues a link that signs the sender in and leads to a page, and warns them not to share it."""
+def give_private_link(ctx: Context, page: str) -> Reply:
+    """Issues a link that signs the sender in and leads to a page. Its words name that page."""
     ctx.secret = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)
     to = f"&to=/{page}" if PAGES.fullmatch(page) else ""
-    return (
-        ctx.speech.paragraph(Link(label, f"{ctx.url}/sign-in?code={code}{to}")),
-        ctx.speech.text("It signs you in. It works once, for 10 minutes. Do not share it.", Style.NOTICE),
-    )
+    pattern = next(pattern for pattern in _LINK_NAMES if fnmatchcase(page if to else "", pattern))
+    name = ctx.speech.words(_LINK_NAMES[pattern])
+    link = ctx.speech.paragraph(Link(name, f"{ctx.url}/sign-in?code={code}{to}"))
+    card = ctx.speech.card(name, link, ctx.muted("Only for you, for 10 minutes."))
+    return Reply(replace(card, is_headed=False))

@@ -240,7 +240,7 @@ def unsubscribe(ctx: Context) -> Reply:
         buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
         buttons += [ctx.button("Only what needs me", "fewer"), offer_stopping(ctx)]
     else:
-        buttons.append(ctx.button("See my data", "my data"))
+        buttons.append(ctx.button("What is kept", "my data"))
     for group in dict.fromkeys(group for group, _ in groups):
         label = ctx.speech.words("Leave {group}", group=group)
         buttons.append(Button(label, "leave", (group.slug,), Style.MUTED))

@@ -179,7 +179,7 @@ def _explain_vote(ctx: Context) -> Reply:
         body.append(
             ctx.muted("The list of voters closed when the vote opened. Joining later does not change it.")
         )
-    return ctx.done("Why", *body, ctx.button("See the vote", "vote", str(vote.id)))
+    return ctx.done("Why", *body, ctx.button("Details", "vote", str(vote.id)))
 
 
 def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:

@@ -149,7 +149,7 @@ def render_session(
     titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
     ways = {"online": speech.words("I am here")}
     if reader is None:
-        ways = {"in": speech.words("I am in the room"), "online": speech.words("I am online")}
+        ways = {"in": speech.words("In the room"), "online": speech.words("Online")}
     return speech.card(
         speech.words("{session} begins at {hour}", session=name, hour=hour),
         speech.text("First: {items}", items=titles) if titles else None,
@@ -178,15 +178,15 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Sp
         *lines[:MOST_OUTCOMES],
         *speech.count_more(len(lines) - MOST_OUTCOMES),
         *_list_own_actions(tx, meeting, member, speech),
-        speech.button("All decisions", "web", "decisions"),
+        speech.button("Decisions", "web", "decisions"),
     )
 
 
 def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Text:
     pending = () if is_final(vote) else speech.say("Not final yet.")
     result = join_sentences(say_outcome(tx, vote, speech), pending)
-    subject = endorsements.say_settled(tx, vote, speech) or (questions.name_question(vote.rule, speech),)
-    return speech.paragraph(*subject, " ", *result)
+    question = questions.name_question(vote.rule, speech)
+    return speech.paragraph(*(endorsements.say_endorsed(tx, vote, speech) or (question, " ", *result)))
 
 
 def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:

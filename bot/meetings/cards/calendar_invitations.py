@@ -61,7 +61,7 @@ def render_invitation(
         _describe_change(difference, speech),
         speech.paragraph(Link(event.place, event.place) if is_link else event.place) if event.place else None,
         speech.paragraph(event.about) if event.about and not is_link else None,
-        link_button(speech.words("Open on the web"), event.url) if event.url else None,
+        link_button(speech.words("Details"), event.url) if event.url else None,
         speech.button("Stop invitations", "calendar-mails", "off", style=Style.MUTED),
     )
 

@@ -53,8 +53,8 @@ def _build_check_in_buttons(
     """Buttons for checking in, without the way in which the member is present already."""
     style = Style.NORMAL if presence else Style.PRIMARY
     ways = (
-        (Presence.IN, speech.words("I am in the room"), style),
-        (Presence.ONLINE, speech.words("I am online"), Style.NORMAL),
+        (Presence.IN, speech.words("In the room"), style),
+        (Presence.ONLINE, speech.words("Online"), Style.NORMAL),
     )
     return Actions(
         tuple(

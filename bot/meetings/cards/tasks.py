@@ -88,7 +88,7 @@ def _list_proposals(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterat
         # The button names the items, so that it accepts nothing that was proposed after it was shown.
         label = speech.words("Accept all") if len(others) > 1 else speech.words("Accept")
         accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
-        see = speech.button("See agenda", "agenda", str(meeting.id))
+        see = speech.button("Agenda", "agenda", str(meeting.id))
         yield Task(Need.PROPOSALS, title, join_names(titles, speech, 2), until, (accept, see))
 
 
@@ -182,7 +182,7 @@ def _list_ending_mandates(
         title = speech.count_words(
             "{count} mandate ends before the meeting", "{count} mandates end before the meeting", len(names)
         )
-        see = speech.button("See the mandate", "mandate")
+        see = speech.button("Show the mandate", "mandate")
         yield Task(
             Need.MEETING, title, join_names(names, speech), _find_next_deadline(meeting, tx.now), (see,)
         )
@@ -217,7 +217,7 @@ def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
 def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
     """It leads to the meeting's page, so that page does not show it."""
     page = speech.button("See the meeting", "web", f"meetings/{meeting.id}")
-    see = speech.button("See agenda", "agenda", str(meeting.id))
+    see = speech.button("Agenda", "agenda", str(meeting.id))
     return Task(Need.LEADING, speech.words("Lead the meeting"), buttons=(page, see))
 
 

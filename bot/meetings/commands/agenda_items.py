@@ -106,7 +106,7 @@ def item(ctx: Context) -> Reply:
         cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.speech, ctx.url),
         *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
-        ctx.button("See agenda", "agenda", str(meeting.id)),
+        ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 
 
@@ -245,7 +245,7 @@ def take_step(ctx: Context) -> Reply:
                 "It is not on the agenda any more: {title}", title=cards.name_item(ctx.tx, item, ctx.speech)
             ),
             ctx.button("Put it back", "item", str(item.id), "accept"),
-            ctx.button("See agenda", "agenda", str(meeting.id)),
+            ctx.button("Agenda", "agenda", str(meeting.id)),
         )
     if ctx.request.args.fields:
         return confirm_change(ctx, item)
@@ -299,7 +299,7 @@ def _comes_again(ctx: Context, meeting: Meeting, left: rules.Item, begun: rules.
 
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
     """The answer to a form on the meeting's page, which shows the agenda itself."""
-    see = ctx.button("See agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
+    see = ctx.button("Agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
     return ctx.show(ctx.speech.words("The agenda is changed"), see)
 
 

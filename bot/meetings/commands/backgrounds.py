@@ -141,7 +141,7 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
             "The background of vote {number} can no longer change.",
             number=vote.id,
             remedy="It is fixed when the vote opens, so that everybody votes on the same.",
-        ).offer("See the vote", "vote", str(vote.id))
+        ).offer("Details", "vote", str(vote.id))
     return About.VOTE, vote.id, plain(say_question(vote.rule, ctx.speech))
 
 
@@ -176,11 +176,11 @@ def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Back
 def _offer_way_back(ctx: Context, about: About, subject_id: int) -> Button:
     match about:
         case About.MEETING:
-            return ctx.button("See the briefing", "briefing", str(subject_id))
+            return ctx.button("Read the briefing", "briefing", str(subject_id))
         case About.VOTE:
-            return ctx.button("See the vote", "vote", str(subject_id))
+            return ctx.button("Details", "vote", str(subject_id))
         case About.ITEM:
-            return ctx.button("See agenda", "agenda")
+            return ctx.button("Agenda", "agenda")
 
 
 def _list_own_items(ctx: Context) -> list[tuple[str, str]]:

@@ -176,7 +176,7 @@ def ask_room(ctx: Context) -> Reply:
     ctx.tx.votes.put_under(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
     warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.speech)
-    return ctx.done("The vote is open", *warning, ctx.button("See the vote", "vote", str(vote.id)))
+    return ctx.done("The vote is open", *warning, ctx.button("Details", "vote", str(vote.id)))
 
 
 def _require_under_way(ctx: Context, meeting: Meeting) -> None:

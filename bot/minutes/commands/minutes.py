@@ -107,7 +107,8 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     buttons = [*buttons, *_offer_objecting(ctx, minutes)]
     notes = (_explain_wait(ctx, minutes), private)
-    return ctx.show(card.title, *before, *card.body, *notes, *buttons, ctx.button("Private link", "web"))
+    read = ctx.button("Read the minutes", "web", f"notes/{minutes.meeting_id}")
+    return ctx.show(card.title, *before, *card.body, *notes, *buttons, read)
 
 
 def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
@@ -234,7 +235,7 @@ def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) 
                 "It is being voted on as it is: vote {number}.",
                 number=vote.id,
                 remedy="Wait for the result. If it is not agreed, correct it then.",
-            ).offer("See the vote", "vote", str(vote.id))
+            ).offer("Details", "vote", str(vote.id))
 
 
 def _build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
@@ -264,7 +265,7 @@ def _build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
         )
     if is_ready_to_certify(ctx.tx, vote):
         return refusal.offer("Make it final", "certify", str(vote.id))
-    return refusal.offer("See the vote", "vote", str(vote.id))
+    return refusal.offer("Details", "vote", str(vote.id))
 
 
 def _circulate(ctx: Context) -> Reply:

@@ -100,7 +100,10 @@ def render_greeting(tx: Transaction, workspace: str, *, admitted: bool, speech: 
     if admitted:
         after = speech.text("Your people can take part. Anybody sees here what waits for them.")
         return speech.card(
-            speech.words("I am installed"), done, after, speech.button("Start", "home", style=Style.PRIMARY)
+            speech.words("I am installed"),
+            done,
+            after,
+            speech.button("My to-do list", "home", style=Style.PRIMARY),
         )
     after = speech.text("The secretariat admits it next. Until then I answer with the help only.")
     return speech.card(speech.words("I am installed"), done, after)
@@ -111,5 +114,5 @@ def render_admitted(tx: Transaction, _prompt: Prompt, _member: Member, speech: S
     community = choose_name(tx.community.names, speech.language)
     return speech.card(
         speech.words("You can now take part in {community}", community=community),
-        speech.button("Start", "home", style=Style.PRIMARY),
+        speech.button("My to-do list", "home", style=Style.PRIMARY),
     )

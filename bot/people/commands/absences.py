@@ -61,7 +61,7 @@ def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
             "Away until",
             optional=True,
             after="until",
-            hint="“in 5d” or 2027-05-14. Without a time, until 17:00.",
+            hint="Without a time, until 17:00.",
             day=True,
         ),
     ),

@@ -13,8 +13,8 @@ from bot.facts import votes as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_facts, join_sentences, plain
-from bot.votes.cards import endorsements, questions, votes
-from bot.votes.cards.ballots import build_ballot_buttons, render_option_line
+from bot.votes.cards import consensus, endorsements, questions, votes
+from bot.votes.cards.ballots import build_ballot_buttons, build_object_button, render_option_line
 from bot.votes.cards.quick_polls import offer_call_after_vote
 from bot.votes.cards.results import render_outcome_with_seats, render_running_tally, say_outcome
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
@@ -22,9 +22,10 @@ from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
 
 def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
     """A vote's message in a conversation: the question, later the result. Voters may see their own ballot."""
-    if vote.state not in (VoteState.OPEN, *COUNTED_STATES) or vote.rule.kind is Kind.CONSENSUS:
-        card = votes.render_vote(tx, vote, speech, url)
-        return questions.put_question_first(card, vote, speech) if vote.rule.kind is Kind.CONSENSUS else card
+    if vote.rule.kind is Kind.CONSENSUS:
+        return _render_call(tx, vote, speech, url)
+    if vote.state not in (VoteState.OPEN, *COUNTED_STATES):
+        return votes.render_vote(tx, vote, speech, url)
     title = questions.name_question(vote.rule, speech)
     if vote.state is not VoteState.OPEN:
         return speech.card(title, *_render_counted(tx, vote, speech, url))
@@ -34,6 +35,19 @@ def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card
         tuple(_render_open(tx, vote, speech, url)),
         speech.language,
         Own("own", (stamp_number(vote),), readers),
+    )
+
+
+def _render_call(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
+    if vote.state is not VoteState.OPEN:
+        return questions.put_question_first(votes.render_vote(tx, vote, speech, url), vote, speech)
+    return speech.card(
+        questions.name_question(vote.rule, speech),
+        *questions.render_context(tx, vote, speech, url),
+        consensus.render_clock(facts.find_call(tx, vote), speech),
+        *consensus.render_objections(tx, vote, speech),
+        build_object_button(vote, speech),
+        questions.build_details_button(vote, speech),
     )
 
 

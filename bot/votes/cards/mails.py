@@ -57,18 +57,20 @@ def render_result(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     vote = read_vote(tx, prompt.subject_id)
     if vote.state not in (*COUNTED_STATES, VoteState.VOID) or vote.result is None:
         return None
+    details = questions.build_details_button(vote, speech)
+    if endorsed := endorsements.say_endorsed(tx, vote, speech):
+        title = plain(endorsed).removesuffix(".")
+        return speech.card(title, *own_ballots.render_own_vote(tx, vote, member, speech), details)
     question = questions.name_question(vote.rule, speech)
     outcome = plain(name_outcome(vote.result, speech)).rstrip(".").partition(":")[0].strip()
     is_counted = vote.state in COUNTED_STATES
     return speech.card(
-        endorsements.name_endorsement(tx, vote, speech)
-        or speech.words("{outcome}: {question}", outcome=outcome, question=question),
-        speech.paragraph(question, style=Style.HEADING),
+        speech.words("{outcome}: {question}", outcome=outcome, question=question),
         *(render_outcome_with_seats(tx, vote, speech) if is_counted else render_winners(tx, vote, speech)),
         # The person who cancels a vote sees this message first, while the ballots are still hidden.
         *(own_ballots.render_own_vote(tx, vote, member, speech) if is_counted else ()),
         *endorsements.render_worth(tx, vote, speech),
-        speech.button("See result", "web", f"votes/{vote.id}"),
+        details,
     )
 
 

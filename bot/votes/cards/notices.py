@@ -61,7 +61,7 @@ def render_extension(
     step = steps[int(prompt.unit or 0) - 1]  # without its number, the latest
     acting = tx.voters.find_unit_of(vote, member.id)
     silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
-    see = speech.button("See the vote", "vote", str(vote.id))
+    see = speech.button("Details", "vote", str(vote.id))
     return questions.render_news(
         vote,
         speech.words("Vote {number} closes later", number=vote.id),
@@ -100,7 +100,7 @@ def render_ruling(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     )
     # The state of a cancelled vote gives the reason.
     reason = () if upheld else (speech.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
-    button = speech.button("See the vote", "vote", str(vote.id))
+    button = speech.button("Details", "vote", str(vote.id))
     return render_with_state(tx, vote, speech, title, *reason, button)
 
 
@@ -110,7 +110,7 @@ def render_voided(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
         return None
     title = speech.words("Vote {number} is cancelled", number=vote.id)
     hint = speech.text("No vote in it counts. If it is run again, I ask the voters again.")
-    button = speech.button("See the vote", "vote", str(vote.id))
+    button = speech.button("Details", "vote", str(vote.id))
     return render_with_state(tx, vote, speech, title, hint, button)
 
 
@@ -121,7 +121,7 @@ def render_resumed(
     if vote is None or vote.state is not VoteState.OPEN:
         return None
     hint = speech.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
-    button = speech.button("See the vote", "vote", str(vote.id), style=Style.PRIMARY)
+    button = speech.button("Details", "vote", str(vote.id), style=Style.PRIMARY)
     title = speech.words("Vote {number} goes on: check your vote", number=vote.id)
     return render_with_state(tx, vote, speech, title, history.render_restored(tx, speech), hint, button)
 
@@ -136,7 +136,7 @@ def render_recorded(
     line = speech.text(
         "It follows your organisation’s written instruction. You can change it until {at}.", at=vote.closes_at
     )
-    button = speech.button("See the vote", "vote", str(vote.id))
+    button = speech.button("Details", "vote", str(vote.id))
     return render_with_state(tx, vote, speech, title, line, button)
 
 

@@ -172,7 +172,7 @@ def render_forecast(
     if 0 < len(likely) < missing:
         body.append(speech.text("That is not enough. Contact the others too.", Style.NOTICE))
     title = speech.words("Quorum at half-time: vote {number}", number=vote.id)
-    buttons = [speech.button("See the vote", "vote", str(vote.id))]
+    buttons = [speech.button("Details", "vote", str(vote.id))]
     if is_among(member, list_openers(tx, vote)):
         buttons.append(speech.button("Extend the vote", "extend", str(vote.id)))
     return render_news(vote, title, speech, *body, *buttons)

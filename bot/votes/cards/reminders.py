@@ -68,7 +68,8 @@ def _render_counted(tx: Transaction, vote: Vote, unit: Unit, speech: Speech) -> 
     ballot = facts.find_counting_ballot(tx, vote, unit) if vote.rule.secrecy is Secrecy.OPEN else None
     choice = name_choice(vote.rule, ballot.choice, speech) if ballot else ""
     own = speech.say("Your vote: {choice}.", choice=choice) if choice else ()
-    words = join_sentences(endorsements.say_settled(tx, vote, speech), say_outcome(tx, vote, speech), own)
+    outcome = endorsements.say_endorsed(tx, vote, speech) or say_outcome(tx, vote, speech)
+    words = join_sentences(outcome, own)
     details = build_details_button(vote, speech)
     return speech.card(name_question(vote.rule, speech), speech.paragraph(*words), details)
 

@@ -102,7 +102,7 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
     replan_prompts(tx)
     title = speech.words("Vote {number} ends in one minute", number=vote.id)
-    return ctx.show(title, ctx.button("See the vote", "vote", str(vote.id)))
+    return ctx.show(title, ctx.button("Details", "vote", str(vote.id)))
 
 
 def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:

@@ -97,7 +97,7 @@ def suggest(ctx: Context) -> Reply:
     drafts, opened = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.open_in(group.id)
     if same := next((vote for vote in opened if _asks_same(vote.rule, rule)), None):
         raise Refusal("Vote {number} asks this already.", number=same.id).offer(
-            "See the vote", "vote", str(same.id)
+            "Details", "vote", str(same.id)
         )
     if not any(vote.group_id == group.id and _asks_same(vote.rule, rule) for vote in drafts):
         if sum(_was_sent_by(ctx, vote) for vote in drafts) >= MOST_SENT:
@@ -282,7 +282,7 @@ def discard(ctx: Context) -> Reply:
         ctx.speech.words("Draft discarded"),
         ctx.speech.paragraph(*questions.say_question(vote.rule, ctx.speech)),
         ctx.button("Write it again", "reuse", str(vote.id), form=True),
-        ctx.button("Your drafts", "drafts"),
+        ctx.button("My drafts", "drafts"),
     )
 
 
@@ -329,7 +329,7 @@ def _find_draft(ctx: Context) -> Vote:
 def _refuse_begun(ctx: Context, vote: Vote) -> None:
     if vote.state is not VoteState.DRAFT:
         raise Refusal("Vote {number} is not a draft any more.", number=vote.id).offer(
-            "See the vote", "vote", str(vote.id)
+            "Details", "vote", str(vote.id)
         )
     if ctx.tx.elections.of_vote(vote.id) is not None:
         raise Refusal("Vote {number} belongs to an election.", number=vote.id).offer(

@@ -44,7 +44,6 @@ def _read_close(ctx: Context) -> Saved:
             "until",
             Takes.MOMENT,
             "By how long, or to when",
-            hint="“2 days” or 2027-05-14 17:00 Europe/Rome",
             moves=True,
         ),
         Param("reason", Takes.TEXT, "Reason", after="because", hint=REASON.hint),
@@ -80,7 +79,7 @@ def extend(ctx: Context) -> Reply:
             was=vote.closes_at,
             at=closes_at,
         ),
-        ctx.button("See the vote", "vote", str(vote.id)),
+        ctx.button("Details", "vote", str(vote.id)),
     )
 
 

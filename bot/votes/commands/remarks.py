@@ -150,7 +150,7 @@ def _find_ballot(ctx: Context, vote: Vote) -> Ballot:
     ballot = find_own_ballot(ctx.tx, vote, *expect(acting))
     if ballot is None:
         raise Refusal("You have not voted yet.", remedy="Vote first, then say why.").offer(
-            "See the vote", "vote", str(vote.id)
+            "Details", "vote", str(vote.id)
         )
     return ballot
 

@@ -92,7 +92,7 @@ def translate(ctx: Context) -> Reply:
         "Translated",
         *lines,
         ctx.muted("The original prevails. Every language is part of the code that is shown with the vote."),
-        ctx.button("See the vote", "vote", str(vote.id)) if is_visible(ctx, vote) else None,
+        ctx.button("Details", "vote", str(vote.id)) if is_visible(ctx, vote) else None,
         offer_opening(ctx, vote),
     )
 

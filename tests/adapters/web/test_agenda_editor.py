@@ -190,7 +190,7 @@ def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptan
     editor.send(page, {"press": accept["value"]})
 
     editor.site.member(DELEGATE).says(f"attend {editor.number} in")
-    form = browser.press(editor.open(), "Prepare a vote")
+    form = browser.press(editor.open(), "Start a vote")
     group = next(option["value"] for option in form.elements.of("option") if "selected" in option)
     draft = browser.fills(form, "question", question="Nairobi?", group=group)
     labels = [text.strip() for shown in draft.elements.forms for text, _ in shown.buttons]

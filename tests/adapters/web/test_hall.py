@@ -40,7 +40,7 @@ def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: We
     assert "Nobody has checked in yet" in omar.get(PAGE).text
     filled = [b for b in omar.get(PAGE).elements.of("button") if b.get("class") == "primary"]
     assert len(filled) == 1
-    omar.press(omar.get(PAGE), "I am in the room")
+    omar.press(omar.get(PAGE), "In the room")
     helena.press(helena.get(PAGE), "Next item")
     page = omar.get(PAGE)
 
@@ -143,7 +143,7 @@ def test_a_page_and_the_screen_count_who_is_here_without_loading(hall: Website, 
             one.get_by_text("1 of 6 voting organisations is here").wait_for()
         page.get_by_text("1 person is here").wait_for()
         assert loaded == []
-        page.get_by_role("button", name="I am in the room").click()
+        page.get_by_role("button", name="In the room").click()
         screen.get_by_text("2 of 6 voting organisations are here").wait_for()
 
 

@@ -121,7 +121,7 @@ def write_agenda(sol: Secretary) -> None:
     assert page.locator("main .primary").all_inner_texts() == ["Save the agenda"]
     titles.first.fill("Welcome")
     sol.press("Remind them")  # it is outside the agenda's form, and must not lose the new title
-    sol.press("Prepare a vote")
+    sol.press("Start a vote")
     sol.write(question=MOTION)
     sol.press("Preview", "Put it on the agenda")
     for title in ADDED:

@@ -32,7 +32,7 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     (meeting,) = site.run(lambda tx: [m for m in tx.meetings.upcoming() if m.title == "Extra"])
     here = f"/meetings/{meeting.id}"
     fill(secretary, press("Add the link"), link="https://meet.test/1")
-    draft = fill(secretary, press("Prepare a vote"), group="global-meeting", question="Meet in Nairobi?")
+    draft = fill(secretary, press("Start a vote"), group="global-meeting", question="Meet in Nairobi?")
     secretary.press(draft, "Put it on the agenda")
     question = press("Close the agenda")
     assert "I then send the briefing" in question.text  # to the delegates, although nobody has signed up
