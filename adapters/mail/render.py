@@ -63,7 +63,7 @@ class Writer:
         links = [(button.label, self._write_link(button)) for button in rare]
         if not envelope.is_private:
             links.append((speech.words("Fewer mails"), self._fewer_link))
-            links.append((speech.words("All messages"), f"{self.url}/chat"))
+            links.append((speech.words("All messages"), f"{self.url}/messages"))
         if self.proof:
             links.append((speech.words("Stop all mails"), self.stop_link))
         reasons = [self._write_plain(reason.spans, reason.language) for reason in envelope.reasons]

@@ -26,7 +26,7 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     buttons = list(build_next_buttons(ctx.tx, meeting, ctx.speech))
     if item and ctx.in_chat:
         buttons += (
-            ctx.button("Note a discussion", "discussion", str(item.id), form=True),
+            ctx.button("Add a note", "discussion", str(item.id), form=True),
             ctx.button("Give an action", "item-action", str(item.id), form=True),
             *build_question_buttons(ctx.tx, ctx.actor, item, ctx.speech),
         )

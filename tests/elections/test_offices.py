@@ -378,3 +378,5 @@ def test_somebody_without_a_rival_is_among_what_the_meeting_has_decided(club: Ma
 
     assert "Ana is elected Treasurer. [web decisions]" in club.told("Ben")
     assert "Ana is elected Treasurer." in club.reads("Ben", "decisions")
+    club.reads("Sam", f"note {meeting.id} draft", is_sure=True)
+    assert re.search(r"\d\W+Election 1: Treasurer\W+Elected", club.reads("Sam", f"read-minutes {meeting.id}"))

@@ -241,9 +241,7 @@ def test_what_cannot_be_corrected_or_published_is_refused(
 
 
 def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: HeldMeeting) -> None:
-    assert "The minutes are agreed unless somebody objects by" in minuted.office.confirms(
-        "clerk", "note 1 circulate"
-    )
+    assert "They stand unless somebody objects by" in minuted.office.confirms("clerk", "note 1 circulate")
     assert state(minuted) is MinutesState.CIRCULATED
     assert minuted.told("called") == {"Alba", "Beni", "Cora", "Dede"}
     assert "It has already been sent out" in minuted.says("clerk", "note 1 circulate")

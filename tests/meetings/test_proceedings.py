@@ -129,7 +129,7 @@ def test_a_chat_offers_the_steps_of_the_desk_and_at_last_the_end(hall: HeldMeeti
     last = len(hall.office.do(lambda tx: list_agenda_items(tx, hall.first)))
     card = hall.office.chats("clerk", f"item {last} now")
 
-    for label in ("Note a discussion", "Give an action", "Ask the room"):
+    for label in ("Add a note", "Give an action", "Ask the room"):
         assert isinstance(hall.office.presses("clerk", card, label), Form)
     question = hall.office.presses("clerk", card, "End the meeting")
     assert hall.office.chats("clerk", question.buttons[0]).title == "The meeting has ended"

@@ -106,7 +106,7 @@ def write_minutes(clerk: SlackPerson) -> None:
     for number in range(ITEMS):
         clerk.says("note")
         read_whole(clerk, "Read the minutes")
-        clerk.presses("Note a discussion")
+        clerk.presses("Add a note")
         sure(clerk, clerk.fills(item=str(FIRST_TOPIC + number), text=write_words("d", number)))
 
 

@@ -69,7 +69,7 @@ def test_a_secretary_names_the_chair_and_marks_a_newcomer_with_buttons(stage: To
     clerk.says("meeting 1")
     clerk.presses("Mark who is there")
     assert "also signed up" in clerk.fills(called="#7", how="in")
-    assert "How" in clerk.presses("Mark who is here")
+    assert "How" in clerk.presses("Mark who is there")
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
@@ -82,7 +82,7 @@ def test_a_secretary_ticks_all_who_have_signed_up(town: Town, platform: str) -> 
     sure(clerk, clerk.says("meeting 1 date in 20min"))
     clerk.says(f"attendance 1 “{ill}” absent")
 
-    clerk.presses("Mark who is here")
+    clerk.presses("Mark who is there")
     clerk.presses("Tick all signed up")
     marked = " ".join(re.findall(r"Marked as [^.]*", clerk.fills()))
 

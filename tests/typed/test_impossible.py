@@ -78,7 +78,7 @@ def test_a_reader_who_can_do_it_gets_the_button_instead(stage: Stage) -> None:
 @pytest.mark.parametrize(
     ("who", "line", "label"),
     [
-        ("secretary", "set up a group for the drivers", "New group"),
+        ("secretary", "set up a group for the drivers", "Create a group"),
         ("secretary", "nudge leads re reports", "Remind the leads"),
         ("secretary", "push people to sign up", "Remind to sign up"),
         ("lead", "who hasn't shared anything yet", "Who has sent no news"),

@@ -114,7 +114,9 @@ def test_a_label_of_several_commands_asks_which(stage: Stage) -> None:
 
 
 def test_details_asks_of_what(stage: Stage) -> None:
-    assert list_commands(stage.types("delegate", "Details").reply.view) == ["meeting", "show", "vote", "why"]
+    offered = list_commands(stage.types("delegate", "Details").reply.view)
+
+    assert offered == ["calendar", "groups", "help", "meeting", "show", "vote", "why"]
 
 
 def test_the_latest_message_decides_between_commands(prepared: Office) -> None:

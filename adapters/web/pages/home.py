@@ -37,7 +37,7 @@ from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.tasks import list_tasks
-from bot.prompts.kinds import ON_DESK, list_duties
+from bot.prompts.kinds import ON_DESK, QUESTIONS, list_duties
 from bot.views import Button, Card, Spans, Text, plain
 from bot.votes.cards import quick_polls
 from bot.votes.cards.questions import say_question
@@ -116,8 +116,8 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
 
 
 def fingerprint_home(tx: Transaction, member: Member, open_votes: Iterable[int]) -> str:
-    """Changes with the open votes and with each new message or quick poll. Open pages compare it."""
-    sent = (at for _, at in tx.messages.list_sent_to(member.id, 1))
+    """Changes with the open votes and with each new question or quick poll. Open pages compare it."""
+    sent = (at for _, at in tx.messages.list_sent_to(member.id, 1, QUESTIONS))
     asked = (poll.opened_at for poll in list_group_polls(tx, member)[:1])
     newest = max((*sent, *asked), default=None)
     numbers = "-".join(map(str, sorted(open_votes)))

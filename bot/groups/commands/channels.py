@@ -63,6 +63,7 @@ def follow(ctx: Context) -> Reply:
             ),
         )
     languages = (_read_languages(ctx) or conversation.languages or (ctx.language,))[:2]
+    before = ctx.followed_group()
     ctx.tx.conversations.follow(conversation.id, group.id, languages)
     ctx.log("followed", Key.GROUP.of(group.id), conversation=conversation.id)
     reply = ctx.done(
@@ -71,6 +72,9 @@ def follow(ctx: Context) -> Reply:
             "This channel now gets {group}’s news, calls and votes.",
             group=Strong(group.name_in(ctx.language)),
         ),
+        ctx.speech.text("A channel shows one group, so {group} no longer appears here.", group=before)
+        if before and before.id != group.id
+        else None,
         ctx.button("Stop showing it", "unfollow", group.slug),
     )
     return Reply(reply.view, public=True)

@@ -9,6 +9,7 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import EVERYTHING, I_AM_SURE, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
 from bot.commands.registry import Router
+from bot.domain.community import GroupKind
 from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, can_be_joined, require_active
 from bot.domain.groups.memberships import find_represented
 from bot.domain.policy import Action
@@ -38,12 +39,19 @@ def list_groups(ctx: Context) -> Reply:
             "Working groups",
             *cards.render_choice(ctx.tx, offered, own, ctx.speech),
             *render_endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
-            ctx.button("See groups", "groups", "everything", style=Style.MUTED),
+            ctx.button("Details", "groups", "everything", style=Style.MUTED),
             *offer_new_group(ctx),
         )
     buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in groups)
     endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.speech, ctx.url)
     return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons), *offer_new_group(ctx))
+
+
+def _count_units(ctx: Context, group: Group) -> str:
+    """Nobody joins the plenary."""
+    if group.kind is GroupKind.PLENARY:
+        return ""
+    return str(len(find_represented(ctx.tx.memberships.of_group(group.id))))
 
 
 def _build_table(ctx: Context, own: Collection[int]) -> Table:
@@ -61,7 +69,7 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
             group.name_in(ctx.language),
             name_kind(group, speech),
             speech.name("group state", group.state.value),
-            str(len(find_represented(ctx.tx.memberships.of_group(group.id)))),
+            _count_units(ctx, group),
             speech.words("yes") if group.id in own else "",
             cards.find_purpose(ctx.tx, group, speech),
         )

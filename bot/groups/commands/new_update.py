@@ -80,7 +80,7 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.TAKE_PART,
     Action.BASICS,
     summary="Post news to one of your groups",
-    example="update {group} #1 The module was tested in Dakar.",
+    example="update {group}: The module was tested in Dakar.",
     params=(replace(ANY_GROUP, leads_text=True), OBJECTIVE, replace(TEXT, optional=True)),
     title="Write an update",
     submit="Post it",

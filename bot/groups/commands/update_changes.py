@@ -200,17 +200,14 @@ def withdraw_update(ctx: Context) -> Reply:
 
 def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> None:
     """Shows the update. The number may be meant for a draft of a vote, which is offered too."""
-    slug = ctx.tx.groups.get(update.group_id).slug
-    back = ctx.button("Read updates", "updates", slug)
-    if IN_PLACE in ctx.request.args.by_name:
-        args = Args.from_names({"update": str(update.id), IN_PLACE: "yes"})
-        back = ctx.button("Keep it", "read-update", *args.to_button())
+    place = {IN_PLACE: "yes"} if IN_PLACE in ctx.request.args.by_name else {}
+    keeping = Args.from_names({"update": str(update.id), **place})
     ctx.confirm(
         ctx.speech.words("Withdraw update {number}?", number=update.id),
         *cards.render_body(ctx.tx, update, ctx.speech),
         _warn_of_loss(ctx, update),
         ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
-        back,
+        ctx.button("Keep it", "read-update", *keeping.to_button()),
         yes=ctx.speech.words("Yes, withdraw it"),
         erases=True,
         quotes=Key.POSTED.of(update.id),

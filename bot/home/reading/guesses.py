@@ -157,10 +157,13 @@ class Guess:
         offers = list_offers(self.certain, self._ctx.commands)
         return bool(offers) and self.certain != command and offers[0].command != command
 
+    @property
+    def _is_long(self) -> bool:
+        return len(self._typed.split()) >= SHORTEST_POST
+
     @cached_property
     def can_post(self) -> bool:
-        is_long = len(self._typed.split()) >= SHORTEST_POST
-        return is_long and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
+        return self._is_long and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
 
     @cached_property
     def may_be_news(self) -> bool:
@@ -281,7 +284,8 @@ class Guess:
             offers = [*OFFERS["help"]]
         guesses = self._build_buttons(offers)
         buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MOST_GUESSES]
-        every = dict.fromkeys((*buttons, *self.offer_as_news()))
+        may_join = self._is_long and self._ctx.is_allowed(Action.TAKE_PART)
+        every = dict.fromkeys((*buttons, *(self._offer_posting() if may_join else self.offer_as_news())))
         return ask_what_is_meant([*every], self._typed, self._ctx.speech)
 
     @property
@@ -301,7 +305,11 @@ class Guess:
 
     def offer_as_news(self) -> tuple[Button, ...]:
         """The button that proposes the whole line as an update."""
-        if not (self.can_post and self._texts):
+        return self._offer_posting() if self.can_post else ()
+
+    def _offer_posting(self) -> tuple[Button, ...]:
+        """The same for somebody in no group. Its answer asks which one to join."""
+        if not self._texts:
             return ()
         text = shape_words(self._ctx, self._typed)
         return (self._ctx.button(POST.label, POST.command, *self._name_update(text).to_button()),)
@@ -358,7 +366,7 @@ class Guess:
 
     def _is_allowed(self, offer: Offer) -> bool:
         if offer is POST:
-            return len(self._typed.split()) >= SHORTEST_POST
+            return self._is_long
         return can_use(offer, self._ctx, self._find_group_id(offer))
 
     def _find_group_id(self, offer: Offer) -> int | None:

@@ -146,7 +146,7 @@ def render_session(
     items = list_agenda_items(tx, meeting)
     coming = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
     is_known = number == 1 or len(coming) < len(items)
-    titles = "; ".join(agenda.name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
+    titles = " · ".join(agenda.name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
     ways = {"online": speech.words("I am here")}
     if reader is None:
         ways = {"in": speech.words("In the room"), "online": speech.words("Online")}

@@ -179,7 +179,7 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
 def _show_roll(ctx: Context, meeting: Meeting, session: Session, news: list[Text]) -> Reply:
     """The roll under its `news`. A page shows only the title, so the news comes first."""
     number = find_session_number(ctx.tx, session)
-    more = _build_form_button(ctx, ctx.speech.words("Mark who is here"), meeting, session, _read_part(ctx))
+    more = _build_form_button(ctx, ctx.speech.words("Mark who is there"), meeting, session, _read_part(ctx))
     heading = ctx.speech.text(
         "Who is there: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.speech)
     )

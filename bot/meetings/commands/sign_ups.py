@@ -351,10 +351,10 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
     if not any(related.votes for related in list_related(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.speech)]
     voters = _list_voters(ctx, organisation)
+    if voters == [ctx.member.id]:
+        return [ctx.muted("You vote for {organisation}.", organisation=organisation.name)]
     rename = ctx.button("Name a delegate", "delegate", organisation.name)
     able = [rename] if can_name_delegate(ctx, organisation) else []
-    if voters == [ctx.member.id]:
-        return [ctx.muted("You vote for {organisation}.", organisation=organisation.name), *able]
     if names := [ctx.tx.people.member(member).name for member in voters]:
         return [ctx.muted("Who votes for you: {names}.", names=", ".join(names)), *able]
     nobody = (

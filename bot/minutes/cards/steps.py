@@ -71,9 +71,7 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, speech: Speech) -> Nex
         return NextStep(title, (questions.name_vote(vote, speech),))
     call = find_call(tx, vote)
     if not call.objections:
-        return NextStep(
-            title, speech.say("They are agreed unless somebody objects by {at}.", at=call.ends_at)
-        )
+        return NextStep(title, speech.say("They stand unless somebody objects by {at}.", at=call.ends_at))
     texts = (*consensus.render_objections(tx, vote, speech), consensus.render_stopped_clock(call, speech))
     about = join_sentences(*(text.spans for text in texts))
     return NextStep(speech.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
@@ -181,6 +179,6 @@ def render_next_step(
     return speech.card(
         speech.words(_NEWS[state], meeting=meeting),
         speech.paragraph(f"{step.title}. ", *step.text),
-        speech.button("Read it", "note", str(minutes.meeting_id)),
+        speech.button("Read the minutes", "note", str(minutes.meeting_id)),
         *build_step_buttons(tx, minutes, speech),
     )

@@ -69,11 +69,13 @@ def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
         name_vote(vote, speech): _sum_up_vote(tx, vote, items.get(vote.id, NO_ITEM), speech)
         for vote in list_plain_votes(tx, meeting)
     }
+    numbers = number_items(tx, meeting)
     elections = {
-        name_election(tx, election, speech): _sum_up_election(tx, meeting, election, items, speech)
+        name_election(tx, election, speech): _sum_up_election(
+            tx, meeting, election, items, numbers.get(election.item_id, NO_ITEM), speech
+        )
         for election in list_minuted_elections(tx, meeting)
     }
-    numbers = number_items(tx, meeting)
     agreed = speech.say("Agreed in the room")
     decisions = {
         entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
@@ -147,10 +149,15 @@ def _link_count(vote: Vote, speech: Speech) -> Spans:
 
 
 def _sum_up_election(
-    tx: Transaction, meeting: Meeting, election: Election, items: Mapping[int, str], speech: Speech
+    tx: Transaction,
+    meeting: Meeting,
+    election: Election,
+    items: Mapping[int, str],
+    own_item: str,
+    speech: Speech,
 ) -> Outcome:
     votes = list_election_votes(tx, meeting, election)
-    item = items.get(votes[0].id, NO_ITEM) if votes else NO_ITEM
+    item = items.get(votes[0].id, NO_ITEM) if votes else own_item
     result = _say_elected(tx, election, speech)
     counted = [vote for vote in votes if vote.state in COUNTED_STATES]
     if not counted:

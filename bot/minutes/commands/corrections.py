@@ -307,7 +307,7 @@ def correct_passage(ctx: Context) -> Reply:
         return Reply(_open_replaced_agenda(editing, keys))
     if passage is None:
         refusal = Refusal("The minutes have no item {number}.", number=ctx.text("number"))
-        raise refusal.offer("Read it", "note", ctx.text("meeting"))
+        raise refusal.offer("Read the minutes", "note", ctx.text("meeting"))
     *others, discussion = passage.own
     text = ctx.text("text")
     if "text" not in ctx.request.args.fields or text == editors.AS_RECORDED:

@@ -32,7 +32,7 @@ from bot.facts.minutes import (
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.votes import find_represented_unit, is_open, is_ready_to_certify
+from bot.facts.votes import is_open, is_ready_to_certify
 from bot.meetings.meeting_choice import find_meeting
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
@@ -44,7 +44,7 @@ from bot.minutes.versions import draft_minutes, publish_minutes
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Actions, Button, Text
-from bot.votes.cards.ballots import build_ballot_buttons
+from bot.votes.cards.consensus import build_own_buttons
 from bot.votes.cards.questions import say_numbered_question
 from bot.votes.finality import make_final
 from bot.votes.opening import open_vote
@@ -87,8 +87,8 @@ def handle_minutes(ctx: Context) -> Reply:
 def _offer_objecting(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
     for call in list_minutes_calls(ctx.tx, minutes)[-1:]:
         is_called = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
-        if is_called and find_represented_unit(ctx.tx, call, ctx.member):
-            return build_ballot_buttons(ctx.tx, call, ctx.speech).buttons
+        if is_called:
+            return build_own_buttons(ctx.tx, call, ctx.member, ctx.speech)
     return ()
 
 
@@ -107,8 +107,8 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
     buttons = [*buttons, *_offer_objecting(ctx, minutes)]
     notes = (_explain_wait(ctx, minutes), private)
-    read = ctx.button("Read the minutes", "web", f"notes/{minutes.meeting_id}")
-    return ctx.show(card.title, *before, *card.body, *notes, *buttons, read)
+    sign_in = ctx.button("Sign in", "web", f"notes/{minutes.meeting_id}") if may_sign_in else None
+    return ctx.show(card.title, *before, *card.body, *notes, *buttons, sign_in)
 
 
 def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
@@ -144,7 +144,7 @@ def read_minutes(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.ADMINISTER):
         return Reply(card)
     additions = (
-        ctx.button("Note a discussion", "discussion", form=True),
+        ctx.button("Add a note", "discussion", form=True),
         ctx.button("Record a decision", "decide", str(minutes.meeting_id)),
         ctx.button("Give an action", "action", form=True),
     )
@@ -296,7 +296,7 @@ def _circulate(ctx: Context) -> Reply:
     )
     ctx.tx.vote_history.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
     ctx.tx.minutes.add_call(draft.meeting_id, call.id)
-    opened = open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
+    open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
     ctx.log("note-circulated", Key.MINUTES.of(draft.meeting_id), vote=call.id)
     ctx.confirm(
         ctx.speech.words("Send the minutes of {meeting} round?", meeting=meeting),
@@ -306,15 +306,12 @@ def _circulate(ctx: Context) -> Reply:
         ),
         *render_replaced(read_content(draft.latest.content), ctx.speech),
         cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
-        yes=ctx.speech.words("Send them round"),
+        yes=ctx.speech.words("Send it round"),
     )
     return _show_minutes(
         ctx,
         replace(draft, calls=(*draft.calls, call.id)),
-        ctx.speech.text(
-            "Sent round to all voters. The minutes are agreed unless somebody objects by {at}.",
-            at=opened.closes_at,
-        ),
+        ctx.speech.text("Sent round to all voters."),
     )
 
 

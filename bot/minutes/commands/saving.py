@@ -98,7 +98,7 @@ class Editing:
         return ctx.done(
             "Corrected",
             *body,
-            ctx.button("Read it", "note", str(self.meeting.id)) if self.minutes else None,
+            ctx.button("Read the minutes", "note", str(self.meeting.id)) if self.minutes else None,
             *(row.buttons[0] for row in rows),
         )
 

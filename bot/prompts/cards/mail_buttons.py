@@ -65,6 +65,9 @@ def _list_cards(tx: Transaction, pressed: Button, member: Member, speech: Speech
         ),
         speech.button("Fewer mails", "fewer"),
     )
+    yield speech.card(
+        speech.words("Stop calendar invitations?"), speech.button("Stop invitations", "calendar-mails", "off")
+    )
     for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
         for render in (kinds.render_prompt, kinds.render_afterwards):
             if card := render_part(partial(render, tx, prompt, member, speech, url), None):

@@ -178,7 +178,7 @@ def publish_minutes(office: Week, sol: Secretary, reader: WebPerson) -> None:
         office.later(days)
     office.later(0)
     sol.open_tab("Meeting")
-    sol.press("Send it round", "Send them round")
+    sol.press("Send it round", "Send it round")
     for days in (10.1, 1.1, 0):
         office.later(days)
     minutes = reader.opens("/notes/1").whole.text

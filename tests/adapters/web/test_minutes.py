@@ -47,7 +47,7 @@ def noted(site: Website, *, publish: bool = False) -> str:
 
 def send_round(site: Website) -> None:
     ingrid = site.member(SECRETARY)
-    ingrid.press(ingrid.says(f"note {address(site).rpartition('/')[2]} circulate"), "Send them round")
+    ingrid.press(ingrid.says(f"note {address(site).rpartition('/')[2]} circulate"), "Send it round")
 
 
 def address(site: Website) -> str:

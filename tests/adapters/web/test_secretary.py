@@ -51,7 +51,7 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     secretary = wait(site, days=6)
     assert "Decided" in secretary.press(press(f"Make vote {vote.id} final"), "Make it final").text
     press("Write the draft")
-    secretary.press(press("Send it round"), "Send them round")
+    secretary.press(press("Send it round"), "Send it round")
     secretary = wait(site, days=11)
     secretary.press(press("Publish"), "Publish the minutes")
 

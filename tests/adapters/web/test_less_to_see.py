@@ -1,0 +1,70 @@
+"""Pages show one thing first, and the buttons of mails lead to the thing itself."""
+
+from __future__ import annotations
+
+import json
+from urllib.parse import quote
+
+import pytest
+from playwright.sync_api import Browser
+
+from tests.adapters.web.browsers import assert_accessible, context, signed_in
+from tests.adapters.web.rig import Website
+
+
+@pytest.mark.parametrize(
+    ("press", "path"),
+    [
+        (("vote", "1"), "/votes/1"),
+        (("result", "1"), "/votes/1"),
+        (("meeting", "2"), "/meetings/2"),
+        (("briefing", "2"), "/meetings/2/briefing"),
+        (("replies", "1"), "/updates/1"),
+    ],
+)
+def test_a_button_in_a_mail_leads_to_the_page_of_its_thing(
+    site: Website, press: tuple[str, ...], path: str
+) -> None:
+    ana = site.member("Ana Reyes")
+
+    assert ana.get(f"/chat?press={quote(json.dumps(press))}").text == ana.get(path).text
+
+
+def test_the_link_that_stops_invitations_asks_in_words(site: Website) -> None:
+    page = site.member("Ana Reyes").get(f"/chat?press={quote(json.dumps(('calendar-mails', 'off')))}")
+
+    assert "Stop calendar invitations?" in page.text
+
+
+def test_no_limit_is_named_under_an_empty_box(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+
+    assert "characters" not in ana.get("/chat").text + ana.says("update training").text
+
+
+def test_the_secretary_sees_one_task_and_unfolds_the_others(site: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as secretary:
+        page = signed_in(site, secretary, "Ingrid Solberg")
+        page.goto(f"{site.url}/meetings/2")
+        tasks = page.locator("h3[id^=task-]:visible")
+        assert tasks.count() == 1
+
+        page.locator("summary", has_text="more").first.click()
+
+        assert tasks.count() > 1
+
+
+def test_a_confirmation_moves_nothing_and_goes_with_a_reload(site: Website, chromium: Browser) -> None:
+    with context(chromium, "en") as member:
+        page = signed_in(site, member, "Ana Reyes")
+        page.goto(f"{site.url}/groups/training")
+        before = page.locator("h1").bounding_box()
+
+        page.fill("#new-update", "The depot is open.")
+        page.get_by_role("button", name="Post", exact=True).click()
+
+        page.locator(".toast", has_text="Posted to Training").wait_for()
+        assert page.locator("h1").bounding_box() == before
+        assert_accessible(page)
+        page.reload()
+        assert page.locator(".toast").count() == 0
