@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Request, split_command
 from tests.rigs.office import Office
+from tests.rigs.room import Room, words
 
 HALL = ConversationKey(Platform.WEB, "web", "hall", personal=False)
 
@@ -35,3 +36,11 @@ def test_an_extension_is_compared_with_the_day_of_the_community(staffed: Office)
     answer = staffed.says("clerk", "group training extend until 2027-01-05 under “Decision 4”")
 
     assert "adds nothing" in answer
+
+
+def test_a_channel_says_which_group_it_no_longer_shows(room: Room) -> None:
+    first = room.office.chats("clerk", "follow training", "C1")
+    second = room.office.chats("clerk", "follow procurement", "C1")
+
+    assert "no longer" not in " ".join(words(first.body))
+    assert "A channel shows one group, so Training no longer appears here." in words(second.body)

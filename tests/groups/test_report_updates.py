@@ -249,3 +249,15 @@ def test_nobody_hears_of_a_hidden_update_that_was_not_copied(room: Room) -> None
     room.office.confirms("clerk", "hide update 1 It is private.")
 
     assert tell_of_copies(room) == {}
+
+
+def test_the_form_counts_the_updates_next_to_a_closed_menu(room: Room) -> None:
+    for text in ("One.", "Two."):
+        room.says("ana", f"update training {text}")
+
+    form = open_form(room.office, "lead", "report training")
+
+    (left_out,) = (field for field in form.inputs if field.name == "left-out")
+    assert isinstance(left_out, Several)
+    assert left_out.menu == "Choose updates"
+    assert left_out.hint.startswith("2 updates since")

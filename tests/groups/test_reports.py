@@ -467,7 +467,9 @@ def test_the_start_page_has_the_news_of_ones_groups_and_settings_last(room: Room
     assert {"Write an update", "Secretariat"} & {button.label for button in start.buttons} == {
         "Write an update"
     }
-    assert "Secretariat" in [button.label for button in room.office.chats("clerk", "home everything").buttons]
+    assert "Open Secretariat" in [
+        button.label for button in room.office.chats("clerk", "home everything").buttons
+    ]
 
 
 def test_no_news_pressed_twice_is_noted_once(room: Room) -> None:

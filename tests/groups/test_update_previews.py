@@ -160,3 +160,12 @@ def test_a_text_that_is_too_long_is_shown_back(room: Room, command: str) -> None
     assert card.title.startswith("Too long")
     assert "word last" in " ".join(words(card.body))
     assert list_posted(room) == []
+
+
+def test_a_sentence_of_somebody_in_no_group_can_still_be_posted(room: Room) -> None:
+    room.office.does("ana", "leave training")
+    text = "We got a gift of 20 oak planks"
+
+    asked = room.office.chats("ana", text)
+
+    assert text in words(room.office.presses("ana", asked, "Post this as an update").body)

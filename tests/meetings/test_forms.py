@@ -241,7 +241,7 @@ def test_a_correction_of_the_minutes_shows_a_newer_one_and_keeps_its_text(minute
         ("attend", {"how": "no"}, "Not coming to Autumn?"),
         ("item", {"title": "Trucks"}, "Propose this for Autumn?"),
         ("action", {"text": "Call", "person": "ana", "due": "in 5d"}, "Give ana this action?"),
-        ("done", {"action": "1"}, "Is action 1 done?"),
+        ("done", {"action": "1"}, "Is this done?"),
         ("decide", {"meeting": "1", "text": "We meet."}, "Record this as a decision of Autumn?"),
         ("paper", {"link": "https://x.test/a", "title": "Plan"}, "Hand in this paper for Autumn?"),
     ],

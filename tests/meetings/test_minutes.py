@@ -128,7 +128,11 @@ def test_the_secretariat_is_asked_to_read_the_note_then_to_correct_it_and_to_sen
 
     card = held.messages("note")["clerk"]
     assert card.title == "Minutes to correct: Rome"
-    assert [button.label for button in card.buttons][:3] == ["Read it", "Correct it", "Send it round"]
+    assert [button.label for button in card.buttons][:3] == [
+        "Read the minutes",
+        "Correct it",
+        "Send it round",
+    ]
     assert held.note().latest.hash not in read(card)
 
 

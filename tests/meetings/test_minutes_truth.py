@@ -219,7 +219,7 @@ def test_voters_are_asked_to_read_the_minutes_and_may_object(held: HeldMeeting) 
 
     card = held.messages("called")["Alba"]
 
-    assert card.title == "September’s minutes are ready"
+    assert card.title == "October’s minutes are ready"
     assert "They stand unless somebody objects by" in read(card)
     assert [(button.label, button.style) for button in card.buttons] == [
         ("Read the minutes", Style.PRIMARY),

@@ -147,12 +147,12 @@ def test_an_action_whose_owner_has_left_goes_to_the_secretariat(directory: Timel
     assert "1 action has no owner" in directory.reads("clerk", "desk")
     for _ in range(19):
         directory.later(days=1)
-        assert "Share the list" not in directory.told("ana")
+        assert "[done 1]" not in directory.told("ana")
 
     assert "not confirmed" in directory.reads("clerk", "reassign 1 ana")
     assert "not confirmed" in directory.reads("clerk", "action “Call the port” ana in 5d")
     directory.says("clerk", "reassign 1 bo")
-    assert "Share the list" in directory.told("bo")
+    assert "[done 1]" in directory.told("bo")
     assert "no owner" not in directory.reads("clerk", "desk")
 
 

@@ -10,7 +10,8 @@ from bot.domain.people.people import Platform
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.prompts.cards.reminders import MOST_PARTS
-from bot.votes.cards.channel_message import render_announcement
+from bot.views import write_words
+from bot.votes.cards.channel_message import render_announcement, render_notice
 from bot.votes.prompts import VOTE
 from tests.prompts.prompted import Prompted
 from tests.rigs.office import WORDS
@@ -197,3 +198,21 @@ def test_a_part_that_waits_for_the_morning_gets_a_message_of_its_own(called: Pro
     assert hidden.mark != objection.mark
     assert "They leak." not in hidden.text
     assert "They leak." in objection.text
+
+
+def test_whoever_objects_gets_no_message_about_it(called: Prompted) -> None:
+    called.does("ben", "object 1 They leak.")
+
+    assert {sent.user for sent in called.later(hours=1) if "They leak." in sent.text} == {
+        "ana",
+        "cy",
+        "clerk",
+    }
+
+
+def test_a_channel_shows_a_consensus_call_without_its_rules(called: Prompted) -> None:
+    card = called.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), ""))
+
+    assert card.title == "Buy tents?"
+    assert write_words(card.body) == "It stands unless somebody objects by 2026-09-11 09:00 UTC."
+    assert [button.label for button in card.buttons] == ["Object", "Details"]

@@ -50,8 +50,8 @@ def again(person: Person, act: Json | str) -> str:
             return person.presses(act["title"])
         case Mailed() if "link" in act:
             page = person.opens(act["link"])
-            if 'class="answer' not in page.html:  # groups, reports and updates have pages of their own
-                assert re.search("press=%5B%22(show|report|read-update)%22", act["link"])
+            if 'class="answer' not in page.html:  # these things have pages of their own
+                assert re.search("press=%5B%22(show|report|read-update|vote|result|meeting)%22", act["link"])
                 return unescape(page.html.partition("<main")[2].partition("</main>")[0])
             if "Nothing is sent yet." not in page.html:
                 return page.answer.text

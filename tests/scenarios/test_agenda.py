@@ -63,7 +63,7 @@ def test_groups_report_nothing_or_something_about_an_objective_and_all_read_it(s
         digest = person.says("digest")
         assert "A calendar is drafted." in digest
         assert "Nothing to report." in digest
-        assert "was withdrawn" in digest
+        assert "Withdrawn" in digest
         assert "Prices fell" not in digest
         assert "Shared, not endorsed." in digest
     assert "Rien à signaler." in french.says("synthèse")

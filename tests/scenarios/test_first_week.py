@@ -87,7 +87,7 @@ def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
     office.writes(ana, "Publish the output", **output)
     office.presses(ana, "Ask for endorsement")
     office.presses(ana, "Put it on the agenda")
-    office.presses(sol, "Open Secretariat", "Details", "Open the vote")
+    office.presses(sol, "Secretariat", "See the draft", "Open the vote")
     assert "with the meeting" in sol.front.whole.text
 
 

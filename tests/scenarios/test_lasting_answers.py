@@ -76,7 +76,7 @@ def test_an_answer_shows_the_edited_text_and_can_still_withdraw_it(
     author.presses("Yes, withdraw it", "Depot Four")
     await_loss(author, "Depot")
     stage.lets_bot_look()
-    told(author, "is withdrawn.")
+    told(author, "Withdrawn")
 
 
 @on_both

@@ -27,7 +27,7 @@ def test_news_that_comes_after_a_draft_was_kept_is_shown_with_the_draft(stage: T
 
     member.says("update training The course in Kano is booked.")
 
-    assert "Kano" in lead.says("report training")
+    assert "2 updates since January are attached" in lead.says("report training")
 
 
 def test_a_lead_can_ask_somebody_whose_last_update_is_months_old(stage: Town) -> None:
@@ -73,7 +73,7 @@ def test_a_withdrawn_update_leaves_the_kept_draft_of_the_report(stage: Town) -> 
     form = next(form for form in lead.opens("/groups/procurement/report").forms if "form" in form.fields)
     lead.sends(form, **{"field-keep": "yes"})
 
-    assert "withdrawn" in author.says(f"withdraw {number} yes")
+    assert "Withdrawn" in author.says(f"withdraw {number} yes")
 
     form = next(form for form in lead.opens("/groups/procurement/report").forms if "form" in form.fields)
     assert "offered a bribe" not in form.fields["field-text"]

@@ -326,9 +326,10 @@ def test_outputs_belong_to_groups_that_are_active(world: Endorsing) -> None:
 
 
 def test_the_same_title_in_another_group_is_another_output(world: Endorsing) -> None:
-    assert "2. The first 72 hours, version 1 (Procurement)" in read_words(
-        world.says("secretary", "output procurement “The first 72 hours”")
-    )
+    published = world.says("secretary", "output procurement “The first 72 hours”")
+
+    assert read_words(published) == "“The first 72 hours” is published"
+    assert "2. The first 72 hours, version 1 (Procurement)" in read_words(world.says("secretary", "outputs"))
 
 
 # Earlier messages

@@ -157,7 +157,7 @@ def _list_votes_to_open(
         return
     title = speech.count_words("{count} vote to open", "{count} votes to open", len(due))
     questions = join_names([plain(say_numbered_question(vote, speech)) for vote in due], speech, 2)
-    see = speech.button("See the vote", *find_draft_command(tx, due[0]))
+    see = speech.button("See the draft", *find_draft_command(tx, due[0]))
     yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 
 

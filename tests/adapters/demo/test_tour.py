@@ -26,10 +26,12 @@ def press(page: Page, button: Locator) -> None:
 @pytest.mark.parametrize(
     ("width", "language", "has_scripts", "news", "reply", "endorsed"),
     [
-        pytest.param(1280, "en", True, "a course in Goma", "two trainers", "Endorsed", marks=pytest.mark.lab),
-        (360, "fr", True, "un cours à Goma", "deux formateurs", "Approuvé"),
         pytest.param(
-            360, "es", False, "un curso en Goma", "dos formadores", "Respaldado", marks=pytest.mark.lab
+            1280, "en", True, "a course in Goma", "two trainers", "is endorsed", marks=pytest.mark.lab
+        ),
+        (360, "fr", True, "un cours à Goma", "deux formateurs", "est approuvé"),
+        pytest.param(
+            360, "es", False, "un curso en Goma", "dos formadores", "queda respaldado", marks=pytest.mark.lab
         ),
     ],
 )

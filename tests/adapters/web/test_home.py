@@ -135,9 +135,9 @@ def test_where_the_board_is_not_public_no_group_is(story: Path) -> None:
         )
 
 
-def test_the_secretariats_tasks_get_the_rows_that_votes_and_duties_leave(site: Website) -> None:
+def test_the_secretariats_tasks_give_way_to_a_members_own_votes(site: Website) -> None:
     ingrid = site.member("Ingrid Solberg")
-    assert ingrid.get("/chat").html.count('id="task-') == 3
+    assert ingrid.get("/chat").html.count('id="task-') == 4
 
     ingrid.says("office Ana Reyes as secretary")
     page = site.member("Ana Reyes").get("/chat")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from urllib.parse import quote
 
 import pytest
@@ -68,3 +69,9 @@ def test_a_confirmation_moves_nothing_and_goes_with_a_reload(site: Website, chro
         assert_accessible(page)
         page.reload()
         assert page.locator(".toast").count() == 0
+
+
+def test_home_asks_whether_somebody_comes_with_its_buttons(site: Website) -> None:
+    delegate = site.member("Lucia Ferrante")
+
+    assert re.search(r"<details open><summary>Are you coming", delegate.get("/chat").html)
