@@ -75,6 +75,7 @@ def _build_page(tx: Transaction, number: int, speech: Speech, url: str) -> Conte
         "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), speech),
         "is_cancelled": meeting.dropped_at is not None,
         "is_ahead": meeting.is_ahead(tx.now),
+        "is_coming": tx.now < meeting.starts_at,
         "is_final": tx.agenda.get_freeze(meeting.id) is not None or meeting.starts_at <= tx.now,
     }
 
