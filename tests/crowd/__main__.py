@@ -47,13 +47,6 @@ def print_reach(what: str, reached: Collection[str], everything: Collection[str]
     print(f"Not reached: {', '.join(missed) or 'none'}")
 
 
-def print_known(breaches: Collection[Breach]) -> None:
-    print("\nKnown breaches that were met:")
-    for pattern, issue in known.KNOWN.items():
-        if met := sorted(str(one) for one in breaches if known.find_entry(one) == pattern):
-            print(f"  issue {issue}: {met[0]}" + (f", and {len(met) - 1} like it" if met[1:] else ""))
-
-
 def print_secretary(life: Life) -> None:
     weekly = count_weekly_messages([life])
     kinds = ", ".join(f"{kind} {count}" for kind, count in life.to_secretary.most_common())
@@ -117,7 +110,6 @@ def main() -> int:
     print_reach("Kinds of messages", {kind for life in lives for kind in life.kinds}, KINDS)
     routes = [(route, is_met) for life in lives for route, is_met in life.routes.items()]
     print_reach("Routes", {route for route, is_met in routes if is_met}, dict(routes))
-    print_known(earliest)
     if options.tell and not wanted:
         print(f"\nNo breach has “{options.tell}” in its name.")
     is_calm = not options.ordinary or check_averages(lives)

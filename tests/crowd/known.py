@@ -24,12 +24,6 @@ EXCEPTIONS = {
 }
 """What is meant to be so, with the reason."""
 
-_BY_ISSUE = {
-    71: ("law 3: offered by a sentence, *",),
-}
-KNOWN = {pattern: issue for issue, patterns in _BY_ISSUE.items() for pattern in patterns}
-"""Faults whose design an open issue removes, with that issue. This list may only shrink."""
-
 
 def describe_new(life: Life) -> str:
     """The breaches of a run that are not listed here, with the command that tells their stories."""
@@ -41,4 +35,4 @@ def describe_new(life: Life) -> str:
 
 def find_entry(breach: Breach) -> str:
     """The pattern that lists a breach; empty if it is new."""
-    return next((pattern for pattern in (*EXCEPTIONS, *KNOWN) if fnmatchcase(str(breach), pattern)), "")
+    return next((pattern for pattern in EXCEPTIONS if fnmatchcase(str(breach), pattern)), "")

@@ -14,8 +14,3 @@ def test_the_first_days_of_a_club_break_no_law() -> None:
     assert known.describe_new(life) == ""
     assert len(life.commands) > 25
     assert {"Reply", "Pause N days"} <= set().union(*life.member_buttons)
-
-
-def test_the_list_of_known_breaches_only_shrinks() -> None:
-    """Lower this number when you delete an entry."""
-    assert len(known.KNOWN) == 1

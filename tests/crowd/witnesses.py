@@ -48,8 +48,6 @@ def name_source(world: World, act: Act) -> str:
         return "a vote that lacks its key"
     if act.cause.is_refused and act.cause.command == act.command:
         return "a choice"
-    if act.cause.command == "sentence" or act.cause.verb.startswith(("writes", "answers")):
-        return "a sentence"
     return act.cause.place
 
 
