@@ -11,7 +11,7 @@ from bot.domain.people.people import Identity, Platform
 from bot.ports.people import Conversation
 from bot.requests import ConversationKey
 from store.rosters import Rosters
-from store.schema.outgoing import slots
+from store.schema.outgoing import drawings, slots
 from store.schema.people import conversations, identities
 from store.schema.votes import remarks
 from store.statements.queries import via_connection, via_parameters
@@ -90,6 +90,9 @@ class Conversations(Subject):
     def follow(self, conversation_id: int, group_id: int | None, languages: Sequence[str]) -> None:
         """Lets a conversation show a group's notices; None ends this."""
         self._sql.update(conversations, conversation_id, follows=group_id, languages=list(languages))
+        own = select(slots.c.id).where(slots.c.conversation_id == conversation_id)
+        # Without sources they count as outdated. Their cards do not read the languages themselves.
+        self._sql.execute(update(drawings).where(drawings.c.slot_id.in_(own)).values(sources=""))
         if group_id is None:
             Rosters(self._sql).forget(conversation_id)
         else:

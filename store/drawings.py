@@ -6,7 +6,7 @@ notes the tables that it has written. So no command has to know which messages i
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
@@ -14,6 +14,7 @@ from sqlalchemy import (
     ColumnElement,
     Insert,
     Select,
+    Table,
     Update,
     bindparam,
     case,
@@ -35,6 +36,8 @@ from bot.ports import MAIL
 from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown
 from store.deliveries import read_prompt
 from store.messages import NUMBER
+from store.schema.groups import calls
+from store.schema.meetings import meetings
 from store.schema.outgoing import SENT, deliveries, drawings, slots, writes
 from store.schema.people import conversations
 from store.schema.types import MICROSECOND, Id, Instant
@@ -67,6 +70,8 @@ UNKNOWN, SUSPECT = "", "?"
 
 _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
+_TIMED: Mapping[str, Table] = {Key.MEETING: meetings, Key.CALL: calls}
+"""Their timers count as a change of the table, because messages about a report or a series show them too."""
 _BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "timers", "writes"})
 """A change of these tables alone is no news."""
 
@@ -98,10 +103,12 @@ class Drawings(Subject):
         self._sql.subjects.add(join_key(INBOX, subject_id))
         self._sql.written.add(INBOX)
 
-    def note_timer(self, subject_id: int) -> None:
+    def note_timer(self, key: str, subject_id: int) -> None:
         """Notes that something begins or ends, although perhaps no table changes."""
         self._sql.subjects.add(Key.TIMER.of(subject_id))
         self._sql.written.add(CLOCK)
+        if table := _TIMED.get(split_key(key)[0]):
+            self._sql.written.add(table.name)
 
     # What was sent. A new message is checked at once, because the facts may have changed on its way.
 

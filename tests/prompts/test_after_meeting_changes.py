@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
+from bot.ports import Transaction
 from tests.prompts.prompted import BEGINS, DAY, Coming
 from tests.rigs.mail_office import MailOffice
 from tests.rigs.recorder import Sent
@@ -132,3 +134,27 @@ def test_the_cancellation_is_the_subject_for_somebody_who_is_only_invited(tmp_pa
     assert letter.mail["Subject"] == "The meeting is cancelled"
     assert "Are you coming" in letter.text
     assert "No visas" not in letter.text
+
+
+def test_an_old_request_for_a_report_ends_when_a_much_later_meeting_begins(asked: Coming) -> None:
+    request = asked.got("lea", "Training’s report")[-1]
+    change(asked, "meeting 1 date 2026-11-30 14:00")
+
+    asked.until(datetime(2026, 11, 30, 13, 10, tzinfo=UTC))
+
+    assert "The meeting began without it." in asked.platform.edited[request.mark].text
+
+
+def test_a_channels_messages_follow_its_new_language(asked: Coming) -> None:
+    asked.until(BEGINS + 20 * DAY)
+
+    def choose_french(tx: Transaction) -> None:
+        (channel,) = tx.conversations.followers(tx.groups.plenary.id)
+        tx.conversations.follow(channel.id, channel.follows, ("fr",))
+
+    asked.do(choose_french)
+    asked.later(minutes=10)
+
+    shared = [one.mark for one in asked.platform.sent if one.mark.startswith("slot")]
+    assert shared
+    assert {asked.platform.edited[mark].card.language for mark in shared} == {"fr"}
