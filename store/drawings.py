@@ -14,7 +14,6 @@ from sqlalchemy import (
     ColumnElement,
     Insert,
     Select,
-    Table,
     Update,
     bindparam,
     case,
@@ -70,7 +69,7 @@ UNKNOWN, SUSPECT = "", "?"
 
 _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
-_TIMED: Mapping[str, Table] = {Key.MEETING: meetings, Key.CALL: calls}
+_TIMED: Mapping[str, str] = {Key.MEETING: meetings.name, Key.CALL: calls.name}
 """Their timers count as a change of the table, because messages about a report or a series show them too."""
 _BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "timers", "writes"})
 """A change of these tables alone is no news."""
@@ -108,7 +107,7 @@ class Drawings(Subject):
         self._sql.subjects.add(Key.TIMER.of(subject_id))
         self._sql.written.add(CLOCK)
         if table := _TIMED.get(split_key(key)[0]):
-            self._sql.written.add(table.name)
+            self._sql.written.add(table)
 
     # What was sent. A new message is checked at once, because the facts may have changed on its way.
 

@@ -7,7 +7,8 @@ from datetime import UTC, datetime
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Request, split_command
 from tests.rigs.office import Office
-from tests.rigs.room import Room, words
+from tests.rigs.reading import lines
+from tests.rigs.room import Room
 
 HALL = ConversationKey(Platform.WEB, "web", "hall", personal=False)
 
@@ -42,5 +43,5 @@ def test_a_channel_says_which_group_it_no_longer_shows(room: Room) -> None:
     first = room.office.chats("clerk", "follow training", "C1")
     second = room.office.chats("clerk", "follow procurement", "C1")
 
-    assert "no longer" not in " ".join(words(first.body))
-    assert "A channel shows one group, so Training no longer appears here." in words(second.body)
+    assert "no longer" not in lines(first)
+    assert "A channel shows one group, so Training no longer appears here." in lines(second)

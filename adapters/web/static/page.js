@@ -77,8 +77,9 @@ addEventListener("paste", (event) => {
 });
 
 // A confirmation is about one moment. It goes with a reload, or with the next click elsewhere.
+// One with a code stays, because that may be shown only once.
 const toast = document.querySelector(".toast");
-if (toast) {
+if (toast && !toast.querySelector("code")) {
   const close = toast.querySelector(":scope > a");
   history.replaceState(null, "", close.href + location.hash);
   close.addEventListener("click", (event) => event.preventDefault());
