@@ -55,7 +55,6 @@ _PAGES = {
     "briefing": "/meetings/{}/briefing",
     "meeting": "/meetings/{}",
     "replies": "/updates/{}",
-    "result": "/votes/{}",
     "vote": "/votes/{}",
 }
 """Where the buttons in mails lead."""

@@ -17,7 +17,6 @@ from tests.adapters.web.rig import Website
     ("press", "path"),
     [
         (("vote", "1"), "/votes/1"),
-        (("result", "1"), "/votes/1"),
         (("meeting", "2"), "/meetings/2"),
         (("briefing", "2"), "/meetings/2/briefing"),
         (("replies", "1"), "/updates/1"),
