@@ -37,11 +37,11 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
     number = _calls(stage, GROUPS[platform], question, lead, objector, other)
     for person in (objector, delegate):
         told(person, "unless somebody objects" if person is objector else "sauf objection")
-    until(lambda: re.search(rf"(?s)call {number}: .+Appel au consensus {number} :", _notice(stage, question)))
+    until(lambda: re.search(r"(?s)unless somebody objects.+sauf objection", _notice(stage, question)))
 
     assert "Reason" in objector.presses("Object", question)
     assert f"You object for {ours}" in objector.fills(reason="The dates clash with Ramadan")
-    for person in (lead, other, delegate, objector):
+    for person in (lead, other, delegate):
         told(person, ": “The dates clash" if person is not delegate else "« The dates clash")
     assert "Put it to a vote" not in " ".join(other.reads())
     assert "Une objection a arrêté le délai" in delegate.says(f"voter {number}")
@@ -72,7 +72,7 @@ def test_who_has_nothing_to_object_or_to_withdraw_is_told_so(stage: Town, platfo
         f"object {number} I do not like it"
     )
     person.says(f"object {number} Our line is bad")
-    told(person, "objects: “Our line is bad”")
+    told(other, "objects: “Our line is bad”")
     assert "object already: “Our line is bad”" in person.says(f"object {number} And once more")
     assert "Only the person who objected or the delegate" in other.says(f"retract {number}")
 

@@ -100,7 +100,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert "Passed. 3 for, 0 against, 0 abstained." in result
     assert "Not endorsed yet: the result is not final." in result
     assert sought in result
-    assert "va se prononcer" in french.says("livrables")
+    assert "est en train d’en décider" in french.says("livrables")
     assert "can be challenged until" in stage.secretary.says(f"certify {number}")
     _certified(stage, number)
 
@@ -117,7 +117,8 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert f'/votes/{number}"' in french.front.html
     until(lambda: re.search(badge, _channel(stage)))
     assert f"Approuvé par la réunion mondiale : vote {number} du" in _channel(stage)
-    renewed = lead.says(f"output training “{TITLE}” https://example.org/72-2")
+    assert "version 2” is published" in lead.says(f"output training “{TITLE}” https://example.org/72-2")
+    renewed = lead.says("outputs training")
     assert f"1. {TITLE}, version 2 (Training). {SHARED}" in renewed
     assert re.search(badge, renewed)
 
@@ -125,7 +126,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
 def _sought(lead: Person) -> int:
     """Drafts a motion to endorse the lead's output, only with buttons."""
     published = lead.says(f"output training “{TITLE}” https://example.org/72")
-    assert f"1. {TITLE}, version 1 (Training). {SHARED}" in published
+    assert f"“{TITLE}” is published" in published
     refused = lead.says("motion “global meeting” “Endorse the module?” as endorsement")
     assert f"Say which one after “on”. Choose one of: 1. {TITLE}, version 1 (Training)" in refused
     lead.presses(f"1. {TITLE}, version 1 (Training)")
