@@ -84,8 +84,9 @@ def opened(version: Path, folder: Path, serve: Serve) -> Iterator[Opened]:
         shutil.copytree(version / "keys", folder / "data" / "keys")
         (folder / "data" / "keys").chmod(0o700)
         clock(folder, datetime.fromisoformat(known["at"]))
+        scene.set_up(known, slack, teams)
         with serve(folder, settings) as server:
-            people = scene.set_up(known, slack, teams, letters, server.url)
+            people = scene.list_people(known, slack, teams, letters, server.url)
             hugo = people["Hugo"]
             assert isinstance(hugo, TeamsPerson)
             until(

@@ -61,15 +61,28 @@ def _known(person: Person) -> Json:
     raise TypeError(person)
 
 
-def set_up(scene: Json, slack: FakeSlack, teams: FakeTeams, letters: MailHost, url: str) -> dict[str, Person]:
-    """Restores the people, who reach the bot at `url`. Workspaces and tenant already exist."""
+def set_up(scene: Json, slack: FakeSlack, teams: FakeTeams) -> None:
+    """Restores accounts and channels. Workspaces and tenant already exist.
+
+    Call this before the bot starts, because it asks at once whether its people's accounts are closed.
+    """
     slack.world._numbers = itertools.count(UNUSED)
     for team, space in scene["slack"].items():
         _on_slack(slack, team, space)
-    people = {name: _person(known, slack, teams, letters, url) for name, known in scene["people"].items()}
+    for known in scene["people"].values():
+        if "team" not in known and "session" not in known:
+            user = teams.directory.add_user(directory.User(**known))
+            teams.directory.install(teams.app, user)
+            teams.directory.personal(teams.app, user)
     for channel in scene["teams"]:
         _on_teams(teams, channel)
-    return people
+
+
+def list_people(
+    scene: Json, slack: FakeSlack, teams: FakeTeams, letters: MailHost, url: str
+) -> dict[str, Person]:
+    """The people, who reach the bot at `url`."""
+    return {name: _person(known, slack, teams, letters, url) for name, known in scene["people"].items()}
 
 
 def _on_slack(slack: FakeSlack, team: str, known: Json) -> None:
@@ -99,9 +112,7 @@ def _person(known: Json, slack: FakeSlack, teams: FakeTeams, letters: MailHost, 
         return SlackPerson(slack, slack.client(known["team"], url), **known)
     if "session" in known:
         return Mailed(url, known["name"], known["mail"], jar=_jar(known["session"]), letters=letters)
-    user = teams.directory.add_user(directory.User(**known))
-    teams.directory.install(teams.app, user)
-    teams.directory.personal(teams.app, user)
+    user = next(one for one in teams.directory.users(teams.tenant) if one == directory.User(**known))
     return TeamsPerson(teams, teams.client(url), user)
 
 
