@@ -38,7 +38,7 @@ from store.schema.outgoing import deliveries
 from store.schema.people import conversations, identities, members, tenants
 from store.statements.queries import among, insert_or, via_connection, via_parameters
 from store.statements.sql import Sql
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 FRESH = timedelta(hours=1)
 """How exact the stored time of the last use is."""
@@ -175,11 +175,12 @@ class Accounts(Subject):
         own = update(identities).where(identities.c.member_id == member_id, ~is_open(), ~is_given_up())
         self._sql.change(own.values(closure=Closure.GIVEN_UP.value))
 
-    def list_unanswered(self) -> set[int]:
+    @remembered
+    def list_unanswered(self) -> frozenset[int]:
         """The members with a closed account in a chat that is not given up."""
         in_chat = identities.c.platform != Platform.WEB.value
         query = select(identities.c.member_id).where(in_chat, ~is_open(), ~is_given_up())
-        return {*self._sql.remember("closed accounts", lambda: self._sql.execute(query).scalars().all())}
+        return frozenset(self._sql.execute(query).scalars())
 
     def list_to_check(self, every: timedelta, limit: int) -> Sequence[Identity]:
         """The chat accounts of the community's people about which it is time to ask their platform."""

@@ -16,7 +16,7 @@ from bot.domain.meetings.search import PieceKind
 from store.archive import Archive
 from store.schema.groups import call_absences, call_presences, call_series, calls, muted_calls
 from store.statements.queries import among, read_row
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _TAKES_PLACE = calls.c.cancelled_at.is_(None)
 
@@ -60,6 +60,7 @@ class Calls(Subject):
         self._store_in_archive(changed, changed.topic)
         return changed
 
+    @remembered
     def get(self, call_id: int) -> Call | None:
         return self._sql.find(calls, call_id, partial(read_row, Call))
 
@@ -85,6 +86,7 @@ class Calls(Subject):
         """The calls of these groups that end after an instant, also cancelled ones."""
         return self._read(calls.c.group_id.in_(group_ids), calls.c.ends_at > since)
 
+    @remembered
     def list_rest(self, series_id: int) -> Sequence[Call]:
         """The calls of a series that are not over, also cancelled ones, the earliest first."""
         return self._read(calls.c.series_id == series_id, calls.c.ends_at > self._sql.now)

@@ -15,7 +15,7 @@ from store.schema.outgoing import drawings, slots
 from store.schema.people import conversations, identities
 from store.schema.votes import remarks
 from store.statements.queries import via_connection, via_parameters
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _IS_PRIVATE = identities.c.conversation_id == conversations.c.id
 
@@ -79,13 +79,12 @@ class Conversations(Subject):
         row = self._sql.row(_private_conversation, identity=identity.id)
         return None if row is None else _read_conversation(row)
 
+    @remembered
     def list_shared_references(self, platform: Platform, tenant: str) -> tuple[str, ...]:
         """The references of a tenant's channels and group chats, the newest first."""
         shared = via_connection(conversations, (platform, tenant)), conversations.c.personal == 0
         query = select(conversations.c.reference).where(*shared).order_by(conversations.c.id.desc())
-        return self._sql.remember(
-            ("shared references", platform, tenant), lambda: tuple(self._sql.execute(query).scalars())
-        )
+        return tuple(self._sql.execute(query).scalars())
 
     def follow(self, conversation_id: int, group_id: int | None, languages: Sequence[str]) -> None:
         """Lets a conversation show a group's notices; None ends this."""

@@ -11,10 +11,11 @@ from bot.domain.people.mail import Mailbox
 from store.people import People, is_open_chat
 from store.schema.people import identities, mailboxes, members
 from store.statements.queries import insert_or, read_row
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 
 class Mailboxes(Subject):
+    @remembered
     def get(self, member_id: int) -> Mailbox:
         own = select(mailboxes).where(mailboxes.c.member_id == member_id)
         return self._first(partial(read_row, Mailbox), own) or Mailbox()

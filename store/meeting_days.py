@@ -15,7 +15,7 @@ from store.schema.meetings import actions, day_organisations, day_owners, day_pe
 from store.schema.people import community_roles, members, organisations
 from store.schema.types import Id
 from store.statements.queries import insert_or
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _ORGANISATIONS = select(
     organisations.c.id.label("organisation_id"),
@@ -56,15 +56,12 @@ class MeetingDays(Subject):
         self._sql.execute(delete(day_organisations).filter_by(meeting_id=meeting_id))
         self._sql.execute(delete(day_people).filter_by(meeting_id=meeting_id))
 
+    @remembered
     def list_organisations(self, meeting_id: int | None) -> Mapping[int, str]:
         """The names of the members by id, or of today's if no day is stored. A person's is empty."""
-
-        def read() -> dict[int, str]:
-            kept = select(day_organisations).filter_by(meeting_id=meeting_id)
-            rows = self._sql.execute(kept).all() or self._sql.execute(_ORGANISATIONS).all()
-            return {row.organisation_id: row.name for row in rows}
-
-        return self._sql.remember(("day", meeting_id), read)
+        kept = select(day_organisations).filter_by(meeting_id=meeting_id)
+        rows = self._sql.execute(kept).all() or self._sql.execute(_ORGANISATIONS).all()
+        return {row.organisation_id: row.name for row in rows}
 
     def list_people(self, meeting_id: int) -> Sequence[tuple[int, int | None, str | None]]:
         """Each person's id, organisation and role in the community, in one row per role.

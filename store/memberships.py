@@ -13,7 +13,7 @@ from bot.domain.groups.groups import WITHOUT_VOTE, Role
 from bot.domain.groups.memberships import Membership
 from store.schema.groups import memberships
 from store.statements.queries import among, read_row
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _OFFICES = tuple(role.value for role in Role if role is not Role.REPRESENTATIVE)
 _WITHOUT_VOTE = tuple(sorted(role.value for role in WITHOUT_VOTE))
@@ -24,10 +24,11 @@ class Memberships(Subject):
         """Memberships in force now, oldest first."""
         return [_read_membership(row) for row in self._sql.rows(_members_of, group_id=group_id)]
 
-    def list_joined_before(self, group_id: int, at: datetime) -> set[int]:
+    @remembered
+    def list_joined_before(self, group_id: int, at: datetime) -> frozenset[int]:
         """The ids of a group's current people who have been in it since before an instant."""
         query = select(memberships.c.member_id).filter_by(group_id=group_id, until=None)
-        return set(self._sql.execute(query.where(memberships.c.since < at)).scalars())
+        return frozenset(self._sql.execute(query.where(memberships.c.since < at)).scalars())
 
     def list_officers(self, group_id: int) -> Sequence[Membership]:
         """The same without representatives, of whom there can be thousands."""
@@ -35,6 +36,7 @@ class Memberships(Subject):
             _read_membership(row) for row in self._sql.rows(_officers_of, group_id=group_id, roles=_OFFICES)
         ]
 
+    @remembered
     def is_held(self, role: Role) -> bool:
         """Whether anybody has this role in any group."""
         return self._has(select(memberships.c.id).filter_by(role=role.value, until=None))
@@ -61,6 +63,7 @@ class Memberships(Subject):
         held = count.where(memberships.c.group_id.in_(group_ids), memberships.c.until.is_(None))
         return {row.group_id: row.people for row in self._sql.execute(held.group_by(memberships.c.group_id))}
 
+    @remembered
     def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
         """Memberships that ended at `since` or later, in the order of their end."""
         ended = select(memberships).where(memberships.c.group_id == group_id, memberships.c.until >= since)

@@ -11,16 +11,16 @@ from sqlalchemy import select
 from bot.domain.meetings.minute_texts import MinuteText
 from store.schema.meetings import minute_texts
 from store.statements.queries import read_row
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _KEY = ("meeting_id", "key", "language")
 
 
 class MinuteTexts(Subject):
+    @remembered
     def of_meeting(self, meeting_id: int) -> Sequence[MinuteText]:
         query = select(minute_texts).filter_by(meeting_id=meeting_id).order_by(*_KEY)
-        read = partial(self._list, partial(read_row, MinuteText), query)
-        return self._sql.remember(("minute texts", meeting_id), read)
+        return self._list(partial(read_row, MinuteText), query)
 
     def add(self, meeting_id: int, text: MinuteText, member_id: int | None) -> None:
         """Does nothing if there is a text with the same key and language."""

@@ -12,12 +12,13 @@ from store.schema.archive import archive
 from store.schema.groups import community
 from store.schema.meetings import meetings, note_calls, note_versions, notes
 from store.statements.sql import Sql
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _PUBLISHED = select(notes.c.meeting_id).where(notes.c.published_at.is_not(None))
 
 
 class MinuteBook(Subject):
+    @remembered
     def get(self, meeting_id: int) -> Minutes | None:
         row = self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id)).first()
         if row is None:
@@ -63,6 +64,7 @@ class MinuteBook(Subject):
     def add_call(self, meeting_id: int, vote_id: int) -> None:
         self._sql.insert(note_calls, vote_id=vote_id, meeting_id=meeting_id)
 
+    @remembered
     def find_by_call(self, vote_id: int) -> Minutes | None:
         query = select(note_calls.c.meeting_id).where(note_calls.c.vote_id == vote_id)
         meeting_id = self._sql.execute(query).scalar()

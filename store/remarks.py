@@ -11,7 +11,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from store.schema.votes import remarks
 from store.statements.queries import insert_or, read_row
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 _IS_LISTED = remarks.c.withdrawn_at.is_(None) & (remarks.c.text != "")
 """Erasing its author empties the text of a remark."""
@@ -96,6 +96,7 @@ class Remarks(Subject):
     def hide(self, remark_id: int, reason: str) -> None:
         self._sql.update(remarks, remark_id, hidden=reason)
 
+    @remembered
     def of_vote(self, vote_id: int) -> Sequence[Remark]:
         """All remarks about a vote, oldest first."""
         return self._list(

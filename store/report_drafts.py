@@ -9,7 +9,7 @@ from sqlalchemy import delete, select
 from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent
 from store.schema.groups import report_drafts
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 from store.updates import read_details, write_details
 
 
@@ -18,6 +18,7 @@ class ReportDrafts(Subject):
         saved = self.get_saved(group_id, meeting_id)
         return saved.content if saved else None
 
+    @remembered
     def get_saved(self, group_id: int, meeting_id: int) -> SavedReport | None:
         """The draft with who kept it, and when."""
         return self._first(

@@ -29,7 +29,7 @@ from bot.requests import ConversationKey
 from store.people import is_open
 from store.schema.people import channel_members, conversations, identities, rosters
 from store.statements.queries import among, insert_or, is_free, read_row, via_connection
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 LEASE = timedelta(minutes=10)
 REST_PER_MEMBER = timedelta(milliseconds=60)
@@ -55,11 +55,12 @@ class Rosters(Subject):
         listed = {row.hash for row in rows}
         return {member_id for digest, member_id in owners if digest in listed}
 
+    @remembered
     def is_catching_up(self) -> bool:
         """Whether somebody is making the first attempt to read a missing or outdated list."""
         is_old = or_(rosters.c.read_at.is_(None), rosters.c.read_at < self._sql.now - OUTDATED_AFTER)
         query = select(rosters).where(rosters.c.lease_until > self._sql.now, rosters.c.failures == 0, is_old)
-        return self._sql.remember("rosters catch up", lambda: self._has(query))
+        return self._has(query)
 
     def list_due(self) -> set[Connection]:
         """The connections with a channel that we should ask about."""
@@ -75,7 +76,11 @@ class Rosters(Subject):
                 rosters, conversation_id=row.id, due_at=now, failures=0, **asdict(Entrance())
             )
             still_due = update(rosters).where(rosters.c.conversation_id == row.id, _is_due(**times))
-            if self._sql.change(still_due.values(lease_until=now + LEASE, due_at=now + RENEWED_EVERY)):
+            with self._sql.unnoticed():
+                is_ours = self._sql.change(
+                    still_due.values(lease_until=now + LEASE, due_at=now + RENEWED_EVERY)
+                )
+            if is_ours:
                 key = ConversationKey(*connection, row.external, personal=False)
                 address = Address(key, row.reference, row.zone)
                 leases.append(RosterLease(row.id, address, row.read_at, row.failures or 0, now + LEASE))
@@ -86,9 +91,14 @@ class Rosters(Subject):
 
     def save(self, lease: RosterLease, entrance: Entrance, users: Iterable[str]) -> bool:
         """Replaces a channel's members; returns whether somebody has left."""
-        if not self._sql.change(_end(lease).values(read_at=self._sql.now, failures=0, **asdict(entrance))):
+        ended = _end(lease).values(read_at=self._sql.now, failures=0)
+        with self._sql.unnoticed():  # most readings find nothing new
+            row = self._sql.execute(ended.returning(rosters)).first()
+        if row is None:
             return False
         place = {"conversation_id": lease.conversation_id}
+        if lease.read_at is None or read_row(Entrance, row) != entrance:
+            self._sql.execute(update(rosters).filter_by(**place).values(**asdict(entrance)))
         before = {*self._sql.execute(select(channel_members.c.hash).filter_by(**place)).scalars()}
         now = {hash_account(lease.address.conversation.platform, user) for user in users}
         for change, hashes in ((_add_member, now - before), (_remove_member, before - now)):

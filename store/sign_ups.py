@@ -23,7 +23,7 @@ from bot.domain.meetings.meetings import Attendance, Registration
 from store.schema.meetings import registrations, sign_ups
 from store.schema.people import members
 from store.statements.queries import read_row
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 
 class SignUps(Subject):
@@ -37,6 +37,7 @@ class SignUps(Subject):
         for table in (registrations, sign_ups):
             self._sql.execute(delete(table).filter_by(meeting_id=meeting_id, organisation_id=organisation_id))
 
+    @remembered
     def registrations(self, meeting_id: int) -> Sequence[Registration]:
         """The latest registration of each organisation."""
         query = select(registrations).where(registrations.c.meeting_id == meeting_id)
@@ -53,6 +54,7 @@ class SignUps(Subject):
         answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(answer))
 
+    @remembered
     def answers(self, meeting_id: int, organisation_id: int | None = None) -> Mapping[int, Attendance]:
         """Each person's own answer, by member, as long as they work for the same organisation.
 

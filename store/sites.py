@@ -12,10 +12,11 @@ from bot.domain.meetings.sessions import Site
 from store.schema.meetings import meeting_sites
 from store.sessions import Sessions
 from store.statements.queries import read_row, upsert
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 
 class Sites(Subject):
+    @remembered
     def of_meeting(self, meeting_id: int) -> Sequence[Site]:
         """The sites of a meeting, in the order of their creation."""
         query = select(meeting_sites).where(meeting_sites.c.meeting_id == meeting_id)

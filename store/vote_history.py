@@ -10,7 +10,7 @@ from sqlalchemy import Select, bindparam, select, update
 from bot.domain.votes.history import Step, StepKind
 from bot.ports.votes import CommittedLot
 from store.schema.votes import lots, reruns, steps
-from store.statements.subject import Subject
+from store.statements.subject import Subject, remembered
 
 
 class VoteHistory(Subject):
@@ -42,6 +42,7 @@ class VoteHistory(Subject):
         row = self._sql.row(_rerun_original, vote=vote_id)
         return None if row is None else row.vote_id
 
+    @remembered
     def rerun_as(self, vote_id: int) -> int | None:
         """The vote that repeats this one."""
         return self._sql.execute(select(reruns.c.rerun_id).filter_by(vote_id=vote_id)).scalar()

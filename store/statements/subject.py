@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from functools import wraps
+from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from sqlalchemy import Executable, Select
 
@@ -12,6 +13,8 @@ from bot.ports.messenger import Connection
 from store.statements.sql import Sql
 
 T = TypeVar("T")
+S = TypeVar("S", bound="Subject")
+P = ParamSpec("P")
 
 Read = Callable[[Any], T]
 """Turns a row into a value."""
@@ -39,6 +42,17 @@ class Subject:
     def _has(self, query: Select[Any]) -> bool:
         """Whether a query finds a row."""
         return self._sql.execute(query.limit(1)).first() is not None
+
+
+def remembered(read: Callable[Concatenate[S, P], T]) -> Callable[Concatenate[S, P], T]:
+    """For what many cards read in one transaction; see `Sql.remember`. Callers must not change the result."""
+
+    @wraps(read)
+    def recall(subject: S, /, *args: P.args, **named: P.kwargs) -> T:
+        key = (read, *args, *named.items())
+        return subject._sql.remember(key, lambda: read(subject, *args, **named))  # noqa: SLF001 - its method
+
+    return recall
 
 
 class NamedSubject(Subject):
