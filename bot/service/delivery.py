@@ -22,7 +22,8 @@ from bot.prompts.kinds import KINDS, REMINDERS, URGENT, WAITING, WITH_SECRET
 from bot.prompts.planning import TOGETHER
 from bot.sending import BEGINS, LEASE, Job, PatientStore, Sender
 from bot.sending.courier import CONCURRENT
-from bot.service.message_builder import MessageBuilder, TooLate, find_urgency
+from bot.service.message_builder import MessageBuilder, find_urgency
+from bot.service.notice_builder import TooLate, build_notice
 
 OWNED = BEGINS
 """How long a connection belongs to a sender after its last claim. All its messages have started by then."""
@@ -173,7 +174,7 @@ class Deliverer:
     async def _send_notice(self, slot: Slot, claimed: float) -> None:
         """Posts a notice, or edits it to show the current state."""
         try:
-            parcel = await self.patient.read(lambda tx: self.builder.build_notice(tx, slot))
+            parcel = await self.patient.read(lambda tx: build_notice(tx, slot, self.builder))
         except TooLate:
             await self.patient.run(lambda tx: tx.slots.discard(slot))
         except Refusal as refusal:

@@ -1,53 +1,42 @@
-"""Puts claimed messages together: the card, the address, and what to store afterwards."""
+"""Puts private messages together: the card, the address, and what to store afterwards."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 
-from bot.domain.keys import Key, join_key, split_key
+from bot.domain.keys import join_key
 from bot.domain.people.people import Member, Platform, Unreachable
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal
 from bot.facts.addresses import build_mail_address, find_calendar_address, find_private_address
 from bot.facts.audience import Way, find_way
 from bot.facts.prompts import REWRITTEN, replan_prompts
 from bot.facts.questions import load_question
-from bot.groups.call_planning import has_missed_start
-from bot.meetings.announcements import is_too_late
 from bot.meetings.calendar_invitations import CALENDAR_INVITATION
 from bot.people import code_mails
 from bot.people.closed_accounts import note_account
 from bot.phrases import Speeches
 from bot.ports import Address, Gone, Spoilt, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
-from bot.ports.outgoing import Delivery, Shown, Slot
+from bot.ports.outgoing import Delivery, Shown
 from bot.prompts import kinds
 from bot.prompts.cards import reminders as reminder_cards
 from bot.prompts.full_weeks import find_time_after_full_week
 from bot.prompts.mail_envelopes import build_envelope, find_time_after_notice, prepare_mail
 from bot.prompts.planning import find_delivery_time
 from bot.sending import Parcel
-from bot.service import live_cards
 from bot.service.fresh_invitations import write_invitation
 from bot.service.page_links import remove_from_card
-from bot.service.sent_cards import describe_part, digest_card, render_message
+from bot.service.sent_cards import describe_part, render_message
 from bot.views import Card
-
-BETWEEN_EDITS = timedelta(seconds=1)
-"""Time between two edits of one message, so that many ballots lead to one edit."""
 
 LATEST_HOUR = 1_000_000
 """since 1970: the year 2084"""
 
 Write = Callable[[Transaction], None]
 """Something to store, in a transaction that writes."""
-
-
-class TooLate(Exception):
-    """A notice has missed its time, and is left out."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,36 +65,6 @@ class MessageBuilder:
                 address = find_private_address(tx, member, mails=self.mails) if member else None
             connection = address.connection if address else None
         return connection if connection and connection in self.connections else next(iter(self.connections))
-
-    def build_notice(self, tx: Transaction, slot: Slot) -> Parcel | None:
-        """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
-        if not slot.reference and (is_too_late(tx, slot.key) or has_missed_start(tx, slot.key)):
-            raise TooLate
-        render = live_cards.render_posted if slot.reference else live_cards.render_notice
-        card = render(tx, slot.key, slot.languages, self.speeches, self.url)
-        address = slot.address
-        if answered := live_cards.find_parent_notice(tx, slot.key):
-            under = tx.slots.get_reference(answered, slot.conversation_id)
-            if under == "":
-                return None
-            if under:
-                address = replace(address, under=under)
-            elif split_key(slot.key)[0] != Key.RESULT:
-                raise Refusal("The message that this answers cannot be shown.")
-        shown = Shown(digest_card(card))
-        drawn_at = tx.now
-
-        def mark_sent(tx: Transaction, reference: str) -> None:
-            tx.slots.mark_sent(slot, reference, tx.now + BETWEEN_EDITS)
-            tx.drawings.note_slot(slot.id, slot.key, shown, drawn_at)
-
-        return Parcel(
-            address, self._fit_card(card, address), join_key("slot", slot.id), slot.attempts, mark_sent,
-            again=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
-            park=lambda tx, refused: tx.slots.park(slot, str(refused), alone=isinstance(refused, Spoilt)),
-            missing=lambda tx: tx.slots.repost_once(slot),
-            reference=slot.reference, live=True,
-        )  # fmt: skip
 
     def build_message(
         self, tx: Transaction, claimed: Sequence[Delivery], connection: Connection
@@ -151,14 +110,14 @@ class MessageBuilder:
         sent = [delivery for delivery, _ in parts]
         cards = [(delivery.prompt, card) for delivery, card in parts]
         if address.connection != BY_MAIL:
-            card = self._fit_card(kinds.join_cards(cards, speech), address)
+            card = self.fit_card(kinds.join_cards(cards, speech), address)
             shown = {prompt: describe_part(prompt, part) for prompt, part in cards}
             return _note_shown(_build_parcel(sent, address, card, member.id), shown, tx.now)
         cards = [
             (prompt, kinds.adapt_for_mail(tx, prompt, member, card, speech, self.url))
             for prompt, card in cards
         ]
-        card = self._fit_card(kinds.join_cards(cards, speech), address)
+        card = self.fit_card(kinds.join_cards(cards, speech), address)
         return self._build_mail(tx, sent, address, card, member)
 
     def _is_invited(self, tx: Transaction, prompt: Prompt, member: Member) -> bool:
@@ -196,7 +155,7 @@ class MessageBuilder:
             return PreparedMessage(writes=(_put_off(delivery, at),))
         return PreparedMessage(self._build_mail(tx, claimed, address, card, member))
 
-    def _fit_card(self, card: Card, address: Address) -> Card:
+    def fit_card(self, card: Card, address: Address) -> Card:
         """The card without links that its readers could not open."""
         if address.connection[0] not in self.without_pages:
             return card
@@ -247,7 +206,7 @@ class MessageBuilder:
             return PreparedMessage(writes=(_skip(claimed, "its reader is not there any more"),))
         speech = self.speeches(member.language).fit(tx.community)
         card, shown = render_message(tx, message, member, speech, self.url, mails=self.mails)
-        parcel = _build_parcel(claimed, address, self._fit_card(card, address), member.id)
+        parcel = _build_parcel(claimed, address, self.fit_card(card, address), member.id)
         missing = _skip(claimed, "the message was deleted")
         edit = replace(parcel, reference=message.reference, missing=missing)
         return PreparedMessage(_note_shown(edit, shown, tx.now))

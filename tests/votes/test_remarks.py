@@ -15,6 +15,7 @@ from bot.ports.outgoing import Slot
 from bot.requests import Args, ConversationKey
 from bot.sending import Parcel
 from bot.service.message_builder import MessageBuilder
+from bot.service.notice_builder import build_notice
 from bot.views import Paragraph, Prose
 from store.schema.votes import remarks
 from tests.rigs.office import WORDS, as_card, as_form, list_commands
@@ -227,7 +228,7 @@ def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
 
     def prepared(tx: Transaction) -> tuple[Slot, Slot, Parcel | None]:
         notice, reply = tx.slots.claim((Platform.WEB, "web"), 2, timedelta(minutes=1))
-        return notice, reply, preparing.build_notice(tx, reply)
+        return notice, reply, build_notice(tx, reply, preparing)
 
     debate.do(shown)
     debate.says("cleo", "comment 1 Who drives?")
@@ -235,7 +236,7 @@ def test_a_reply_waits_for_the_message_that_it_answers(debate: Timely) -> None:
     assert (notice.key, reply.key, parcel) == ("vote:1", "remark:1", None)
 
     debate.do(lambda tx: tx.slots.mark_sent(notice, "there", tx.now))
-    parcel = debate.do(lambda tx: preparing.build_notice(tx, reply))
+    parcel = debate.do(lambda tx: build_notice(tx, reply, preparing))
     assert parcel
     assert (parcel.address.under, parcel.card.title) == ("there", "cleo, Blue Ridge Relief")
 
