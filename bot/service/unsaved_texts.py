@@ -29,7 +29,8 @@ def quote_values(ctx: Context, reply: Reply) -> Reply:
     """The answer of a command that has stored nothing, with the texts of its line or form."""
     request = ctx.request
     command = ctx.command
-    if command.reads or request.is_link or (request.is_guess and reply.refused):  # see `quote_request`
+    is_only_looking = request.is_link or (command.reads and not request.form)
+    if is_only_looking or (request.is_guess and reply.refused):  # see `quote_request`
         return reply
     if request.args.line or (request.args.named and request.clicked_at is None):
         return quote_texts(reply, _list_typed_texts(ctx), ctx.speech)

@@ -8,7 +8,7 @@ import pytest
 
 from bot.commands.rich_text import offer_as_update
 from bot.domain.groups.groups import Role
-from bot.requests import Written
+from bot.requests import Args, Written
 from bot.views import Button, Card, Choice
 from tests.rigs.office import HOME, as_card, as_form
 from tests.rigs.room import Room, words
@@ -169,3 +169,16 @@ def test_a_sentence_of_somebody_in_no_group_can_still_be_posted(room: Room) -> N
     asked = room.office.chats("ana", text)
 
     assert text in words(room.office.presses("ana", asked, "Post this as an update").body)
+
+
+def test_a_form_that_only_looks_shows_back_a_text_that_it_cannot_use(room: Room) -> None:
+    room.office.chats("ana", preview(room, "ana", NEWS).buttons[0])
+    room.office.says("ana", "edit-preview")
+    fields = Args.from_form({"number": "1", "group": "training", "objective": "A depot in Goma"})
+
+    reply = room.office.gets(
+        replace(room.office.last, id="form", command="edit-preview", args=fields, form="1")
+    )
+
+    assert "Posted to Training" in reply
+    assert "A depot in Goma" in reply
