@@ -60,8 +60,12 @@ _THINGS = """
 _SESSION = web_session.Session.web(IdentityKey(Platform.WEB, "web", "The auditor"))
 _TOKEN = "plenary_" + "a" * 43
 _MINUTE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d"
+_FIGURES = (
+    r"(?P<yes>\d+) for, (?P<no>\d+) against(?:,| and) (?P<abstained>\d+) abstained",
+    r"is endorsed, (?P<yes>\d+) to (?P<no>\d+)",
+)
 _OUTCOMES = {
-    "passed": r"(Passed|Endorsed)(\.|, with)",
+    "passed": r"(Passed|Endorsed)(\.|, with)|.* is endorsed, \d+ to \d+",
     "not-passed": r"Rejected(\.|, with)|Nothing is chosen:",
     "no-quorum": "Too few votes: nothing",
     "tied": r"(Chosen: .*)?Tie(\.|: .* The rules do not decide)",
@@ -254,8 +258,9 @@ def _parse_result(text: str, options: list[str]) -> Parts:
     lines = ((name, line) for line in text.splitlines() for name in _OUTCOMES)
     outcome, line = next(((name, line) for name, line in lines if re.match(_OUTCOMES[name], line)), ("", ""))
     parts: Parts = {"outcome": outcome}
-    if figures := re.search(r"(\d+) for, (\d+) against(?:,| and) (\d+) abstained", line):
-        parts["figures"] = tuple(map(int, figures.groups()))
+    for pattern in _FIGURES:
+        if figures := re.search(pattern, line):
+            parts |= {name: int(count) for name, count in figures.groupdict().items()}
     if turnout := re.search(r"(\d+) of (\d+) voted", line):
         parts["turnout"] = tuple(map(int, turnout.groups()))
     option = "|".join(map(re.escape, sorted(options, key=len, reverse=True)))
@@ -273,7 +278,7 @@ def _read_result(auditor: _Auditor, number: int) -> Places:
     if figures:
         stored["turnout"] = figures.cast, figures.eligible
         if not isinstance(figures, Contest):
-            stored["figures"] = figures.yes, figures.no, figures.abstain
+            stored |= {"yes": figures.yes, "no": figures.no, "abstained": figures.abstain}
         elif vote.result in ("decided", "polled"):
             stored["winners"] = sorted(names[key] for key in figures.count.winners)
     yield "the store", stored
@@ -283,7 +288,7 @@ def _read_result(auditor: _Auditor, number: int) -> Places:
     item = auditor.ask_api(f"/results/{number}")
     parts: Parts = {"outcome": item["outcome"]}
     parts["turnout"] = item["turnout"] and (item["turnout"]["voted"], item["turnout"]["eligible"])
-    parts["figures"] = item["figures"] and tuple(item["figures"][one] for one in ("yes", "no", "abstained"))
+    parts |= {name: item["figures"] and item["figures"][name] for name in ("yes", "no", "abstained")}
     if item["options"]:
         parts["winners"] = sorted(a for a, b in zip(options, item["options"], strict=True) if b["chosen"])
     yield "API", parts
