@@ -14,7 +14,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.channels import list_outside_channels
 from bot.facts.prompts import replan_prompts
 from bot.ports import Address, Deferred, Gone, Severed, Transaction, Uncertain, Undelivered
-from bot.ports.rosters import Entrance, RosterPage
+from bot.ports.rosters import RENEWED_EVERY, Entrance, RosterPage
 from bot.requests import ConversationKey, Hints
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
@@ -201,6 +201,28 @@ def test_another_process_takes_over_only_after_the_lease_and_a_late_answer_is_ig
     office.do(lambda tx: tx.rosters.save(lease, Entrance(), ["eva"]))
 
     assert office.do(_list_outside) == {"eva"}
+
+
+@pytest.mark.parametrize(
+    ("entrance", "users", "changed"),
+    [
+        (Entrance(), ["ana"], set()),
+        (Entrance(is_open=True), ["ana"], {"rosters"}),
+        (Entrance(), ["ben"], {"channel_members"}),
+    ],
+)
+def test_only_a_reading_with_news_makes_sent_messages_outdated(
+    office: Followed, entrance: Entrance, users: list[str], changed: set[str]
+) -> None:
+    def read(tx: Transaction, entrance: Entrance, users: list[str]) -> set[str]:
+        (lease,) = tx.rosters.claim(HERE)
+        tx.rosters.save(lease, entrance, users)
+        return {*tx._sql.written}
+
+    assert "rosters" in office.do(lambda tx: read(tx, Entrance(), ["ana"]))
+    office.now += RENEWED_EVERY
+
+    assert office.do(lambda tx: read(tx, entrance, users)) == changed
 
 
 def test_people_see_their_entry_and_it_goes_with_an_erasure_or_with_unfollow(office: Followed) -> None:
