@@ -71,7 +71,7 @@ _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
 _TIMED: Mapping[str, str] = {Key.MEETING: meetings.name, Key.CALL: calls.name}
 """Their timers count as a change of the table, because messages about a report or a series show them too."""
-_BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "timers", "writes"})
+_BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "writes"})
 """A change of these tables alone is no news."""
 
 

@@ -24,6 +24,11 @@ class ClientSecret:
         return join_key("secret", str(self.expires_on), self.name)
 
     @property
+    def expires_at(self) -> datetime:
+        """The end of its last day."""
+        return datetime.combine(self.expires_on + timedelta(days=1), time(), UTC)
+
+    @property
     def warning_at(self) -> datetime:
         return datetime.combine(self.expires_on, time(), UTC) - WARNED_FOR
 

@@ -112,4 +112,4 @@ def tell_about_cuts(tx: Transaction) -> None:
 
 def warn_about_secrets(tx: Transaction) -> None:
     for secret in list_expiring_secrets(tx):
-        tell(tx, secret.key, SECRET_EXPIRES, 0, list_secretary_ids(tx), secret.key)
+        tell(tx, secret.key, SECRET_EXPIRES, 0, list_secretary_ids(tx), secret.key, secret.expires_at)

@@ -11,6 +11,7 @@ import pytest
 from sqlalchemy import delete
 
 from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.groups import list_member_ids
 from bot.ports import Address, Transaction
 from bot.ports.outgoing import Drawing, Redrawn
@@ -335,6 +336,23 @@ def test_tomorrow_becomes_today_at_midnight(office: Watched) -> None:
     office.rest(minutes=2)
 
     assert "begins tomorrow" not in office.read("ana")
+
+
+def test_the_warning_about_a_secret_follows_its_expiry_and_its_renewal(office: Watched) -> None:
+    secret = ClientSecret("mail", office.now.date() + timedelta(days=29))
+    office.do(lambda tx: plan_secret_warnings(tx, [secret]))
+    office.rest()
+    office.outage(days=20)
+    office.rest(seconds=1)
+    assert "expires on" in office.read("clerk")
+
+    office.outage(days=11)
+    office.rest(seconds=1)
+    assert "expired on" in office.read("clerk")
+
+    office.do(lambda tx: plan_secret_warnings(tx, []))
+    office.rest(seconds=1)
+    assert "expired on" not in office.read("clerk")
 
 
 def test_an_unlinked_account_loses_what_it_has_read_as_a_member(office: Watched) -> None:

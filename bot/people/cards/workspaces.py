@@ -45,7 +45,7 @@ def render_expiring_secret(
 def describe_expiry(tx: Transaction, secret: ClientSecret, speech: Speech) -> str:
     service = "Teams" if secret.name.startswith(Platform.TEAMS) else "Microsoft 365"
     day = speech.day(secret.expires_on)
-    if secret.expires_on < tx.now.date():
+    if secret.expires_at <= tx.now:
         return speech.words("My secret for {service} expired on {day}", service=service, day=day)
     return speech.words("My secret for {service} expires on {day}", service=service, day=day)
 
