@@ -15,7 +15,7 @@ from bot.groups.cards.calls import build_start_key
 from bot.groups.lifecycle import take_step
 from bot.requests import Reply, split_command
 from bot.service.live_cards import render_notice
-from bot.views import Button, Card, Choice
+from bot.views import Button, Card, Choice, Style
 from tests.groups.steps import open_form, receive, save_form
 from tests.rigs.office import WORDS, as_card, as_form, find_group, read_untouched
 from tests.rigs.outgoing import deliver
@@ -417,6 +417,15 @@ def test_the_old_news_of_a_series_names_no_date_and_leads_to_the_next_call(
 
     assert "Next" not in lines(card)
     assert "2026-09-10 15:00" in lines(excuse)
+
+
+def test_a_reader_gets_two_buttons_and_the_others_are_folded(timely: Timely) -> None:
+    timely.does("ana", PLAN)
+    timely.later(minutes=11)
+
+    (card,) = (card for kind, name, card in timely.do(deliver) if kind in NEWS and name == "ben")
+
+    assert [button.style is Style.MUTED for button in card.buttons] == [False, False, True]
 
 
 def choose_call(timely: Timely, command: str, label: str) -> Reply:

@@ -20,7 +20,7 @@ from bot.minutes.cards.steps import find_next_step
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.upcoming import forecast_steps
-from bot.views import Button
+from bot.views import Button, write_words
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office
@@ -323,6 +323,12 @@ def test_an_endorsement_follows_its_meeting_to_a_later_day(running: HeldMeeting)
     assert running.office.do(lambda tx: tx.minutes.get(1)) is None
     assert reach(running, later) is VoteState.DRAFT
     assert reach(running, find_planned_time(running, item)) is VoteState.OPEN
+
+
+def test_the_draft_of_an_endorsement_names_the_month_of_its_meeting(running: HeldMeeting) -> None:
+    draft = running.office.chats("clerk", f"motion plenary {ENDORSEMENT}")
+
+    assert f"The global meeting votes in {running.first.starts_at:%B}." in write_words(draft.body)
 
 
 def test_a_cancelled_meeting_gets_no_minutes(running: HeldMeeting) -> None:

@@ -6,14 +6,17 @@ from dataclasses import replace
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
+from bot.domain.prompts.prompts import Prompt
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.prompts.cards.reminders import MOST_PARTS
 from bot.views import write_words
 from bot.votes.cards.channel_message import render_announcement, render_notice
-from bot.votes.prompts import VOTE
-from tests.prompts.prompted import Prompted
+from bot.votes.cards.mails import render_result
+from bot.votes.prompts import RESULT, VOTE
+from tests.prompts.prompted import Coming, Prompted
 from tests.rigs.office import WORDS
 from tests.rigs.recorder import Sent
 
@@ -216,3 +219,41 @@ def test_a_channel_shows_a_consensus_call_without_its_rules(called: Prompted) ->
     assert card.title == "Buy tents?"
     assert write_words(card.body) == "It stands unless somebody objects by 2026-09-11 09:00 UTC."
     assert [button.label for button in card.buttons] == ["Object", "Details"]
+
+
+def read_result_title(office: Prompted, user: str) -> str:
+    """The title of the message with the result of the first vote."""
+    (reader,) = office.do(lambda tx: tx.people.find_by_name(user))
+    prompt = Prompt("", RESULT.name, 1, office.now, office.now, "", reader.id)
+    return expect(office.do(lambda tx: render_result(tx, prompt, reader, WORDS("en"), ""))).title
+
+
+@pytest.mark.parametrize(
+    ("subject", "name"), [("“Customs guide”", "“Customs guide”"), ("training", "The mandate of Training")]
+)
+def test_a_request_and_a_result_say_endorsed_once_the_vote_is_final(
+    coming: Coming, subject: str, name: str
+) -> None:
+    coming.person("cy", "C", "delegate", roles=("lead",))
+    coming.person("di", "D", "delegate")
+    coming.does("cy", "output training “Customs guide” https://x.test/guide")
+    choices = {"ana": "yes", "ben": "yes", "cy": "yes", "di": "no"}
+    for voter in choices:
+        coming.says(voter, "attend 1 online")
+    coming.outage(days=22, minutes=10)
+    coming.open_motion("clerk", f"plenary “Endorse it?” as endorsement on {subject}")
+    coming.later(hours=1)
+    for voter, choice in choices.items():
+        coming.does(voter, f"vote 1 {choice}")
+    coming.later(days=6)
+    request, outcome = coming.list_current("ben", "Endorse it?")
+    assert "is endorsed" not in request.text + outcome.text
+    assert read_result_title(coming, "ben") == "Passed: Endorse it?"
+    coming.later(days=5)
+
+    coming.does("clerk", "make final 1")
+
+    request, outcome = coming.list_current("ben", "Endorse it?")
+    assert f"{name} is endorsed, 3 to 1. Your vote: Yes." in request.text
+    assert f"{name} is endorsed, 3 to 1." in outcome.text
+    assert read_result_title(coming, "ben") == f"{name} is endorsed, 3 to 1"

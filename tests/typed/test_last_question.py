@@ -220,6 +220,21 @@ def test_a_text_that_is_not_posted_is_proposed_once_more(chatting: Prompted, the
     assert [NEWS in repr(sent.card) for sent in again] == [True] * times
 
 
+def test_a_new_request_for_news_does_not_bring_back_an_old_unposted_text(chatting: Prompted) -> None:
+    ask_for_news(chatting)
+    chatting.chats("mia", NEWS)
+    chatting.later(days=4)
+    (proposal,) = chatting.list_current("mia", "not posted yet")
+    assert NEWS in repr(proposal.card)
+    chatting.later(days=12)
+
+    chatting.does("lea", "ask for news training")
+
+    assert any(sent.user == "mia" and "Any news" in sent.text for sent in chatting.later(days=1))
+    (proposal,) = chatting.list_current("mia", "not posted yet")
+    assert proposal.card.title == "This question is settled"
+
+
 def test_several_lines_after_a_request_for_news_are_one_proposal(chatting: Prompted) -> None:
     ask_for_news(chatting)
     chatting.chats("mia", NEWS)

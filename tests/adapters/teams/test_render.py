@@ -231,6 +231,13 @@ def test_long_labels_that_begin_alike_show_where_they_differ(
     assert labelled(*labels)[0] == expected
 
 
+def test_a_single_checkbox_has_its_label_only_once() -> None:
+    secret = Several("secret", "Secret", (("secret", "Secret"),))
+    card = render_view(Form("New vote", "motion", (secret,), "Start", "en"), NAIROBI, speeches)
+
+    assert text_of(card).split() == ["New", "vote", "Secret"]
+
+
 def test_a_checkbox_that_begins_with_a_number_is_no_list() -> None:
     days = Several("days", "Days", (("a", "1. July"), ("b", "*2* July")))
     card = render_view(Form("When?", "vote", (days,), "Vote", "en"), NAIROBI, speeches)

@@ -13,7 +13,7 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result
 from bot.facts.groups import list_reporting_groups
 from bot.ports import Transaction
-from tests.adapters.web.rig import Page, Website
+from tests.adapters.web.rig import Page, Website, begins
 from tests.rigs.communities import described
 
 PAGE = "/meetings/2"
@@ -76,6 +76,18 @@ def test_only_confirmed_people_get_the_briefing(site: Website) -> None:
     for path in (BRIEFING, f"{BRIEFING}.pdf"):
         assert wei.get(path).status == 403
         assert site.visitor().get(path).form("code")
+
+
+def test_the_briefing_can_be_sent_again_only_before_the_meeting_begins(site: Website) -> None:
+    secretary = site.member("Ingrid Solberg")
+    secretary.press(secretary.says("freeze 2"), "Close the agenda")
+    assert "Send it again" in secretary.get(BRIEFING).text
+
+    begins(site)
+
+    during = site.member("Ingrid Solberg").get(BRIEFING).text
+    assert "Add a few words" in during
+    assert "Send it again" not in during
 
 
 def test_an_unknown_format_or_meeting_has_no_briefing(site: Website) -> None:

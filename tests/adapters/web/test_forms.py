@@ -6,6 +6,7 @@ import json
 import zlib
 from base64 import urlsafe_b64encode
 from dataclasses import replace
+from datetime import timedelta
 from urllib.parse import urlencode
 
 import pytest
@@ -36,6 +37,17 @@ def test_an_answer_has_an_address_and_is_loaded_again_without_being_done_again(s
 
     assert all("Posted to" in ana.get(address).text for _ in range(3))
     assert [u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 9))].count("Loaded twice.") == 1
+
+
+def test_a_confirmation_expires_after_two_minutes(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.get("/groups/training").form("field-text")
+    address = sent(ana, form.action, form.fields | {"field-text": "The depot is open."})
+
+    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    assert "Posted to Training" in ana.get(address).text
+    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    assert "Posted to Training" not in ana.get(address).text
 
 
 def test_an_answer_is_its_readers_alone_and_unreadable_in_the_database(site: Website) -> None:

@@ -5,10 +5,13 @@ from __future__ import annotations
 from datetime import timedelta
 from pathlib import Path
 
+from adapters.mail.render import Writer
+from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
 from tests.adapters.web.rig import Browser, Website, website
 from tests.adapters.web.story import CAST
 from tests.rigs.finding import find_in
+from tests.rigs.office import WORDS
 
 
 def heading(browser: Browser) -> str:
@@ -144,3 +147,41 @@ def test_the_secretariats_tasks_give_way_to_a_members_own_votes(site: Website) -
 
     assert 'id="task-' not in page.html
     assert find_in(page.html, r'href="/desk">(\d+) things for the secretariat<') == "4"
+
+
+def read_fingerprint(site: Website, browser: Browser) -> str:
+    """The value that an open home page compares, once all due messages are sent."""
+    site.sends_what_is_due()
+    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    site.sends_what_is_due()
+    return find_in(browser.get("/chat").html, r'events\?shown=([^"]+)"')
+
+
+def test_the_fingerprint_ignores_a_notice_and_changes_with_a_question(site: Website) -> None:
+    (reader,) = site.run(lambda tx: tx.people.find_by_name("Chloé Bernard"))  # she gets her messages on pages
+    site.run(lambda tx: tx.people.grant(reader.id, "secretary"))
+    chloe, ana = site.member(reader.name), site.member("Ana Reyes")
+    chloe.says("language en")
+    chloe.says("attend 2 online")
+    site.run(replan_prompts)  # otherwise the briefing brings a secretary's older questions with it
+    before = read_fingerprint(site, chloe)
+
+    chloe.press(chloe.says("brief 2"), "Send the briefing")
+
+    assert read_fingerprint(site, chloe) == before
+    ((notice, _),) = site.run(lambda tx: tx.messages.list_sent_to(reader.id, 1))
+    assert notice.kind == "briefing-again"
+
+    ana.press(ana.says("contact Is there parking?"), "Send the message")
+
+    assert read_fingerprint(site, chloe) != before
+
+
+def test_the_link_to_all_messages_in_a_mail_leads_to_the_readers_messages(site: Website) -> None:
+    mail = Writer(WORDS, site.url, "UTC").write_mail(WORDS("en").card("News"))
+    link = find_in(mail.text, r"All messages: (\S+)")
+
+    page = site.member("Ana Reyes").get(link.removeprefix(site.url))
+
+    assert "<h1>Messages to you</h1>" in page.html
+    assert "Sent Mon, 14 Sept, 08:00 A review is due: Preparedness" in page.text

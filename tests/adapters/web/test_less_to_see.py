@@ -70,6 +70,21 @@ def test_a_confirmation_moves_nothing_and_goes_with_a_reload(site: Website, chro
         assert page.locator(".toast").count() == 0
 
 
+def test_a_confirmation_with_a_code_stays_after_a_click_and_a_reload(
+    site: Website, chromium: Browser
+) -> None:
+    with context(chromium, "en") as member:
+        page = signed_in(site, member, "Ana Reyes")
+        page.goto(f"{site.url}/me")
+        page.get_by_role("button", name="Link an account").click()
+        code = page.locator(".toast code").inner_text()
+
+        page.locator("h1").click()
+        assert page.locator(".toast code").all_inner_texts() == [code]
+        page.reload()
+        assert page.locator(".toast code").all_inner_texts() == [code]
+
+
 def test_home_asks_whether_somebody_comes_with_its_buttons(site: Website) -> None:
     delegate = site.member("Lucia Ferrante")
 

@@ -250,3 +250,13 @@ def test_a_page_without_a_session_has_no_buttons() -> None:
     view = Card("Title", (Actions((Button("Yes", "vote", ("1", "1")),)),), "en")
 
     assert Elements(renderer.view(view)).of("button") == []
+
+
+@pytest.mark.parametrize(("label", "headings"), [("Secret", 0), ("Ballots", 1)])
+def test_a_single_checkbox_has_no_heading_that_repeats_its_label(label: str, headings: int) -> None:
+    box = Several("secret", label, (("secret", "Secret"),))
+
+    page = written(Form("New vote", "motion", (box,), "Start", "en"))
+
+    assert page.text.count("Secret") == len(page.of("label")) == 1
+    assert len(page.of("legend")) == headings
