@@ -123,17 +123,13 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
 
 @law(4, ON_ACT)
 def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
-    """An old button may repeat words that were stored once, and that somebody has taken back since.
-
-    Somebody who names a known organisation has written no text.
-    """
+    """An old button may repeat words that were stored once, and that somebody has taken back since."""
     replies = [one.reply for one in act.exchanges]
     kept = find_places(
         *(one.new for one in act.changes if one.table not in ("requests", "questions")),
         act.screen.text,
         act.screen.offers,
         *replies,
-        judge.world.query("SELECT name FROM organisations"),
     )
     if act.offer and not act.touched:
         kept |= judge.ledger.list_taken_back()

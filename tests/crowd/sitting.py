@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from bot.commands.proposals import CONFIRMED
 from bot.views import Style
@@ -28,9 +28,11 @@ class Sitting:
         self.person = person
         self.dice = dice
         self.writer = Writer(crowd, person, dice, about or {})
+        self._names = find_places(*(about or {}).values())
+        """They say which thing the person means, and are no text."""
 
-    def act(self, verb: str, what: str, do: Look, **more: object) -> Act:
-        act = self.crowd.perform(Act(self.person, verb, what, do, **more))
+    def act(self, verb: str, what: str, do: Look, places: Iterable[str] = (), **more: object) -> Act:
+        act = self.crowd.perform(Act(self.person, verb, what, do, places={*places} - self._names, **more))
         if act.facts:
             self.dice.move.commands.add(act.command)
         return act
