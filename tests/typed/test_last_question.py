@@ -220,6 +220,7 @@ def test_a_text_that_is_not_posted_is_proposed_once_more(chatting: Prompted, the
     assert [NEWS in repr(sent.card) for sent in again] == [True] * times
 
 
+@pytest.mark.slow
 def test_a_new_request_for_news_does_not_bring_back_an_old_unposted_text(chatting: Prompted) -> None:
     ask_for_news(chatting)
     chatting.chats("mia", NEWS)
