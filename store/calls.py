@@ -8,7 +8,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, bindparam, delete, exists, func, select
+from sqlalchemy import ColumnElement, Select, bindparam, delete, exists, select
 
 from bot.domain.groups.call_series import Series
 from bot.domain.groups.calls import Call
@@ -70,17 +70,18 @@ class Calls(Subject):
 
     def list_coming(self, group_ids: Collection[int]) -> Sequence[Call]:
         """The calls of these groups that are neither over nor cancelled, the earliest first."""
-        rows = self._sql.rows(_coming, ids=tuple(group_ids), now=self._sql.now)
-        return [read_row(Call, row) for row in rows]
+        now = self._sql.now
+        rows = self._sql.rows(_coming, ids=tuple(group_ids), now=now)
+        return [read_row(Call, row) for row in rows if row.ends_at > now]
 
     def list_held(self, group_id: int, since: datetime) -> Sequence[Call]:
         """The calls of a group that have taken place since an instant, the earliest first."""
-        rows = self._sql.rows(_held, group=group_id, since=since, now=self._sql.now)
-        return [read_row(Call, row) for row in rows]
+        rows = self._sql.rows(_held, group=group_id, since=since)
+        return [read_row(Call, row) for row in rows if row.ends_at <= self._sql.now]
 
     def count_attended(self, group_id: int, since: datetime, until: datetime) -> int:
         """How many calls of a group have ended in a period with somebody marked as there."""
-        return int(self._sql.rows(_attended, group=group_id, since=since, until=until)[0].calls)
+        return sum(row.ends_at <= until for row in self._sql.rows(_attended, group=group_id, since=since))
 
     def list_recent(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
         """The calls of these groups that end after an instant, also cancelled ones."""
@@ -89,7 +90,9 @@ class Calls(Subject):
     @remembered
     def list_rest(self, series_id: int) -> Sequence[Call]:
         """The calls of a series that are not over, also cancelled ones, the earliest first."""
-        return self._read(calls.c.series_id == series_id, calls.c.ends_at > self._sql.now)
+        now = self._sql.now
+        rest = self._read(calls.c.series_id == series_id, calls.c.ends_at > now)
+        return [call for call in rest if call.ends_at > now]
 
     def set_series(self, call: Call, series_id: int | None) -> Call:
         self._sql.update(calls, call.id, series_id=series_id)
@@ -181,16 +184,12 @@ def _muting() -> Select[Any]:
 
 
 def _attended() -> Select[Any]:
-    ended = calls.c.ends_at > bindparam("since"), calls.c.ends_at <= bindparam("until")
-    has_people = exists().where(call_presences.c.call_id == calls.c.id)
-    count = select(func.count(calls.c.id).label("calls"))
-    return count.where(calls.c.group_id == bindparam("group"), *ended, _TAKES_PLACE, has_people)
+    return _held().where(exists().where(call_presences.c.call_id == calls.c.id))
 
 
 def _held() -> Select[Any]:
-    ended = calls.c.ends_at > bindparam("since"), calls.c.ends_at <= bindparam("now")
-    query = select(calls).where(calls.c.group_id == bindparam("group"), *ended, _TAKES_PLACE)
-    return query.order_by(calls.c.starts_at, calls.c.id)
+    is_later = calls.c.ends_at > bindparam("since")
+    return _select_calls(calls.c.group_id == bindparam("group"), is_later, _TAKES_PLACE)
 
 
 def _select_calls(*conditions: ColumnElement[bool]) -> Select[Any]:

@@ -1,14 +1,15 @@
 """What each sent message shows, what it was drawn from, and when to draw it again.
 
-A drawing stores its sources: the tables that its card has read, and perhaps the clock. Every transaction
+A drawing stores the tables that its card has read, and when the clock will change it. Every transaction
 notes the tables that it has written. So no command has to know which messages it makes outdated.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import datetime, timedelta
-from typing import Any, TypeVar
+from functools import partial
+from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
@@ -35,24 +36,21 @@ from bot.ports import MAIL
 from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown
 from store.deliveries import read_prompt
 from store.messages import NUMBER
-from store.schema.groups import calls
-from store.schema.meetings import meetings
 from store.schema.outgoing import SENT, deliveries, drawings, slots, writes
 from store.schema.people import conversations
 from store.schema.types import MICROSECOND, Id, Instant
 from store.statements.queries import among, insert_or, update_row
-from store.statements.sql import CLOCK, Sql
+from store.statements.sql import Source, Sql
 from store.statements.subject import Subject
-
-T = TypeVar("T")
 
 RECENT = timedelta(days=60)
 """For this time after its deadline and its last edit, a message follows every change."""
 FRESH = timedelta(days=14)
-"""For this part of that time, a card that reads the clock is also drawn once a day."""
+"""For this part of that time, a card is also drawn once a day if it is unknown when the clock changes it."""
 DAILY = timedelta(days=1)
 LEASE = timedelta(minutes=1)
 JUST_BEFORE = timedelta(minutes=10)
+JUST_AFTER = timedelta(seconds=1)
 
 # Drawings are checked in the order of their due times. A head start lets some pass those that already wait.
 FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
@@ -69,8 +67,6 @@ UNKNOWN, SUSPECT = "", "?"
 
 _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
-_TIMED: Mapping[str, str] = {Key.MEETING: meetings.name, Key.CALL: calls.name}
-"""Their timers count as a change of the table, because messages about a report or a series show them too."""
 _BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "writes"})
 """A change of these tables alone is no news."""
 
@@ -101,13 +97,6 @@ class Drawings(Subject):
         """Notes that people get a message about something, which other messages about it may show."""
         self._sql.subjects.add(join_key(INBOX, subject_id))
         self._sql.written.add(INBOX)
-
-    def note_timer(self, key: str, subject_id: int) -> None:
-        """Notes that something begins or ends, although perhaps no table changes."""
-        self._sql.subjects.add(Key.TIMER.of(subject_id))
-        self._sql.written.add(CLOCK)
-        if table := _TIMED.get(split_key(key)[0]):
-            self._sql.written.add(table)
 
     # What was sent. A new message is checked at once, because the facts may have changed on its way.
 
@@ -161,6 +150,7 @@ class Drawings(Subject):
 
     def _mark_outdated(self) -> None:
         """Makes the drawings due whose sources have changed, or whose time has come."""
+        now = self._sql.now
         taken = self._sql.execute(delete(writes).returning(writes)).all()
         sources = {name for row in taken for name in row.sources.split()}
         subjects = {key for row in taken for key in row.subjects.split()}
@@ -168,8 +158,8 @@ class Drawings(Subject):
             people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
             numbers = {*map(_read_number, subjects - people)} - {0}
             about = {"numbers": numbers, "members": {*map(_read_number, people)}}
-            self._sql.execute(_mark(sources, self._sql.now, any_age=ANY_AGE in subjects), about)
-        self._sql.run(_wake, now=self._sql.now, late=self._sql.now + LATE)
+            self._sql.execute(_mark(sources, now, any_age=ANY_AGE in subjects), about)
+        self._sql.run(_wake, now=now, early=now + EARLY, late=now + LATE)
 
     def claim(self, limit: int) -> Sequence[Drawing]:
         """The most urgent drawings. Until they are settled, every change makes them due again."""
@@ -180,16 +170,20 @@ class Drawings(Subject):
             self._sql.run(_lease, claimed=[row.drawing for row in rows], now=now, until=now + LEASE)
         return [_read_drawing(row, self._sql.now) for row in rows]
 
-    def trace(self, draw: Callable[[], T]) -> tuple[T, frozenset[str]]:
-        """What `draw` returns, and its sources."""
-        value, sources = self._sql.trace(draw)
-        return value, _ALWAYS | sources
+    def trace(self, claimed: Sequence[Drawing], draw: Callable[[Drawing], Shown | None]) -> list[Redrawn]:
+        """What each drawing would show now, and what that depends on."""
+        now = self._sql.watch_clock()
+        checked = []
+        for drawing in claimed:
+            shown, sources = self._sql.trace(partial(draw, drawing))
+            tables = _ALWAYS | {source for source in sources if isinstance(source, str)}
+            checked.append(Redrawn(drawing, shown, tables, _find_wake(drawing, sources, now)))
+        return checked
 
     def settle(self, checked: Sequence[Redrawn]) -> None:
         """Stores the sources of drawings, and when the clock may change them next."""
         rows = [
-            {"drawing": one.drawing.id, "read": _join(one.sources), "wake": _find_wake(one, self._sql.now)}
-            for one in checked
+            {"drawing": one.drawing.id, "read": _join(one.sources), "wake": one.wake_at} for one in checked
         ]
         self._sql.run_each(_settle, rows)
 
@@ -225,8 +219,7 @@ def _mark(sources: Collection[str], now: datetime, *, any_age: bool) -> Update:
         else_=literal(now + LATE, Instant),
     )
     is_concerned = or_(
-        _reads({*sources} - {CLOCK, INBOX}),
-        _reads({*sources} & {CLOCK}) & (is_about | is_shared),
+        _reads({*sources} - {INBOX}),
         _reads([deliveries.name] if INBOX in sources else []) & (is_theirs | is_about),
     )
     is_watched = () if any_age else (is_about | (row.recent_until > now),)
@@ -240,17 +233,12 @@ def _reads(sources: Collection[str]) -> ColumnElement[bool]:
     return or_(literal(False), *(drawings.c.sources.contains(f" {name} ") for name in sorted(sources)))
 
 
-def _find_wake(checked: Redrawn, now: datetime) -> datetime | None:
-    drawing = checked.drawing
-    if CLOCK not in checked.sources or drawing.recent_until - RECENT + FRESH <= now:
-        return None
-    prompts = drawing.of.prompts if isinstance(drawing.of, Message) else ()
-    deadline = next((prompt.deadline for prompt in prompts if prompt.deadline > now), None)
-    if deadline is None:
-        return now + DAILY
-    next_hour = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
-    when_near = max(next_hour, deadline - 2 * DAILY)  # “tomorrow” begins and ends at some place's midnight
-    return min(now + DAILY, when_near, deadline)
+def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> datetime | None:
+    """When the clock may change a card next, unless it is old by then."""
+    spans = [source + JUST_AFTER for source in sources if isinstance(source, timedelta)]
+    if None in sources and now < drawing.recent_until - RECENT + FRESH:
+        spans.append(DAILY)
+    return min((now + span for span in spans if span < drawing.recent_until - now), default=None)
 
 
 def _read_drawing(row: Any, now: datetime) -> Drawing:  # noqa: ANN401 - a row
@@ -311,7 +299,8 @@ def _work() -> Select[Any]:
 
 def _wake() -> Update:
     row = drawings.c
-    due_at = func.coalesce(row.due_at, bindparam("late", type_=Instant))
+    early, late = (bindparam(name, type_=Instant) for name in ("early", "late"))
+    due_at = func.coalesce(row.due_at, case((row.slot_id.is_not(None), early), else_=late))
     return update(drawings).where(row.wake_at <= bindparam("now")).values(due_at=due_at, wake_at=null())
 
 

@@ -81,7 +81,6 @@ def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
 def _set_timers(tx: Transaction, call: Call) -> None:
     for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
         tx.timers.set(Key.CALL.of(call.id, call.revision, step), TimerKind.CALL_STEP, call.id, at)
-    tx.timers.set(Key.CALL.of(call.id, call.revision, "began"), TimerKind.CLOCK, call.id, call.starts_at)
 
 
 def advance_call(tx: Transaction, call: Call) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.elections.timing import move_nominations
@@ -25,13 +25,6 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
     wake_routine(tx)
     replan_prompts(tx)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, meeting.ends_at)
-    if tx.now < meeting.starts_at:
-        key = Key.MEETING.of(meeting.id, "begins", meeting.starts_at)
-        tx.timers.set(key, TimerKind.CLOCK, meeting.id, meeting.starts_at)
-    for session in tx.sessions.of_meeting(meeting.id):
-        if tx.now < session.ends_at:
-            key = join_key("session-over", session.id, session.ends_at)
-            tx.timers.set(key, TimerKind.CLOCK, session.id, session.ends_at)
 
 
 def _plan_day(tx: Transaction, meeting: Meeting) -> None:

@@ -15,8 +15,6 @@ class TimerKind(StrEnum):
     ABSENCE_BEGINS = "absence-begins"
     AGENDA_FREEZE = "agenda-freeze"
     CALL_STEP = "call-step"
-    CLOCK = "clock"
-    """does nothing. Like every timer, it lets the messages about its subject follow the clock"""
     CONNECTION_CUT = "connection-cut"
     ENDORSEMENT_END = "endorsement-end"
     GROUP_LIFE = "group-life"

@@ -183,8 +183,6 @@ class Duties:
                 log.warning("timer refused", extra={"timer": timer.key, "reason": reason})
                 tx.log.append("timer-refused", Key.TIMER.of(timer.key), {"reason": reason})
             tx.timers.mark_fired(timer.key)
-            if timer.subject_id:
-                tx.drawings.note_timer(timer.key, timer.subject_id)
 
     def _notice_clock(self, tx: Transaction) -> None:
         """Plans again if the clock was ahead when the plans were made."""

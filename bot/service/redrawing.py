@@ -61,14 +61,11 @@ class Redrawer:
             return False
         claimed = await self.store.run(lambda tx: tx.drawings.claim(AT_ONCE))
         if claimed:
-            checked = await self.store.read(lambda tx: [self._redraw(tx, drawing) for drawing in claimed])
+            checked = await self.store.read(lambda tx: tx.drawings.trace(claimed, partial(self._redraw, tx)))
             await self.store.run(partial(_settle, checked=checked))
         return len(claimed) == AT_ONCE
 
-    def _redraw(self, tx: Transaction, drawing: Drawing) -> Redrawn:
-        return Redrawn(drawing, *tx.drawings.trace(partial(self._try_to_draw, tx, drawing)))
-
-    def _try_to_draw(self, tx: Transaction, drawing: Drawing) -> Shown | None:
+    def _redraw(self, tx: Transaction, drawing: Drawing) -> Shown | None:
         try:
             return self._draw(tx, drawing)
         except Exception as error:  # noqa: BLE001 - one broken card must not stop the others

@@ -24,6 +24,7 @@ from store.statements.queries import (
     prepare_lease,
     update_row,
 )
+from store.statements.watched_time import watch_time
 
 T = TypeVar("T")
 
@@ -31,8 +32,8 @@ Clock = Callable[[datetime], datetime]
 """Returns the current time for a clock's reading in UTC. Only the demo and tests change it."""
 
 
-CLOCK = "clock"
-"""The only source of a card that is no table."""
+Source = str | timedelta | None
+"""A table that was read, or the time after which the clock changes the result; None if that is unknown."""
 
 
 class Strand(Protocol):
@@ -75,13 +76,13 @@ class Sql:
         self.may_write = True
         self.changes = 0
         """how many statements have tried to change something"""
-        self.sources: set[str] = set()
-        """the tables that it has read, and perhaps `CLOCK`"""
+        self.sources: set[Source] = set()
+        """what it has read; with the clock only after `watch_clock`"""
         self.written: set[str] = set()
         """the tables that it has changed"""
         self.subjects: set[str] = set()
         """the keys of the things and people that its changes are about"""
-        self._read: dict[Hashable, tuple[Any, set[str]]] = {}
+        self._read: dict[Hashable, tuple[Any, set[Source]]] = {}
         """what `remember` has read, and from which sources"""
         self._whole: dict[Build, Mapping[Any, list[Any]]] = {}
         """rows that `read_all` has read, by value"""
@@ -89,10 +90,16 @@ class Sql:
     @property
     def now(self) -> datetime:
         """The time of this transaction, read at the first use and again after `reset_now`."""
-        self.sources.add(CLOCK)
         if self._now is None:
             self._now = self._clock(self.rows(_reading)[0].now)
         return self._now
+
+    def watch_clock(self) -> datetime:
+        """Makes each use of `now` a source. Returns the plain time."""
+        now = self.now
+        self._now = watch_time(now, lambda lasts: self.sources.add(lasts))  # noqa: PLW0108 - `trace` replaces the set
+        self._read.clear()
+        return now
 
     def reset_now(self, reading: datetime | None = None) -> None:
         """Resets the time after waiting for a lock; `reading` is the database's time since then, if known."""
@@ -142,10 +149,10 @@ class Sql:
         self.sources |= sources
         return value
 
-    def trace(self, read: Callable[[], T]) -> tuple[T, set[str]]:
+    def trace(self, read: Callable[[], T]) -> tuple[T, set[Source]]:
         """What `read` returns, and the sources that it has read."""
         outer = self.sources
-        inner: set[str] = set()
+        inner: set[Source] = set()
         self.sources = inner
         try:
             return read(), inner

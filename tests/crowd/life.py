@@ -202,6 +202,7 @@ class _Run:
         if at - world.now > QUIET:
             world.pass_time(world.now + QUIET)
             self._judge.check_rest()
+        world.pass_time(at - timedelta(minutes=1))  # then it sees which cards the clock has changed
         world.pass_time(at)
 
     def _choose(self, dice: Dice) -> None:

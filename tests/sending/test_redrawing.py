@@ -10,11 +10,13 @@ from pathlib import Path
 import pytest
 from sqlalchemy import delete
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.groups import list_member_ids
+from bot.facts.meetings import find_report_deadline
 from bot.ports import Address, Transaction
-from bot.ports.outgoing import Drawing, Redrawn
+from bot.ports.outgoing import Drawing, Shown
 from bot.prompts import kinds
 from bot.requests import Hints
 from bot.service import redrawing
@@ -45,7 +47,7 @@ class Watched(Coming):
             self.edits.append(reference)
             await edit(address, reference, card)
 
-        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Drawing) -> Redrawn:
+        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Drawing) -> Shown | None:
             self.drawn.append(drawing)
             return redraw(redrawer, tx, drawing)
 
@@ -353,6 +355,17 @@ def test_the_warning_about_a_secret_follows_its_expiry_and_its_renewal(office: W
     office.do(lambda tx: plan_secret_warnings(tx, []))
     office.rest(seconds=1)
     assert "expired on" not in office.read("clerk")
+
+
+def test_a_card_is_drawn_at_an_instant_for_which_no_timer_is_set(office: Watched) -> None:
+    due = office.do(lambda tx: find_report_deadline(tx, expect(tx.meetings.next())))
+    office.outage(seconds=(due - office.now).total_seconds() - 3600)
+    office.rest()
+    assert "report is due" in office.read("lea")
+
+    office.rest(hours=1)
+
+    assert "report is due" not in office.read("lea")
 
 
 def test_an_unlinked_account_loses_what_it_has_read_as_a_member(office: Watched) -> None:

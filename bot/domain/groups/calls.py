@@ -65,7 +65,7 @@ class Call:
         return self.is_ahead(now) and self.starts_at - EARLY <= now
 
     def is_beginning(self, now: datetime) -> bool:
-        return self.is_ahead(now) and abs(self.starts_at - now) <= ANNOUNCED
+        return self.is_ahead(now) and self.starts_at - ANNOUNCED <= now <= self.starts_at + ANNOUNCED
 
 
 def check_topic(text: str) -> str:

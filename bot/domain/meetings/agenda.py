@@ -305,4 +305,4 @@ def is_going_back(items: Sequence[Item], left: Item, begun: Item, *, was_visited
 
 def is_slip(item: Item, now: datetime) -> bool:
     """Whether the item was begun by mistake, if the meeting leaves it now."""
-    return item.begun_at is not None and now - item.begun_at < SLIP
+    return item.begun_at is not None and now < item.begun_at + SLIP

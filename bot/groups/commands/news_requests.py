@@ -9,7 +9,7 @@ from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
-from bot.domain.groups.reports import ASKED_APART, LONGEST_REQUEST
+from bot.domain.groups.reports import LONGEST_REQUEST
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
@@ -20,7 +20,6 @@ from bot.groups import prompts
 from bot.groups.cards.news_requests import count_silent, offer_asking
 from bot.groups.commands.reports import REPORTED, find_open_meeting
 from bot.groups.news_requests import Audience, find_audience
-from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import Form, Several
 
@@ -101,7 +100,6 @@ def ask_for_news(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     key = join_key("news", group.id, ctx.now)
     tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, readers, ctx.quote(ctx.text("text")), meeting.starts_at)
-    ctx.tx.timers.set(key, TimerKind.CLOCK, group.id, ctx.now + ASKED_APART)  # its button comes back then
     title = ctx.speech.count_words(
         "I ask {count} person for news", "I ask {count} people for news", len(readers)
     )

@@ -84,7 +84,7 @@ def _name_votes(votes: Iterable[Vote], speech: Speech) -> Spans:
 
 def _list_short_votes(tx: Transaction, voting: Sequence[Vote], speech: Speech) -> Iterator[Task]:
     """Open votes that close soon with too few ballots."""
-    soon = [vote for vote in voting if vote.closes_at - tx.now <= CLOSING_SOON]
+    soon = [vote for vote in voting if vote.closes_at <= tx.now + CLOSING_SOON]
     short = [vote for vote in soon if facts.count_missing_ballots(tx, vote)]
     remind = speech.button("Remind them", "nudge", "for", "vote")
     for meeting_id, votes in _group_by_meeting(short).items():

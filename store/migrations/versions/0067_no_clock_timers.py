@@ -1,0 +1,13 @@
+"""Deletes the timers that only made messages follow the clock."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0067"
+down_revision = "0066"
+
+
+def upgrade() -> None:
+    op.get_bind().execute(sa.text("DELETE FROM timers WHERE kind = 'clock'"))
