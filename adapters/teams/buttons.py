@@ -89,8 +89,13 @@ def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog:
     return tuple(_render_row(*row) for row in rows if row)
 
 
+def fit_one_menu(buttons: Sequence[Button]) -> bool:
+    """Whether they differ only in their last argument, which is all that a menu sends."""
+    return len({(button.command, button.args[:-1]) for button in buttons}) == 1
+
+
 def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) -> Block:
-    """One menu of buttons that differ in their last argument, and a button that sends the choice."""
+    """One menu of buttons, and a button that sends the choice."""
     name = f"{MENU}{number}"
     first = actions.buttons[0]
     choices = [(button.args[-1], button.label) for button in actions.buttons]

@@ -6,7 +6,7 @@ It cannot see a comparison in SQL. A query for cards therefore compares its rows
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import UTC, date, datetime, time, timedelta, tzinfo
+from datetime import UTC, datetime, time, timedelta, tzinfo
 from typing import Any
 
 Report = Callable[[timedelta | None], None]
@@ -46,7 +46,7 @@ class _WatchedTime(datetime):
     def __sub__(self, other: Any) -> Any:  # noqa: ANN401 - a span or an instant
         return self + -other if isinstance(other, timedelta) else self._use() - other
 
-    def __rsub__(self, other: date) -> timedelta:
+    def __rsub__(self, other: Any) -> Any:  # noqa: ANN401 - an instant, and the span since
         return other - self._use()
 
     def astimezone(self, tz: tzinfo | None = None) -> Any:  # noqa: ANN401 - a plain one

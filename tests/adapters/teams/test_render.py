@@ -187,6 +187,20 @@ def test_a_menu_has_above_it_what_it_hides() -> None:
     assert "Training · Fuel" in text_of(render_view(Card("Groups", (menu,), "en"), NAIROBI, speeches))
 
 
+@pytest.mark.parametrize(
+    "other", [Button("Join Fuel", "join", ("1", "fuel")), Button("Fuel", "show", ("2", "training"))]
+)
+def test_buttons_that_one_menu_cannot_send_stay_buttons(other: Button) -> None:
+    menu = Actions((Button("Training", "show", ("1", "training")), other), "More groups")
+
+    card = render_view(Card("Groups", (menu,), "en"), NAIROBI, speeches)
+
+    sent = [action["data"] for part in card["body"] for action in part.get("actions", ())]
+    assert [(data["command"], tuple(data["args"])) for data in sent] == [
+        (button.command, button.args) for button in menu.buttons
+    ]
+
+
 def test_a_long_name_is_written_out_above_its_button_with_its_number() -> None:
     shown, above = labelled(*PLACES)
 
