@@ -9,7 +9,7 @@ from tests.crowd.life import Life
 
 EXCEPTIONS = {
     "law 3: offered by /sign-in, then refused: /*": "It leads on to the address that somebody has typed.",
-    "law 3: offered by a choice, *": "It only says which person or thing the reader's own line has meant.",
+    "law 3: offered by a choice, *": "It only sends what its reader has asked for, which may be wrong.",
     "law 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
     "law 3: offered by cast, then refused: fill": "Only a form sends this command, and that has a vote.",
     "law 3: offered by a vote that lacks its key, *": "Cards see no keys. An operator can bring one back.",

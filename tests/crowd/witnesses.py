@@ -46,9 +46,16 @@ def name_source(world: World, act: Act) -> str:
     """What has offered the button that somebody has pressed."""
     if _lacks_key(world, act):
         return "a vote that lacks its key"
-    if act.cause.is_refused and act.cause.command == act.command:
-        return "a choice"
-    return act.cause.place
+    return "a choice" if _repeats_request(act) else act.cause.place
+
+
+def _repeats_request(act: Act) -> bool:
+    """Whether a button sends what its reader has just asked for: that command, or a number of their line."""
+    cause = act.cause
+    if cause.place == "sentence":
+        return not {*re.findall(r"\d+", cause.what)}.isdisjoint(act.offer.args)
+    asked = cause.offer.command if cause.offer and not cause.exchanges else cause.command
+    return cause.is_refused and asked == act.command
 
 
 def _lacks_key(world: World, act: Act) -> bool:
