@@ -62,10 +62,12 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """
     is_consensus = vote.rule.kind is Kind.CONSENSUS
     acting = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
+    status = _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, acting, visit)
+    if acting and facts.stays_out(tx, vote, acting[0]):
+        acting = None
     has_cast = acting is not None and facts.find_own_ballot(tx, vote, *acting) is not None
     buttons = _list_buttons(tx, vote, visit, has_vote=acting is not None)
     fill = next((button.label for button in buttons if button.command == "fill"), "")
-    status = _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, acting, visit)
     lines = [part.spans for part in status if isinstance(part, Text)] or [()]
     return share(tx, _describe_vote, vote, visit.anonymous) | {
         "stands": status,

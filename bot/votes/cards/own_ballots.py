@@ -27,6 +27,8 @@ def render_own_ballot(
     tx: Transaction, vote: Vote, unit: Unit, rank: Rank, reader: Member, speech: Speech
 ) -> tuple[Element, ...]:
     """The ballot of the reader's rank, also if somebody else has cast it."""
+    if facts.stays_out(tx, vote, unit):
+        return (_render_staying_out(unit, speech),)
     own = facts.find_own_ballot(tx, vote, unit, rank)
     before = facts.find_predecessor(tx, vote, own) if own else None
     if own and not own.is_recorded and own.member_id != reader.id:  # both vote while the delegate is away
@@ -38,6 +40,10 @@ def render_own_ballot(
         _render_inherited(vote, own, before, speech),
         *((render_reserve(tx, vote, unit, speech),) if rank is Rank.ALTERNATE else ()),
     )
+
+
+def _render_staying_out(unit: Unit, speech: Speech) -> Text:
+    return speech.text("{organisation} stays out of this vote.", organisation=unit.name)
 
 
 def _render_inherited(vote: Vote, ballot: Ballot, before: Member, speech: Speech) -> Text:
@@ -95,7 +101,7 @@ def render_own_view(
     if facts.stays_out(tx, vote, unit):
         return speech.card(
             name_question(vote.rule, speech),
-            speech.text("{organisation} stays out of this vote.", organisation=unit.name),
+            _render_staying_out(unit, speech),
             build_details_button(vote, speech),
         )
     ballot = facts.find_counting_ballot(tx, vote, unit)

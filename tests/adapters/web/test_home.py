@@ -51,6 +51,18 @@ def test_that_nothing_waits_is_said_only_when_nothing_does(site: Website) -> Non
     assert "You voted No" in wei.get("/chat").text
 
 
+def test_no_page_asks_for_the_ballot_of_an_organisation_that_stays_out(site: Website) -> None:
+    wei = site.member("Wei Lin Tan")
+    assert "Abstain</button>" in wei.get("/votes/3").html
+
+    wei.press(wei.says("stay out 3"), "Yes, stay out")
+
+    assert heading(wei) == "2 things to do"
+    page = wei.get("/votes/3")
+    assert "stays out of this vote" in page.text
+    assert "Abstain</button>" not in page.html
+
+
 def test_an_answer_leads_back_to_what_waits_once(site: Website) -> None:
     wei = site.member("Wei Lin Tan")
     answer = wei.says("attend 2 online")
