@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 
 from adapters import community
+from bot.domain.groups.groups import GroupState, GroupStep
 from bot.reply_json import decode_reply
 from bot.views import Actions, Card, Choice, Text, plain
 from manifest import list_communities
-from tests.rigs.office import Office, as_form
+from tests.rigs.office import Office, as_form, find_group
 
 OF_A_GROUP = ["group-decision", "group-choice", "group-ranking", "straw-poll", "consensus-call"]
 OF_THE_MEETING = [
@@ -91,6 +92,17 @@ def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led
     led_group.presses("Ana", preview, "Open the vote")
     assert "Prepare the vote" not in str(led_group.chats("Ana", "to do"))
     assert "asks this already" in led_group.presses("Ben", refusal, "Send the question").title
+
+
+@pytest.mark.parametrize("state", [GroupState.CLOSING, GroupState.DORMANT])
+def test_no_question_is_sent_to_the_lead_of_a_group_that_cannot_vote(
+    led_group: Office, state: GroupState
+) -> None:
+    led_group.do(lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(state, tx.now)))
+
+    refusal = led_group.chats("Ben", "motion training Adopt the list?")
+
+    assert ("suggest", "training") not in [(button.command, *button.args[:1]) for button in refusal.buttons]
 
 
 def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(led_group: Office) -> None:
