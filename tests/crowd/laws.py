@@ -93,7 +93,7 @@ def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
 def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
     """On one day, the clock may change a card when its event comes near, begins and ends."""
     for message in judge.list_editable():
-        edits = Counter((edit.at.date(), edit.requests) for edit in message.edits)
+        edits = Counter((edit.at.date(), edit.causes) for edit in message.edits)
         if max(edits.values(), default=0) > 4:
             yield f"edited again and again: {witnesses.name_kind(judge.world, message)}", message.card.title
 

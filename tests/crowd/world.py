@@ -82,8 +82,8 @@ class Exchange:
 @dataclass(frozen=True)
 class Edit:
     at: datetime
-    requests: int
-    """how many there had been by then"""
+    causes: int
+    """how many requests and logged events there had been by then"""
 
 
 @dataclass
@@ -128,7 +128,8 @@ class Tap:
         message = self._world.messages.get(reference)
         if message is None:  # an answer, which the adapter has posted itself
             return
-        message.edits.append(Edit(self._world.now, len(self._world.exchanges)))
+        ((events,),) = self._world.query("SELECT count(*) FROM events")
+        message.edits.append(Edit(self._world.now, len(self._world.exchanges) + events))
         message.old_buttons += message.card.buttons
         message.card = card
         message.text = read_view(card)
