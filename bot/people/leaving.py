@@ -18,8 +18,9 @@ from bot.facts.to_do import list_own_actions
 from bot.groups.joining import leave_group
 from bot.people.claims import end_claim
 from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM
-from bot.phrases import Speeches
+from bot.phrases import Speech, Speeches
 from bot.ports import Transaction
+from bot.views import Button
 
 
 def is_last_secretary(tx: Transaction, member_id: int) -> bool:
@@ -30,6 +31,10 @@ def can_report_leaving(tx: Transaction, actor: Actor, person: Member) -> bool:
     target = Target(organisation_id=person.organisation_id, member_id=person.id)
     may_say = person.organisation_id is not None and is_allowed(actor, Action.SAY_LEFT, target)
     return may_say and not is_last_secretary(tx, person.id)
+
+
+def offer_forgetting(tx: Transaction, member: Member, speech: Speech) -> tuple[Button, ...]:
+    return () if is_last_secretary(tx, member.id) else (speech.button("Forget me", "forget"),)
 
 
 def refuse_last_secretary(tx: Transaction, person: Member) -> None:

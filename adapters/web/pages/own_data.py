@@ -18,6 +18,7 @@ from bot.domain.expecting import expect
 from bot.facts.own_data import collect_own_data
 from bot.facts.people import name_organisation
 from bot.people.cards import own_data as cards
+from bot.people.leaving import offer_forgetting
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Moment, Spans, Table, plain
@@ -58,7 +59,7 @@ def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Cont
             for kept, rows in collect_own_data(tx, member).items()
         ],
         "exports": (cards.render_exports(tx, member, speech),),
-        "forget": (speech.button("Forget me", "forget"),),
+        "forget": offer_forgetting(tx, member, speech),
     }
 
 

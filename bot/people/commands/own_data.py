@@ -16,7 +16,7 @@ from bot.facts.own_data import collect_own_data
 from bot.people.cards import leaving
 from bot.people.cards import own_data as cards
 from bot.people.erasure import cancel_erasure, schedule_erasure
-from bot.people.leaving import refuse_last_secretary
+from bot.people.leaving import offer_forgetting, refuse_last_secretary
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Link, Strong, Style
@@ -43,7 +43,7 @@ def show_own_data(ctx: Context) -> Reply:
         ctx.speech.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
         cards.render_exports(ctx.tx, ctx.member, ctx.speech),
         *(() if on_web else (ctx.button("See everything", "web", "my-data", style=Style.PRIMARY),)),
-        ctx.button("Forget me", "forget"),
+        *offer_forgetting(ctx.tx, ctx.member, ctx.speech),
     )
 
 
