@@ -20,6 +20,7 @@ from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from tests.people.club_life import LEAD, MEMBER, SECRETARY, SILENT, VOTERS
+from tests.released.archives import extract_all
 from tests.rigs.recorder import Recorder
 from tests.rigs.timely import Timely
 
@@ -30,7 +31,7 @@ PACKED = Path(__file__).with_name("271ebfa") / "clubs.tar.xz"
 
 def unpack(folder: Path, name: str) -> Path:
     with tarfile.open(PACKED) as packed:
-        packed.extractall(folder, filter="data")
+        extract_all(packed, folder)
     return folder / name
 
 
