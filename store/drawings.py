@@ -234,11 +234,11 @@ def _reads(sources: Collection[str]) -> ColumnElement[bool]:
 
 
 def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> datetime | None:
-    """When the clock may change a card next, unless it is old by then."""
+    """When the clock may change a card next."""
     spans = [source + JUST_AFTER for source in sources if isinstance(source, timedelta)]
     if None in sources and now < drawing.recent_until - RECENT + FRESH:
         spans.append(DAILY)
-    return min((now + span for span in spans if span < drawing.recent_until - now), default=None)
+    return now + min(spans) if spans else None
 
 
 def _read_drawing(row: Any, now: datetime) -> Drawing:  # noqa: ANN401 - a row

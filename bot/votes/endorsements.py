@@ -13,7 +13,6 @@ from bot.commands.context import Context
 from bot.domain.community import Names, choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.instants import find_end_of_day
-from bot.domain.keys import join_key
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Phrase, Refusal, name_parameter, phrase
@@ -32,7 +31,6 @@ from bot.facts.routine import find_vote_item
 from bot.facts.usage import uses_mandates
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.ports.timers import TimerKind
 from bot.views import Button, plain
 from bot.votes.cards.endorsements import say_subject, write_endorsement_question
 
@@ -77,13 +75,6 @@ def _find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int =
 
 def _offer_vote(refusal: Refusal, vote: Vote) -> Refusal:
     return refusal.offer("Details", "vote", str(vote.id))
-
-
-def plan_end(tx: Transaction, vote: Vote) -> None:
-    """Sets a timer for the end of an endorsement that has a last day."""
-    last = vote.rule.last_day
-    if last and (ends := find_end_of_day(last, tx.community.zone)) > tx.now:
-        tx.timers.set(join_key("endorsement", vote.id, "end"), TimerKind.ENDORSEMENT_END, vote.id, ends)
 
 
 MOST_OFFERED = 8
