@@ -19,6 +19,8 @@ INPUT = "input."
 """Prefix for the ids of inputs, so that none of them can replace `command`, `args` or `fields`."""
 MENU = "menu"
 """The data of an action that names a menu of the card. Its choice is the last argument."""
+CHOICES = "choices"
+"""The data of each choice, if the choices of that menu differ in more."""
 ONCE = "once"
 """A value that identifies a shown form, because Teams gives every submission a new id."""
 REFRESHED = "refreshed"
@@ -39,6 +41,9 @@ def mark_person(user: str) -> str:
 def parse_button(data: object) -> tuple[str, Args]:
     """Returns the command and arguments of one of our buttons or forms."""
     values = as_object(data)
+    if CHOICES in values:
+        chosen = as_text(values.get(as_text(values.get(MENU))))
+        values = as_object(as_object(values[CHOICES]).get(chosen))
     command, args, fields = values.get("command"), values.get("args"), values.get("fields")
     if not isinstance(command, str) or len(command) > LONGEST_NAME:
         raise Refused(400, "the action names no command")

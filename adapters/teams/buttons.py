@@ -8,7 +8,7 @@ from functools import lru_cache
 from os.path import commonprefix
 
 from adapters.chat.form_values import list_carried
-from adapters.teams.button_data import MENU, ONCE, OWN_VIEW, REFRESHED, VERB, mark_person
+from adapters.teams.button_data import CHOICES, MENU, ONCE, OWN_VIEW, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.lines import Block
 from adapters.teams.spans import Reader
@@ -89,20 +89,14 @@ def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog:
     return tuple(_render_row(*row) for row in rows if row)
 
 
-def fit_one_menu(buttons: Sequence[Button]) -> bool:
-    """Whether they differ only in their last argument, which is all that a menu sends."""
-    return len({(button.command, button.args[:-1]) for button in buttons}) == 1
-
-
 def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) -> Block:
     """One menu of buttons, and a button that sends the choice."""
     name = f"{MENU}{number}"
-    first = actions.buttons[0]
-    choices = [(button.args[-1], button.label) for button in actions.buttons]
+    values, data = _describe_menu(actions.buttons)
+    choices = [(value, button.label) for value, button in zip(values, actions.buttons, strict=True)]
     needed = {"isRequired": True, "errorMessage": speech.words("This is needed.")}
     menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")
-    data = {"command": first.command, "args": list(first.args[:-1]), MENU: name}
-    send = _render_sending({"title": speech.words("Send")}, data, dialog=dialog)
+    send = _render_sending({"title": speech.words("Send")}, {**data, MENU: name}, dialog=dialog)
     columns = [
         {"type": "Column", "width": "stretch", "items": [menu]},
         {
@@ -113,6 +107,15 @@ def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) 
         },
     ]
     return {"type": "ColumnSet", "columns": columns}
+
+
+def _describe_menu(buttons: Sequence[Button]) -> tuple[list[str], Block]:
+    """The value of each choice, and the data that they share. Most differ only in their last argument."""
+    first = buttons[0]
+    if all((one.command, one.args[:-1]) == (first.command, first.args[:-1]) for one in buttons):
+        return [one.args[-1] for one in buttons], {"command": first.command, "args": list(first.args[:-1])}
+    whole = {str(at): {"command": one.command, "args": list(one.args)} for at, one in enumerate(buttons)}
+    return list(whole), {"command": first.command, CHOICES: whole}
 
 
 def render_submit(form: Form, speech: Speech, *, dialog: bool) -> Block:

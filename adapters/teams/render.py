@@ -160,7 +160,7 @@ class _CardRenderer:
 
     def _render_actions(self, actions: Actions, among: Sequence[Element]) -> list[Block]:
         """The buttons or their menu, and above them what they cannot show."""
-        if actions.menu and buttons.fit_one_menu(actions.buttons):
+        if actions.menu:
             self._menus += 1
             lines = [actions.above] if actions.above else []
             rows: Sequence[Block] = [

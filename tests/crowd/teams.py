@@ -17,6 +17,7 @@ from aiohttp import ClientSession
 import adapters.teams.botframework  # noqa: F401 - the adapter would load it in the middle of a move
 from adapters.chat.changes import Changes
 from adapters.teams.app import TeamsApp
+from adapters.teams.button_data import parse_button
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.closed_accounts import note_account
 from bot.views import Style
@@ -242,7 +243,8 @@ class TeamsChat:
             (menu,) = (one for one in button.inputs if one["id"] == data["menu"])
             for choice in menu["choices"]:
                 take = partial(press, {menu["id"]: choice["value"]})
-                yield Offer(choice["title"], take, data["command"], (*data["args"], choice["value"]))
+                command, args = parse_button({**data, menu["id"]: choice["value"]})
+                yield Offer(choice["title"], take, command, args.tokens)
         else:
             boxes = tuple(map(_read_box, button.inputs)) if "fields" in data else ()
             args = tuple(data.get("args", ()))
@@ -259,7 +261,7 @@ def _write_body(line: str) -> Json:
 def _read_meaning(action: Json) -> list[object]:
     """What makes a button the same in another version of its card."""
     data = action.get("data", {})
-    return [action["type"], *(data.get(key) for key in ("command", "args", "fields", "menu"))]
+    return [action["type"], *(data.get(key) for key in ("command", "args", "fields", "menu", "choices"))]
 
 
 def _read_box(item: Json) -> Box:

@@ -12,11 +12,14 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from adapters.chat.asgi import Refused
+from adapters.teams.button_data import parse_button
 from adapters.teams.buttons import LONGEST_LABEL
 from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
 from adapters.teams.spans import Reader
 from adapters.teams.tables import LINE
 from adapters.text.times import format_moment
+from bot.requests import Args
 from bot.views import (
     Actions,
     Button,
@@ -190,15 +193,17 @@ def test_a_menu_has_above_it_what_it_hides() -> None:
 @pytest.mark.parametrize(
     "other", [Button("Join Fuel", "join", ("1", "fuel")), Button("Fuel", "show", ("2", "training"))]
 )
-def test_buttons_that_one_menu_cannot_send_stay_buttons(other: Button) -> None:
+def test_each_choice_of_a_menu_sends_its_own_button(other: Button) -> None:
     menu = Actions((Button("Training", "show", ("1", "training")), other), "More groups")
 
     card = render_view(Card("Groups", (menu,), "en"), NAIROBI, speeches)
 
-    sent = [action["data"] for part in card["body"] for action in part.get("actions", ())]
-    assert [(data["command"], tuple(data["args"])) for data in sent] == [
-        (button.command, button.args) for button in menu.buttons
-    ]
+    picker, row = (column["items"][0] for column in card["body"][-1]["columns"])
+    data = row["actions"][0]["data"]
+    sent = [parse_button({**data, picker["id"]: choice["value"]}) for choice in picker["choices"]]
+    assert sent == [(button.command, Args.from_button(*button.args)) for button in menu.buttons]
+    with pytest.raises(Refused):
+        parse_button({**data, picker["id"]: "none of them"})
 
 
 def test_a_long_name_is_written_out_above_its_button_with_its_number() -> None:
