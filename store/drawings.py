@@ -50,7 +50,8 @@ FRESH = timedelta(days=14)
 DAILY = timedelta(days=1)
 LEASE = timedelta(minutes=1)
 JUST_BEFORE = timedelta(minutes=10)
-JUST_AFTER = timedelta(seconds=1)
+SOONEST = timedelta(seconds=1)
+"""A card that is drawn at the very instant of a deadline may only change after it."""
 
 # Drawings are checked in the order of their due times. A head start lets some pass those that already wait.
 FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
@@ -235,7 +236,7 @@ def _reads(sources: Collection[str]) -> ColumnElement[bool]:
 
 def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> datetime | None:
     """When the clock may change a card next."""
-    spans = [source + JUST_AFTER for source in sources if isinstance(source, timedelta)]
+    spans = [max(source, SOONEST) for source in sources if isinstance(source, timedelta)]
     if None in sources and now < drawing.recent_until - RECENT + FRESH:
         spans.append(DAILY)
     return now + min(spans) if spans else None

@@ -367,7 +367,8 @@ def test_what_was_sent_is_renewed_when_an_endorsement_is_given_and_when_it_ends(
     world.decides("on 1")
     assert sends() == []
 
-    world.now = datetime(2028, 12, 31, 23, 0, 1, tzinfo=UTC)
+    world.now = datetime(2028, 12, 31, 23, tzinfo=UTC)
+    world.loop.run_until_complete(duties.fire())
 
     assert sends() == ["update:1", f"vote:{number}"]
     assert state(world, "mandate:training:1") is EndorsementState.EXPIRED
