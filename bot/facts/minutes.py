@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import join_key
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState, Version
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, Version, can_take
 from bot.domain.meetings.sessions import EARLY
 from bot.domain.votes.history import StepKind, find_chair_deadline, is_final
 from bot.domain.votes.meetings import find_minutes_state
@@ -183,6 +183,16 @@ def _has_changed_entry(tx: Transaction, minutes: Minutes) -> bool:
 def read_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
     """The state of the minutes, by the result of their last consensus call."""
     return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
+
+
+def find_deciding_vote(tx: Transaction, minutes: Minutes) -> Vote | None:
+    """The open vote that follows an objection. Until its result, the minutes cannot change."""
+    return next((vote for vote in list_minutes_calls(tx, minutes)[1:] if vote.state is VoteState.OPEN), None)
+
+
+def can_be_corrected(tx: Transaction, minutes: Minutes) -> bool:
+    state = read_minutes_state(tx, minutes)
+    return can_take(MinutesStep.DRAFT, state) and not find_deciding_vote(tx, minutes)
 
 
 def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:

@@ -352,6 +352,9 @@ def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(hel
 
     assert f"vote {motion}" in held.says("clerk", "correct 1 agenda en Prices were discussed.")
     assert f"vote {motion}" in held.says("clerk", "note 1 draft")
+    for line in ("note 1", "decide 1 We buy fuel.", "desk"):
+        labels = {button.label for button in held.office.chats("clerk", line).buttons}
+        assert labels.isdisjoint({"Correct it", "Draft it again"}), line
     held.passes(days=5)
     assert state(held) is MinutesState.DRAFT
     assert "This is version 3." in held.says("clerk", "correct 1 agenda en Prices were discussed.")

@@ -9,7 +9,8 @@ from adapters.web.parts.minutes_editors import list_editors
 from adapters.web.visits import Audience, Content
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep, Version, can_take
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Version
+from bot.facts.minutes import can_be_corrected
 from bot.facts.usage import shows_codes
 from bot.groups.cards.reports import name_state
 from bot.minutes import content as minutes_versions
@@ -102,7 +103,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     )
     is_preview = visit.sees and edition is Edition.PUBLIC
     runs = visit.runs and is_present and not is_preview
-    edits = runs and can_take(MinutesStep.DRAFT, wanted.state)
+    edits = runs and can_be_corrected(tx, minutes)
     editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, speech) if edits else []
     printed = {section.item for section in sections}
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
@@ -122,6 +123,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "other_editors": [one for one in editors if str(one.passage.number) not in printed],
         "replaced": render_replaced(content, speech) if edits else (),
         "step": find_next_step(tx, wanted.meeting, speech) if runs else None,
+        "may_change": edits,
         "is_preview": is_preview,
         "shows_codes": shows_codes(tx),
         "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),

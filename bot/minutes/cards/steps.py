@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, can_take
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
 from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
@@ -51,7 +51,7 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
         return _build_publishing_step(tx, meeting, speech)
     if obstacle.vote:
         return _find_step_of_vote(tx, obstacle.vote, speech)
-    if obstacle.wait is facts.Wait.NEW_VERSION:
+    if obstacle.wait is facts.Wait.NEW_VERSION and not facts.find_deciding_vote(tx, minutes):
         title = (
             speech.words("A result has changed")
             if facts.has_changed_result(tx, minutes)
@@ -131,16 +131,15 @@ def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> lis
     """The buttons to correct the minutes and to take their next step."""
     meeting = str(minutes.meeting_id)
     state = read_minutes_state(tx, minutes)
-    buttons = (
-        [speech.button("Correct it", "edit-minutes", meeting)] if can_take(MinutesStep.DRAFT, state) else []
-    )
+    may_change = facts.can_be_corrected(tx, minutes)
+    buttons = [speech.button("Correct it", "edit-minutes", meeting)] if may_change else []
     step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), speech)
     is_draft = state is MinutesState.DRAFT
     if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
         buttons.append(speech.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
     if step and step.button:
         buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
-    elif state is MinutesState.CIRCULATED:
+    elif state is MinutesState.CIRCULATED and may_change:
         buttons.append(speech.button("Draft it again", "note", meeting, MinutesStep.DRAFT.value))
     return buttons
 

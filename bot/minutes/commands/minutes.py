@@ -19,10 +19,10 @@ from bot.domain.profiles import Body, Kind, Profile
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import draft_rule
-from bot.domain.votes.votes import VoteState
 from bot.elections.stages import say_in_each
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import (
+    find_deciding_vote,
     find_obstacle,
     has_changed_result,
     list_awaited_votes,
@@ -229,13 +229,12 @@ def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) 
             number=minutes.latest.number,
             remedy="Publish it. The next meeting can record a correction.",
         ).offer("Publish", "note", str(minutes.meeting_id), MinutesStep.PUBLISH.value)
-    for vote in list_minutes_calls(ctx.tx, minutes)[1:]:
-        if vote.state is VoteState.OPEN:
-            raise Refusal(
-                "It is being voted on as it is: vote {number}.",
-                number=vote.id,
-                remedy="Wait for the result. If it is not agreed, correct it then.",
-            ).offer("Details", "vote", str(vote.id))
+    if vote := find_deciding_vote(ctx.tx, minutes):
+        raise Refusal(
+            "It is being voted on as it is: vote {number}.",
+            number=vote.id,
+            remedy="Wait for the result. If it is not agreed, correct it then.",
+        ).offer("Details", "vote", str(vote.id))
 
 
 def _build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
