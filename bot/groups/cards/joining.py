@@ -152,7 +152,7 @@ def name_wished_groups(tx: Transaction, member_id: int, speech: Speech) -> str:
 
 
 def render_waiting(
-    tx: Transaction, claim: Claim, speech: Speech, *more: Button, may_write: bool = True
+    tx: Transaction, claim: Claim, speech: Speech, *more: Button, is_admitted: bool = True
 ) -> Card:
     """What somebody waits for whose organisation is not confirmed, and who was asked."""
     organisation = tx.organisations.get(claim.organisation_id)
@@ -178,8 +178,8 @@ def render_waiting(
         speech.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)
         if delegate
         else speech.text("I asked the secretariat {at}.", at=claim.made_at),
-        None if wished else speech.button("See groups", "groups"),
-        speech.button("Write to the secretariat", "contact", form=True) if may_write else None,
+        speech.button("See groups", "groups") if is_admitted and not wished else None,
+        speech.button("Write to the secretariat", "contact", form=True) if is_admitted else None,
         None if organisation.is_person else change,
         *more,
     )
