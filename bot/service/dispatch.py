@@ -53,10 +53,11 @@ from bot.service.refusals import (
     answer_too_long,
     answer_unknown,
     answer_unsure,
+    drop_refused,
 )
 from bot.service.typed_lines import PROPOSE, read_line
 from bot.service.unsaved_texts import quote_request
-from bot.views import Button
+from bot.views import Button, Card
 
 STORE_SECONDS = 20.0
 """How long to wait for the database. After that the reader gets an answer, and the work may still be done.
@@ -162,13 +163,15 @@ class Dispatcher:
         else:
             understood = await self._read_or_introduce(lambda tx: self._interpret(tx, request))
         if isinstance(understood, Reply):
+            understood = await self._drop_refused_buttons(understood, request)
             await self._questions.note(request, understood)
             raise Unchanged(understood)
         # Of those who talk to each other, only somebody who casts a ballot gets an answer.
         stays_silent = request.unasked and not self.registry.commands[understood.command].casts
         meant = replace(request, command=understood.command, args=understood.args, unasked=stays_silent)
         from_step = request.from_step or understood.ends_proposal
-        return replace(meant, is_guess=not understood.is_certain, from_step=from_step), understood.others
+        others = [button for button in understood.others if not await self._find_refusal(button, request)]
+        return replace(meant, is_guess=not understood.is_certain, from_step=from_step), tuple(others)
 
     def _is_plain(self, request: Request) -> bool:
         """Whether it comes from a button or a form, or is a line that can mean only one thing.
@@ -242,6 +245,7 @@ class Dispatcher:
                 return await self._answer_in_transaction(request, reply.command, reply.prepared)
         except Unchanged as unchanged:
             reply = unchanged.reply
+        reply = await self._drop_refused_buttons(reply, request, command.name if command else "")
         if command is None or command.name != "thanks":  # the question before it stays open
             await self._questions.note(request, reply)
         return reply
@@ -283,27 +287,58 @@ class Dispatcher:
         return reply
 
     async def _answer_link(self, request: Request, command: Command | None) -> Reply:
-        """Runs a command up to its first change. If it comes to one, the answer asks for a press."""
-
-        def attempt(tx: Transaction) -> None:
-            tx.forbid_writing()
-            ctx = self._build_context(tx, request, command)
-            if command is None:
-                raise Unchanged(answer_unknown(request, (), ctx.speech))
-            if isinstance(reply := run_reading(ctx, self.registry.keywords), Reply):
-                raise Unchanged(reply)
+        """A link changes nothing. If its command would, the answer asks for a press."""
 
         def ask(tx: Transaction) -> Reply:
             ctx = self._build_context(tx, request, command)
+            if command is None:
+                raise Unchanged(answer_unknown(request, (), ctx.speech))
             with catch_refusals(ctx):
                 return fill_values(ctx, self.registry.keywords) or Reply(describe_press(ctx))
 
-        may_lock = command and not (command.reads or command.writes_if)
-        with suppress(WouldWrite, CommitUnknown):
-            await (self._write if may_lock else self._read)(attempt)
+        if command and (reply := await self._try_out(request, command)):
+            raise Unchanged(reply)
         return await self._read(ask)
 
     # What both steps use
+
+    async def _try_out(self, request: Request, command: Command) -> Reply | None:
+        """Runs a command up to its first change. Returns its answer if it comes to none."""
+
+        def attempt(tx: Transaction) -> None:
+            tx.forbid_writing()
+            reply = run_reading(self._build_context(tx, request, command), self.registry.keywords)
+            if isinstance(reply, Reply):
+                raise Unchanged(reply)
+
+        may_lock = not (command.reads or command.writes_if)
+        try:
+            with suppress(WouldWrite, CommitUnknown):
+                await (self._write if may_lock else self._read)(attempt)
+        except Unchanged as unchanged:
+            return unchanged.reply
+        return None
+
+    async def _find_refusal(self, button: Button, request: Request) -> Reply | None:
+        """The refusal that the request's sender would get for pressing the button now."""
+        command, args = self.registry.choose(button.command, Args.from_button(*button.args))
+        if command is None:
+            return None
+        press = Request(request.id, request.identity, request.conversation, command.name, args)
+        try:
+            reply = await self._try_out(replace(press, in_chat=request.in_chat, is_link=True), command)
+        except NotForUs:  # the sender is not stored yet
+            return None
+        return reply if reply and reply.refused and not reply.offers_choices(command.name) else None
+
+    async def _drop_refused_buttons(self, reply: Reply, request: Request, own: str = "") -> Reply:
+        """A refusal offers nothing else that would be refused. The choices for its `own` command stay."""
+        card = reply.view
+        if not (reply.refused and isinstance(card, Card)):
+            return reply
+        others = (button for button in card.buttons if button.command != own)
+        refusals = {one: found for one in others if (found := await self._find_refusal(one, request))}
+        return replace(reply, view=drop_refused(card, refusals, self.speeches(card.language)))
 
     async def _read(self, work: Callable[[Transaction], T]) -> T:
         try:

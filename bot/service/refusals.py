@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from bot.commands.command import Command
 from bot.commands.proposals import ONCE
@@ -10,7 +10,7 @@ from bot.commands.referrals import offer_secretariat
 from bot.domain.refusal import Refusal, phrase
 from bot.phrases import Speech
 from bot.requests import LONGEST_LINE, Reply, Request
-from bot.views import Actions, Button, Element, Style, Text
+from bot.views import Actions, Button, Card, Element, Spans, Style, Text, View
 
 LONGEST_TITLE = 90
 LONGEST_QUOTE = 60
@@ -35,6 +35,26 @@ def list_offers(refusal: Refusal, speech: Speech) -> tuple[Button, ...]:
         Button("".join(str(span) for span in speech.phrase(label)), command, args)
         for label, command, args in refusal.buttons
     )
+
+
+def drop_refused(card: Card, refusals: Mapping[Button, Reply], speech: Speech) -> Card:
+    """The card without these buttons. If its first one is among them, it says why."""
+    if not refusals:
+        return card
+    first = card.buttons[0]
+    rest = card.drop_buttons(refusals)
+    if first not in refusals:
+        return rest
+    reason = _read_reason(refusals[first].view, speech)
+    return rest.add_notes(speech.text("{label}: {text}", Style.MUTED, label=first.label, text=reason))
+
+
+def _read_reason(refusal: View, speech: Speech) -> Spans:
+    """The words with which `answer_refusal` or a refused form begins."""
+    if isinstance(refusal, Card) and refusal.title != speech.words("That did not work"):
+        return (refusal.title,)
+    parts = refusal.body if isinstance(refusal, Card) else refusal.intro
+    return next(part.spans for part in parts if isinstance(part, Text))
 
 
 def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech) -> Reply:

@@ -6,7 +6,6 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import timedelta
 from functools import cache, cached_property
 from random import Random
 
@@ -180,12 +179,12 @@ class Crowd:
     def perform(self, act: Act) -> Act:
         """Does it, and notes what came of it."""
         world = self.world
+        has_closed = world.pass_second()
         world.collect_changes()
         exchanges, changes = len(world.exchanges), len(world.changes)
-        act.is_fresh = act.cause is not None and act.cause is self.acts[-1]
+        act.is_fresh = act.cause is not None and act.cause is self.acts[-1] and not has_closed
         if act.cause and not act.is_fresh and act.cause.exchanges and not act.cause.facts:
             act.source_now = world.ask_again(act.cause.exchanges[-1].request).view
-        world.now += timedelta(seconds=1)
         act.screen = act.repeat()
         world.collect_changes()
         act.exchanges = world.exchanges[exchanges:]

@@ -50,10 +50,12 @@ def name_source(world: World, act: Act) -> str:
 
 
 def _repeats_request(act: Act) -> bool:
-    """Whether a button sends what its reader has just asked for: that command, or a number of their line."""
+    """Whether a button sends its reader’s last request again, or a name of theirs that several have."""
     cause = act.cause
     if cause.place == "sentence":
-        return not {*re.findall(r"\d+", cause.what)}.isdisjoint(act.offer.args)
+        return any(one.reply.offers_choices(act.command) for one in act.exchanges)
+    if cause.source.path.startswith("/sign-in"):  # it was pressed before, when the session had ended
+        return True
     asked = cause.offer.command if cause.offer and not cause.exchanges else cause.command
     return cause.is_refused and asked == act.command
 

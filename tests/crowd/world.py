@@ -226,12 +226,15 @@ class World(Office):
         fill_values, call_handler = handling.fill_values, handling._call_handler
 
         def fill(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
-            begun.append((ctx.command.name, len(self.query("SELECT 1 FROM changes"))))
+            if ctx.request.is_link == request.is_link:  # otherwise Plenary tries a button out
+                begun.append((ctx.command.name, len(self.query("SELECT 1 FROM changes"))))
             return fill_values(ctx, keywords)
 
         def call(ctx: Context) -> Reply:
-            handled.append(call_handler(ctx))
-            return handled[-1]
+            reply = call_handler(ctx)
+            if ctx.request.is_link == request.is_link:
+                handled.append(reply)
+            return reply
 
         def note(reply: Reply) -> Reply:
             command, introduction = begun[-1] if begun else ("", sys.maxsize)
@@ -264,6 +267,14 @@ class World(Office):
             self.wait(self._work())
             self.after_round()
         self.now = max(self.now, until)
+
+    def pass_second(self) -> bool:
+        """The time of one act. Returns whether a vote has closed in it, which cannot wait for a pause."""
+        self.now += timedelta(seconds=1)
+        is_due = self.query("SELECT 1 FROM votes WHERE state = 'open' AND closes_at <= ?", self.microseconds)
+        if is_due:
+            self.fire()
+        return bool(is_due)
 
     async def _work(self) -> None:
         await self.duties.round()

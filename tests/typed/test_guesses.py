@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
 from bot.commands.proposals import SAID
 from bot.home.cards.offers import ENDING, OFFERS, TELLING
 from bot.requests import Args
-from bot.views import Card, Prose
+from bot.views import Card, Prose, write_words
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
@@ -36,7 +37,6 @@ def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirm
 @pytest.mark.parametrize(
     ("line", "labels"),
     [
-        ("update my email address", ["My mail address"]),
         ("I am coming with two colleagues", ["Sign up for the global meeting"]),
         ("sign me up", ["Join a group", "Sign up for the global meeting"]),
         ("no objection", ["Help"]),
@@ -50,6 +50,41 @@ def test_guesses_are_buttons_next_to_a_way_to_reach_a_person(
     assert card.title == "What would you like to do?"
     assert [button.label for button in card.buttons][: len(labels)] == labels
     assert (card.buttons[-1].label, card.buttons[-1].args) == (SECRETARIAT, (line,))
+
+
+def test_a_guess_that_would_work_gets_its_button(tmp_path: Path) -> None:
+    with Office(tmp_path, mails=True) as office:
+        office.member("Mia")
+
+        card = office.chats("Mia", "update my email address")
+
+    assert card.buttons[0].label == "My mail address"
+
+
+def test_a_first_guess_that_would_be_refused_gets_the_reason_instead(stage: Stage) -> None:
+    card = ask(stage, "update my email address")
+
+    assert "mail" not in [button.command for button in card.buttons]
+    assert "My mail address: Mail is not set up here" in write_words(card.body)
+
+
+def test_no_other_guess_is_offered_that_would_be_refused(stage: Stage) -> None:
+    card = ask(stage, "I missed the call, is there a summary")
+
+    assert card.title == "Updates"
+    assert "note" not in [button.command for button in card.buttons]
+
+
+def test_a_guess_with_a_name_that_two_people_have_leads_to_the_choice(tmp_path: Path) -> None:
+    with Office(tmp_path) as office:
+        office.member("Sue", "secretary")
+        for _ in range(2):
+            lena = office.do(lambda tx: tx.people.add("Lena Kowalski", "en", "UTC"))
+            office.do(lambda tx, lena=lena: tx.people.set(lena.id, organisation_id=Office.home(tx).id))
+
+        card = office.chats("Sue", "Lena Kowalski has left our organisation")
+
+    assert card.buttons[0].label == "Lena Kowalski has left"
 
 
 @pytest.mark.parametrize(

@@ -128,6 +128,7 @@ def test_what_is_new_is_counted_and_not_searched(team: Office, line: str) -> Non
 def test_a_club_has_no_proxies(tmp_path: Path) -> None:
     with Office(tmp_path, CLUB) as club:
         club.member("Mia")
+        club.member("Sue", "secretary")
 
         card = club.chats("Mia", "can Tom vote for me? I'm on a trip")
 
