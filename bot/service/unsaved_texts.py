@@ -18,7 +18,7 @@ from bot.phrases import Speech
 from bot.requests import Reply, Request
 from bot.views import Card, Prose, Text
 
-_SHORTEST_SENTENCE = 4
+_SHORTEST_SENTENCE = 3
 _SECRET_PARAMS = ("choice", "code")
 _WORD = re.compile(r"[^\W_]+")
 _SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4,5}(?:[-–—][A-Z\d]{4,5})+\b")

@@ -100,7 +100,9 @@ def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
 
 @law(3, ON_ACT)
 def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
-    if not (act.is_fresh and act.is_refused) or act.offer.boxes:
+    """An answer that asks which of several is meant, such as two sessions at one hour, leads on."""
+    leads_on = any(one.reply.offers_choices(act.command) for one in act.exchanges)
+    if not (act.is_fresh and act.is_refused) or act.offer.boxes or leads_on:
         return
     message = judge.world.messages.get(act.source.reference)
     if message and witnesses.draw_again(judge.world, message) == message.card:

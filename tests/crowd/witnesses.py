@@ -50,10 +50,8 @@ def name_source(world: World, act: Act) -> str:
 
 
 def _repeats_request(act: Act) -> bool:
-    """Whether a button sends its reader’s last request again, or a name of theirs that several have."""
+    """Whether a button sends its reader’s last request again."""
     cause = act.cause
-    if cause.place == "sentence":
-        return any(one.reply.offers_choices(act.command) for one in act.exchanges)
     if cause.source.path.startswith("/sign-in"):  # it was pressed before, when the session had ended
         return True
     asked = cause.offer.command if cause.offer and not cause.exchanges else cause.command

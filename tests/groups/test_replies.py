@@ -259,6 +259,14 @@ def test_an_update_that_is_gone_is_quoted_nowhere_and_takes_no_replies(
         assert "I can review it." not in read(chat.office.chats("ana", asked)), asked
 
 
+def test_hiding_a_deleted_update_keeps_the_reason(chat: Chat) -> None:
+    chat.office.do(lambda tx: tx.updates.withdraw(1, is_deleted=True))
+
+    hidden = chat.office.chats("ana", "hide update 1 It names a patient.")
+
+    assert "It names a patient." in read(hidden)
+
+
 def test_the_replies_come_back_with_their_update(chat: Chat) -> None:
     chat.replies("eva", "I can review it.")
     chat.office.do(lambda tx: tx.updates.withdraw(1, is_deleted=True))

@@ -277,7 +277,7 @@ def hide_update(ctx: Context) -> Reply:
         author = {update.member_id} - {ctx.member.id}
         tell(ctx.tx, join_key("update-hidden", update.id), prompts.UPDATE_HIDDEN, update.id, author)
     elif update.is_deleted:
-        ctx.tx.updates.keep_withdrawn(update.id)
+        ctx.tx.updates.keep_withdrawn(update.id, check_reason(ctx.text("reason")))
     return ctx.show(
         ctx.speech.words("Hidden"),
         *cards.render_body(ctx.tx, find_update(ctx), ctx.speech),
