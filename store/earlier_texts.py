@@ -31,5 +31,6 @@ class EarlierTexts(Subject):
 
 
 def count_versions(of: Column[int], number: Column[int]) -> ScalarSelect[int]:
-    """The number of versions of each row, including the current text."""
-    return select(func.count() + 1).select_from(of.table).where(of == number).scalar_subquery()
+    """The number of each row's current text. Its oldest versions may have expired."""
+    latest = func.coalesce(func.max(of.table.c.version), 0)
+    return select(latest + 1).where(of == number).scalar_subquery()

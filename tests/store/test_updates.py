@@ -47,6 +47,23 @@ def test_only_a_report_is_found_for_a_meeting(
         assert database.read(lambda tx: tx.report_drafts.get(training, meeting.id)) == draft
 
 
+def test_an_update_can_be_edited_after_its_oldest_wording_has_expired(database: Database) -> None:
+    harbour = database.run(lambda tx: organisation(tx, "Harbour"))
+    ann = database.run(lambda tx: person(tx, "Ann", harbour))
+    posted = database.run(
+        lambda tx: tx.updates.add(group_id(tx, "training"), ann.id, harbour.id, "One.", None)
+    )
+    database.run(lambda tx: tx.updates.edit(posted.id, "Two.", None, ann.id))
+    database.now = START + 3650 * DAY
+    database.run(lambda tx: tx.updates.edit(posted.id, "Three.", None, ann.id))
+    database.run(lambda tx: tx.retention.prune(tx.community.keep, 100))
+
+    edited = database.run(lambda tx: tx.updates.edit(posted.id, "Four.", None, ann.id))
+
+    earlier = database.read(lambda tx: tx.updates.earlier_wordings(posted.id))
+    assert ([one.number for one in earlier], edited.version) == ([2, 3], 4)
+
+
 def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(database: Database) -> None:
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     ann = database.run(lambda tx: person(tx, "Ann", harbour))
