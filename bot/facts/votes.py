@@ -120,6 +120,12 @@ def stays_out(tx: Transaction, vote: Vote, unit: Unit) -> bool:
     return vote.rule.recusal and unit.id in tx.ballots.recused_units(vote.id)
 
 
+def find_casting_unit(tx: Transaction, vote: Vote, member_id: int) -> tuple[Unit, Rank] | None:
+    """The unit and rank for which somebody gets a ballot; None also if their unit stays out."""
+    acting = tx.voters.find_unit_of(vote, member_id)
+    return None if acting is None or stays_out(tx, vote, acting[0]) else acting
+
+
 def find_silent_unit(tx: Transaction, vote: Vote, unit: str) -> Unit | None:
     """A unit on the roll, if it has not voted and is not recused."""
     if tx.ballots.of_unit(vote.id, unit) or unit in tx.ballots.recused_units(vote.id):

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from bot.commands.context import Context
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.facts.agenda import list_agenda_items
+from bot.facts.decisions import list_unopposed
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import find_current_item, read_progress
 from bot.meetings.cards.agenda import name_item, render_progress
 from bot.meetings.cards.course import build_next_buttons, build_question_buttons
 from bot.requests import Reply
-from bot.views import Actions, Card, Strong
+from bot.views import Actions, Card, Strong, Text
+from bot.votes.cards.winners import say_seat
 
 DESK_COMMANDS = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
 """The commands whose answers lead on, besides those for notes and decisions."""
@@ -33,10 +37,17 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     return ctx.done(
         "Now in the room",
         *render_progress(ctx.tx, meeting, ctx.speech),
+        *(_render_unopposed(ctx, meeting, item) if item else ()),
         Actions(tuple(buttons)),
         ctx.button("Record a decision", "decide", str(meeting.id)),
         ctx.button("Agenda", "agenda", str(meeting.id)),
     )
+
+
+def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Text]:
+    for winner in list_unopposed(ctx.tx, meeting):
+        if expect(ctx.tx.elections.get(winner.election_id)).item_id == item.id:
+            yield ctx.speech.paragraph(*say_seat(ctx.tx, winner, ctx.speech))
 
 
 def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply:

@@ -368,6 +368,32 @@ def test_the_secretary_gets_no_second_message_about_who_is_elected(club: Makers)
     assert not club.do(lambda tx: tx.deliveries.list_about(("election-settled",), election))
 
 
+def test_the_room_hears_who_has_no_rival_and_the_minutes_have_it_under_its_item(club: Makers) -> None:
+    meeting = club.meeting
+    club.call("Treasurer", "Ana", when=meeting.id)
+    club.go_to(meeting.starts_at)
+    assert "Next: hold “Election: Treasurer”" in club.does("Sam", "item 1 now")
+
+    assert "Ana is elected Treasurer." in club.reads("Sam", "item 2 now", is_sure=True)
+
+    club.go_to(meeting.ends_at + timedelta(days=1))
+    minutes = club.reads("Sam", f"read-minutes {meeting.id}")
+    assert "2. Election: Treasurer" in minutes
+    assert "Other votes and decisions" not in minutes
+
+
+def test_somebody_who_stays_out_gets_no_ballot_on_the_election(club: Makers) -> None:
+    election = club.call("Treasurer", "Ana", "Ben")
+    club.reads("Sam", f"close-nominations {election}", is_sure=True)
+    (vote,) = club.votes(election)
+    club.reads("Cleo", f"recuse {vote.id} Ana is my sister.", is_sure=True)
+
+    offered = {name: club.chats(name, f"election {election}").buttons for name in ("Cleo", "Dev")}
+
+    assert any(button.command in ("vote", "fill") for button in offered["Dev"])
+    assert not any(button.command in ("vote", "fill") for button in offered["Cleo"])
+
+
 def test_somebody_without_a_rival_is_among_what_the_meeting_has_decided(club: Makers) -> None:
     meeting = club.meeting
     election = club.call("Treasurer", "Ana", when=meeting.id)

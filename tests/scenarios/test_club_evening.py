@@ -115,7 +115,7 @@ def ask_the_room(club: Club) -> None:
 
 def elect_the_treasurer(club: Club) -> None:
     club.does(club.sol, "agenda")
-    club.presses(club.sol, "Next: open the vote on “Election: Treasurer”")
+    club.presses(club.sol, "Next: hold “Election: Treasurer”")
     club.town.await_in_channel("0 of 6 have voted")
     for person in club.people:
         assert counted(club.does(person, "vote 3 Ana Ruiz"))

@@ -23,14 +23,20 @@ LONGEST_NAME = 45
 
 def will_open_vote(tx: Transaction, item: Item) -> bool:
     """Whether starting an item opens a vote: its own, or that of its election."""
+    return opens_with_item(tx, item) or _will_hold_election(tx, item)
+
+
+def _will_hold_election(tx: Transaction, item: Item) -> bool:
     has_election = any(one.item_id == item.id for one in list_elections_at_items(tx, item.meeting_id))
-    return opens_with_item(tx, item) or (has_election and tx.community.runs_itself)
+    return has_election and tx.community.runs_itself
 
 
 def name_arrival(tx: Transaction, item: Item, speech: Speech) -> str:
     """The words after “Next:” or an arrow."""
     title = speech.excerpt(name_item(tx, item, speech), LONGEST_NAME)
-    return speech.words("open the vote on “{title}”", title=title) if will_open_vote(tx, item) else title
+    if _will_hold_election(tx, item):  # somebody without a rival needs no vote
+        return speech.words("hold “{title}”", title=title)
+    return speech.words("open the vote on “{title}”", title=title) if opens_with_item(tx, item) else title
 
 
 def build_start_button(tx: Transaction, item: Item, speech: Speech) -> Button:

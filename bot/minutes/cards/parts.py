@@ -138,7 +138,7 @@ def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
 
 def _render_agenda(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> Iterator[Element]:
     for minuted in (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting)):
-        if not (minuted.is_empty or _has_only_unprinted_votes(tx, meeting, minuted)):
+        if _is_printed(tx, meeting, minuted):
             yield from _render_item(tx, minuted, texts, speech)
 
 
@@ -159,15 +159,18 @@ def _remark_on(originals: Iterable[Original], texts: Texts, speech: Speech) -> I
         yield render_remark(speech)
 
 
-def _has_only_unprinted_votes(tx: Transaction, meeting: Meeting, minuted: MinutedItem) -> bool:
-    """An election is printed once, under its first vote. A vote about these minutes is not printed."""
+def _is_printed(tx: Transaction, meeting: Meeting, minuted: MinutedItem) -> bool:
+    """An election is printed once, under its first vote or else its item. A vote on these minutes is not."""
     held = minuted.proceedings
     if minuted.reports or held.discussion or held.decisions or held.actions:
-        return False
+        return True
     printed = {vote.id for vote in list_minuted_votes(tx, meeting)}
     for election in list_minuted_elections(tx, meeting):
-        printed -= {vote.id for vote in list_election_votes(tx, meeting, election)[1:]}
-    return printed.isdisjoint(vote.id for vote in held.votes)
+        votes = list_election_votes(tx, meeting, election)
+        if not votes and election.item_id == minuted.item.id:
+            return True
+        printed -= {vote.id for vote in votes[1:]}
+    return any(vote.id in printed for vote in held.votes)
 
 
 def keep_heading(tx: Transaction, item: Item, heading: str, speech: Speech) -> Spans:

@@ -26,10 +26,8 @@ from bot.votes.cards.withdrawals import render_withdrawn
 def render_reserve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
     """Tells a delegate that the alternate has voted, and whose vote counts."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
-    acting = tx.voters.find_unit_of(vote, member.id) if vote else None
+    acting = facts.find_casting_unit(tx, vote, member.id) if vote else None
     if vote is None or acting is None:
-        return None
-    if facts.stays_out(tx, vote, acting[0]):
         return None
     organisation = Strong(acting[0].name)
     own = facts.find_own_ballot(tx, vote, *acting)
