@@ -59,6 +59,7 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
     is_complete = all(raw.get(param.name, "").strip() for param in ctx.command.required)
     if not is_complete or left or EDIT in args.by_name:
         _refuse_form(ctx)
+        _refuse_empty_choice(ctx, raw)
         return _show_form(ctx, *place_office(ctx, raw, left))
     ctx.values = resolve_values(ctx, raw)
     note_seen(ctx)
@@ -230,6 +231,13 @@ def _refuse_form(ctx: Context) -> None:
     """Refuses instead of showing a form that the reader could only send in vain."""
     if not ctx.command.is_open_to(ctx.actor):
         ctx.authorise(ctx.command.actions[0])
+
+
+def _refuse_empty_choice(ctx: Context, raw: Mapping[str, str]) -> None:
+    """Refuses instead of asking for a vote's number, if no vote fits."""
+    for param in ctx.command.required:
+        if param.name == "vote" and not raw.get(param.name) and param.options and not param.options(ctx):
+            raise Refusal("There is no vote for this right now.").offer("See votes", "votes")
 
 
 def _find_only(ctx: Context, param: Param) -> str | None:

@@ -9,14 +9,19 @@ from bot.commands.command import Param
 from bot.commands.context import Context
 from bot.commands.params import VOTE
 from bot.domain.policy import Action
-from bot.domain.profiles import Body
+from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import VoteState
 from bot.views import plain
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import has_right
 
 
-def choose_vote(*states: VoteState, rights: Mapping[Body, Action] | None = None, key: bool = True) -> Param:
+def choose_vote(
+    *states: VoteState,
+    rights: Mapping[Body, Action] | None = None,
+    kind: Kind | None = None,
+    key: bool = True,
+) -> Param:
     """Offers the latest votes in these states for which the reader has the right. Others can be typed.
 
     The only vote on offer is taken for a missing `key`. So it is no key where that would act at once.
@@ -29,6 +34,7 @@ def choose_vote(*states: VoteState, rights: Mapping[Body, Action] | None = None,
             (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.speech))}")
             for vote in ctx.tx.votes.list_in_state(states=states, latest=True)
             if (rights is None or has_right(ctx.actor, rights, vote))
+            and kind in (None, vote.rule.kind)
             and (vote.opened_at or vote.state is VoteState.SCHEDULED)
         ]
 

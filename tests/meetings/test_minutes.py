@@ -20,7 +20,7 @@ from bot.minutes.content import read_content
 from bot.minutes.texts import digest_text
 from bot.minutes.versions import ask_next_step, draft_minutes
 from bot.ports import Transaction
-from bot.views import Button, Paragraph
+from bot.views import Button, Form, Paragraph
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import WORDS, as_form
@@ -294,6 +294,14 @@ def test_nobody_is_asked_to_read_a_correction_once_the_minutes_are_agreed(held: 
     held.passes(days=10)
 
     assert held.office.shows("Alba", "note-corrected", held.first.id, held.office.now) is None
+
+
+def test_somebody_who_cannot_object_is_told_before_the_form(held: HeldMeeting) -> None:
+    call = held.circulate()
+    held.office.member("Hugo")
+
+    assert isinstance(held.office.chats_form("Dede", f"object {call}"), Form)
+    assert "Only the delegate" in held.says("Hugo", f"object {call}")
 
 
 def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) -> None:

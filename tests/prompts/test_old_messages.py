@@ -101,3 +101,18 @@ def test_the_call_to_a_session_stays_while_its_items_begin(coming: Coming) -> No
     assert read_now(coming, call) == call.text
     coming.until(BEGINS + 4 * HOUR)
     assert "is over" in read_now(coming, call)
+
+
+def test_the_notice_of_corrected_minutes_follows_a_withdrawn_objection(coming: Coming) -> None:
+    coming.outage(days=23)
+    coming.does("clerk", "note 1 draft")
+    coming.confirms("clerk", "note 1 circulate")
+    coming.does("ana", "object 1 We were online.")
+    coming.does("clerk", "correct 1 agenda en Fuel was discussed.")
+    coming.later(days=1)
+    notice = find_message(coming, "ana", "were corrected")
+    assert "stopped the clock" in notice.text
+
+    coming.does("ana", "retract 1")
+
+    assert "stopped the clock" not in read_now(coming, notice)
