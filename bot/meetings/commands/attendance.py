@@ -88,12 +88,14 @@ def attendance(ctx: Context) -> Reply:
     if is_button or ctx.means("choice", "form", ctx.text("called")):
         return Reply(_ask_for_marks(ctx, meeting, session, (), Presence.IN.value))
     if not ctx.text("called"):
-        return _show_roll(ctx, meeting, session, [])
-    news = []
+        return _show_roll(ctx, meeting, session)
+    marks, notes = [], []
     for how, organisations in _group_by_presence(ctx, meeting).items():
-        news += _mark(ctx, meeting, session, organisations, how)
+        marked, *more = _mark(ctx, meeting, session, organisations, how)
+        marks.append(marked)
+        notes += more
     ctx.exact["session"] = str(find_session_number(ctx.tx, session))
-    return _show_roll(ctx, meeting, session, news)
+    return _show_roll(ctx, meeting, session, marks, notes)
 
 
 def _group_by_presence(ctx: Context, meeting: Meeting) -> Mapping[Presence, list[Organisation]]:
@@ -176,17 +178,19 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
     return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])
 
 
-def _show_roll(ctx: Context, meeting: Meeting, session: Session, news: list[Text]) -> Reply:
-    """The roll under its `news`. A page shows only the title, so the news comes first."""
+def _show_roll(
+    ctx: Context, meeting: Meeting, session: Session, marks: Sequence[Text] = (), notes: Sequence[Text] = ()
+) -> Reply:
+    """The roll under its news. A page shows only the title, so that has all new `marks`."""
     number = find_session_number(ctx.tx, session)
     more = _build_form_button(ctx, ctx.speech.words("Mark who is there"), meeting, session, _read_part(ctx))
     heading = ctx.speech.text(
         "Who is there: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.speech)
     )
-    title, *body = (*news, heading)
     return ctx.show(
-        plain(title.spans).removesuffix("."),
-        *body,
+        " ".join(plain(line.spans) for line in marks or [heading]).removesuffix("."),
+        *notes,
+        heading if marks else None,
         *render_roll(ctx.tx, meeting, session, ctx.speech),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         replace(more, style=Style.PRIMARY),
