@@ -158,7 +158,7 @@ def _find_latest(ctx: Context) -> Minutes:
         raise Refusal(
             "{note}: not written yet.",
             note=cards.name_minutes(ctx.tx, ctx.speech),
-            remedy="You can draft it after the meeting.",
+            remedy="The draft comes after the meeting.",
         )
     return latest[0]
 
@@ -171,7 +171,7 @@ def find_minutes(ctx: Context) -> Minutes:
             "{note}, {meeting}: not written yet.",
             note=cards.name_minutes(ctx.tx, ctx.speech),
             meeting=meeting,
-            remedy="You can draft it after the meeting.",
+            remedy="The draft comes after the meeting.",
         )
         if ctx.is_allowed(Action.ADMINISTER) and find_next_step(ctx.tx, meeting, ctx.speech):
             raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
