@@ -87,6 +87,12 @@ class Act:
         before = find_places(*(box.value for box in self.offer.boxes if box.name in self.touched))
         return before - find_places(*self.touched.values())
 
+    @property
+    def can_be_asked_again(self) -> bool:
+        """Whether its request would get the same buttons. A preview's have the number of a new draft."""
+        has_draft = any(one.table == "update_drafts" for one in self.changes)
+        return bool(self.exchanges) and not (self.facts or has_draft)
+
     @cached_property
     def facts(self) -> list[Change]:
         return list_facts(self.changes)
@@ -183,7 +189,7 @@ class Crowd:
         world.collect_changes()
         exchanges, changes = len(world.exchanges), len(world.changes)
         act.is_fresh = act.cause is not None and act.cause is self.acts[-1] and not has_closed
-        if act.cause and not act.is_fresh and act.cause.exchanges and not act.cause.facts:
+        if act.cause and not act.is_fresh and act.cause.can_be_asked_again:
             act.source_now = world.ask_again(act.cause.exchanges[-1].request).view
         act.screen = act.repeat()
         world.collect_changes()
