@@ -82,7 +82,7 @@ class Param:
     leads_text: bool = False
     """whether it is a group whose name could also be the first word of the text that follows it"""
     is_common_word: bool = False
-    """whether its keyword could also be a word of a question or an option, as in “Keep the recipe secret”"""
+    """whether its keyword could also be a word of a question or a title: “Keep it secret”, “Fuel for Goma”"""
     rare: bool = False
     """whether few people need it, so that a form folds it away"""
     typed_only: bool = False

@@ -69,9 +69,11 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
 
 
 def _is_set_apart(args: Args, keyword: Keyword, ends: Container[int]) -> bool:
-    """Whether a flag has dashes, or follows a whole question and is no part of an option."""
+    """Whether it has dashes or its number, or is a flag after a whole question and no part of an option."""
     if args.pressed or args.tokens[keyword.at].startswith(("-", "–", "—")):
         return True
+    if keyword.param.takes is not Takes.FLAG:
+        return "".join(args.tokens[keyword.value_at :])[:1].isdigit()
     is_asked = any(
         args.is_quoted(at) or args.tokens[at].rstrip(",").endswith("?") for at in range(keyword.at)
     )

@@ -39,6 +39,7 @@ def preview_text(ctx: Context, text: str, objective: str) -> Reply:
         check_objective(objective, find_objectives(ctx.tx, group, ctx.now).keys())
     if not ctx.is_allowed(Action.TAKE_PART):
         return _await_confirmation(ctx, _keep_text(ctx, text))
+    list_destinations(ctx, group)  # it may refuse, and a button is only tried up to its first change
     if asked := [one for one in list_awaiting_news(ctx.tx, ctx.member) if group in (None, one)]:
         return _preview_answer(ctx, text, group, cards.offer_no_news(asked, ctx.speech), objective)
     draft = _keep_text(ctx, text)
@@ -50,9 +51,9 @@ def _keep_text(ctx: Context, text: str) -> UpdateDraft:
 
 
 def _preview_answer(ctx: Context, text: str, group: Group | None, no_news: Button, objective: str) -> Reply:
-    """The answer to “Any news?”. Further lines continue it, and its writer is asked again the next day."""
-    is_typed = not (ctx.request.args.fields or ctx.request.args.pressed)
-    draft = (continue_answer(ctx.tx, ctx.member, text) if is_typed else None) or _keep_text(ctx, text)
+    """The answer to “Any news?”. Further statements continue it, and its writer is asked again tomorrow."""
+    goes_on = not (ctx.request.args.fields or ctx.request.args.pressed or text.endswith("?"))
+    draft = (continue_answer(ctx.tx, ctx.member, text) if goes_on else None) or _keep_text(ctx, text)
     ask_again_tomorrow(ctx.tx, draft)
     shortened = _offer_without_name(ctx, group, draft.text)
     card = _render_draft(ctx, draft, group, (*shortened, no_news), objective)

@@ -122,8 +122,7 @@ def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speec
     card = reply.view
     if isinstance(card, Form):
         return reply
-    known = {button.label for button in card.buttons}
-    new = tuple(button for button in others if button.label not in known)
+    new = tuple(button for button in others if not any(map(button.is_like, card.buttons)))
     if not new:
         return reply
     if reply.is_question and isinstance(last := card.body[-1], Actions) and not last.menu:

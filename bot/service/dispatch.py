@@ -321,10 +321,11 @@ class Dispatcher:
 
     async def _find_refusal(self, button: Button, request: Request) -> Reply | None:
         """The refusal that the request's sender would get for pressing the button now."""
-        command, args = self.registry.choose(button.command, Args.from_button(*button.args))
-        if command is None:
+        args = Args.from_button(*button.args)
+        press = Request(request.id, request.identity, request.conversation, button.command, args)
+        press, command = self._choose_command(_unpack_typed_line(press))
+        if command is None or button.url:
             return None
-        press = Request(request.id, request.identity, request.conversation, command.name, args)
         try:
             reply = await self._try_out(replace(press, in_chat=request.in_chat, is_link=True), command)
         except NotForUs:  # the sender is not stored yet

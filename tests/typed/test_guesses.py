@@ -75,6 +75,31 @@ def test_no_other_guess_is_offered_that_would_be_refused(stage: Stage) -> None:
     assert "note" not in [button.command for button in card.buttons]
 
 
+def test_an_objection_is_not_offered_for_a_vote_that_takes_none(stage: Stage) -> None:
+    card = ask(stage, "I object to the minutes")
+
+    assert "object" not in [button.command for button in card.buttons]
+    assert "There is no vote for this right now" in write_words(card.body)
+
+
+@pytest.mark.parametrize("line", ["please add me to Procurement", "I object to the minutes", "sign me up"])
+def test_no_two_buttons_do_the_same(stage: Stage, line: str) -> None:
+    acts = [(button.command, button.args) for button in stage.types("delegate", line).reply.view.buttons]
+
+    assert len(acts) == len(set(acts))
+
+
+def test_the_command_that_a_line_begins_with_is_only_offered_if_it_would_work(stage: Stage) -> None:
+    assert "Send the report" in [button.label for button in ask(stage, "report deadline", "lead").buttons]
+    assert "Send the report" not in [button.label for button in ask(stage, "report deadline").buttons]
+
+
+def test_a_title_may_have_the_word_that_comes_before_a_number_of_days(prepared: Office) -> None:
+    prepared.says("secretary", "plan-meeting Fuel for Goma date 2027-05-22 09:00")
+
+    assert prepared.do(lambda tx: tx.meetings.upcoming()[-1]).title == "Fuel for Goma"
+
+
 def test_a_guess_with_a_name_that_two_people_have_leads_to_the_choice(tmp_path: Path) -> None:
     with Office(tmp_path) as office:
         office.member("Sue", "secretary")

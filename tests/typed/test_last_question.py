@@ -236,6 +236,16 @@ def test_a_new_request_for_news_does_not_bring_back_an_old_unposted_text(chattin
     assert proposal.card.title == "This question is settled"
 
 
+def test_a_question_does_not_continue_an_unposted_answer(chatting: Prompted) -> None:
+    ask_for_news(chatting)
+    chatting.chats("mia", NEWS)
+
+    proposal = chatting.chats("mia", "Does anybody know a forwarder in Niamey?")
+
+    assert "Niamey" in repr(proposal)
+    assert NEWS not in repr(proposal)
+
+
 def test_several_lines_after_a_request_for_news_are_one_proposal(chatting: Prompted) -> None:
     ask_for_news(chatting)
     chatting.chats("mia", NEWS)

@@ -178,6 +178,13 @@ def test_the_next_call_needs_no_choice(prepared: Office) -> None:
     assert prepared.chats("lead", "please cancel the next call").title == "Cancel the call?"
 
 
+def test_a_refused_line_of_three_words_is_shown_back(stage: Stage) -> None:
+    answer = stage.types("delegate", "Invite Goma depot?")
+
+    assert answer.reply.refused
+    assert "Goma depot" in answer.text
+
+
 def test_a_heading_that_begins_like_a_command_is_news(stage: Stage) -> None:
     line = "Point Niger : la route de Diffa est coupée, on passe par avion"
 

@@ -333,16 +333,17 @@ class Guess:
         return [offer for name in chosen if self._chances[name] >= least * left for offer in chosen[name]]
 
     def _build_buttons(self, offers: Iterable[Offer]) -> tuple[Button, ...]:
-        """One button for each label."""
-        labelled: dict[str, Button] = {}
+        """One button for each label, and for each act."""
+        built: list[Button] = []
         for offer in offers:
             if offer is POST:
                 buttons = self.offer_as_news()
             else:
                 buttons = (build_button(offer, self._values, self._sentence.labels, self._ctx),)
             for button in buttons:
-                labelled.setdefault(button.label, button)
-        return tuple(labelled.values())
+                if not any(button.is_like(other) for other in built):
+                    built.append(button)
+        return tuple(built)
 
     def _choose_offers(self, intention: str) -> list[Offer]:
         """The first that the reader may use and that the sentence has the values for, and its companions."""

@@ -79,7 +79,15 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(
         Param("title", Takes.LINE, "Title"),
         PERIOD,
-        Param("days", Takes.WORD, "Number of days", optional=True, after="for", hint="Each has these hours"),
+        Param(
+            "days",
+            Takes.WORD,
+            "Number of days",
+            optional=True,
+            after="for",
+            hint="Each has these hours",
+            is_common_word=True,
+        ),
         ZONE,
         Param("lasts", Takes.LINE, "How long", optional=True, after="lasts", typed_only=True),
         *DETAILS,
