@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
@@ -75,8 +75,15 @@ def render_prompt(
     """The current card of a message; None if there is nothing left to say to this reader."""
     kind = KINDS[prompt.kind]
     render = kind.card if mails else kind.without_mail or kind.card
+    if render is None or not may_read(tx, prompt, member):
+        return None
+    return _render_unless_gone(partial(render, tx, prompt, member, speech, url))
+
+
+def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
+    """None if its subject no longer exists, such as a member who was merged into another."""
     try:
-        return render(tx, prompt, member, speech, url) if render and may_read(tx, prompt, member) else None
+        return render()
     except LookupError as error:
         if type(error) is not LookupError:  # an index or a key, which would be our mistake
             raise
@@ -97,7 +104,7 @@ def render_afterwards(
     render = KINDS[prompt.kind].afterwards
     if render is None or not may_read(tx, prompt, member):
         return None
-    return render_part(partial(render, tx, prompt, member, speech, url), None)
+    return render_part(partial(_render_unless_gone, partial(render, tx, prompt, member, speech, url)), None)
 
 
 def adapt_for_mail(

@@ -245,7 +245,8 @@ class Dispatcher:
                 return await self._answer_in_transaction(request, reply.command, reply.prepared)
         except Unchanged as unchanged:
             reply = unchanged.reply
-        reply = await self._drop_refused_buttons(reply, request, command.name if command else "")
+        if command is None or not command.casts:  # a whole hall may be too late, just before the count
+            reply = await self._drop_refused_buttons(reply, request, command.name if command else "")
         if command is None or command.name != "thanks":  # the question before it stays open
             await self._questions.note(request, reply)
         return reply
@@ -333,9 +334,9 @@ class Dispatcher:
         return reply if reply and reply.refused and not reply.offers_choices(command.name) else None
 
     async def _drop_refused_buttons(self, reply: Reply, request: Request, own: str = "") -> Reply:
-        """A refusal offers nothing else that would be refused. The choices for its `own` command stay."""
+        """Neither a refusal nor the help offers what would be refused. Buttons for the `own` command stay."""
         card = reply.view
-        if not (reply.refused and isinstance(card, Card)):
+        if not ((reply.refused or own == "help") and isinstance(card, Card)):
             return reply
         others = (button for button in card.buttons if button.command != own)
         refusals = {one: found for one in others if (found := await self._find_refusal(one, request))}

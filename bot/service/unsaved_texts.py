@@ -18,7 +18,8 @@ from bot.phrases import Speech
 from bot.requests import Reply, Request
 from bot.views import Card, Prose, Text
 
-_SHORTEST_SENTENCE = 3
+_SHORTEST_SENTENCE = 4
+_SHORTEST_TEXT = 2
 _SECRET_PARAMS = ("choice", "code")
 _WORD = re.compile(r"[^\W_]+")
 _SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4,5}(?:[-–—][A-Z\d]{4,5})+\b")
@@ -46,7 +47,9 @@ def quote_request(reply: Reply, request: Request, command: Command | None, speec
     if request.form:
         return quote_texts(reply, list_texts(command, request.args.by_name), speech)
     line = request.args.line[: LONGEST_SHAPE + 1]
-    if len(line.split()) < _SHORTEST_SENTENCE or _may_have_secret(line, reply, command, speech):
+    takes_text = command is not None and any(map(_is_free, command.params[:1]))
+    shortest = 1 + _SHORTEST_TEXT if takes_text else _SHORTEST_SENTENCE
+    if len(line.split()) < shortest or _may_have_secret(line, reply, command, speech):
         return reply
     return quote_texts(reply, [_write_plain(line)], speech)
 
@@ -59,7 +62,7 @@ def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[s
         is_picked = bool(param and param.options and param.takes not in FREE)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
         words = [word for word in value.split() if any(map(str.isalpha, word))]
-        if len(words) > 1 and not is_choice and name not in (*_SECRET_PARAMS, LEFT_OUT):
+        if len(words) >= _SHORTEST_TEXT and not is_choice and name not in (*_SECRET_PARAMS, LEFT_OUT):
             yield value if param and param.shaped else _write_plain(value)
 
 

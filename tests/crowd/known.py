@@ -8,7 +8,7 @@ from tests.crowd.judge import Breach
 from tests.crowd.life import Life
 
 EXCEPTIONS = {
-    "law 3: offered by /sign-in, then refused: /*": "It leads on to the address that somebody has typed.",
+    "law 3: offered by /sign-in, then refused: *": "It leads on to the address that somebody has opened.",
     "law 3: offered by a choice, *": "It only sends what its reader has asked for, which may be wrong.",
     "law 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
     "law 3: offered by cast, then refused: fill": "Only a form sends this command, and that has a vote.",

@@ -288,6 +288,18 @@ def test_a_new_account_of_the_same_person_ends_the_question(scene: Scene) -> Non
     assert not scene.is_on_desk()
 
 
+def test_the_question_about_somebody_who_was_merged_is_over_without_an_error(
+    scene: Scene, caplog: pytest.LogCaptureFixture
+) -> None:
+    scene.close()
+    other = scene.office.member("I. Chen")
+
+    scene.office.do(lambda tx: tx.merge_members(scene.ivy.id, other.id))
+
+    assert scene.read_question().buttons == []
+    assert [record for record in caplog.records if record.levelname == "ERROR"] == []
+
+
 def test_the_only_secretary_is_signed_out_and_a_successor_finds_the_question(scene: Scene) -> None:
     token = scene.sign_in(repr(scene.office.chats("Sam", "web")))
 

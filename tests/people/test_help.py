@@ -68,6 +68,10 @@ def test_only_somebody_who_may_run_a_command_is_offered_to_try_it(people: Office
     assert "Try it" not in people.says("member", "help desk")
 
 
+def test_nobody_is_offered_to_try_what_would_be_refused(people: Office) -> None:
+    assert "Try it" not in people.says("member", "help unlink")
+
+
 def test_a_newcomer_is_not_offered_to_set_a_time_zone(people: Office) -> None:
     people.do(lambda tx: add_person(tx, "new", None))
 

@@ -84,7 +84,7 @@ def test_a_secretary_ticks_all_who_have_signed_up(town: Town, platform: str) -> 
 
     clerk.presses("Mark who is there")
     clerk.presses("Tick all signed up")
-    marked = " ".join(re.findall(r"Marked as [^.]*", clerk.fills()))
+    marked = clerk.fills().partition("Who is there")[0]
 
     assert re.search(rf"in the room ?: [^:]*{near}", marked), marked
     assert re.search(rf"online ?: [^:]*{far}", marked), marked

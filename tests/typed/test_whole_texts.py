@@ -179,7 +179,7 @@ def test_the_next_call_needs_no_choice(prepared: Office) -> None:
 
 
 def test_a_refused_line_of_three_words_is_shown_back(stage: Stage) -> None:
-    answer = stage.types("delegate", "Invite Goma depot?")
+    answer = stage.types("delegate", "Plan-meeting Goma depot?")
 
     assert answer.reply.refused
     assert "Goma depot" in answer.text

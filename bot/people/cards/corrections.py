@@ -59,11 +59,8 @@ def render_entry(tx: Transaction, member: Member, speech: Speech) -> Fields:
 def render_same_person(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
-    try:
-        first = tx.people.member(prompt.subject_id)
-        other = tx.people.member(int(prompt.unit))
-    except LookupError:
-        return None
+    first = tx.people.member(prompt.subject_id)
+    other = tx.people.member(int(prompt.unit))
     return speech.card(
         speech.words(
             "Are {one} and {other} one person?",
