@@ -307,6 +307,8 @@ class Dispatcher:
         """Runs a command up to its first change. Returns its answer if it comes to none."""
 
         def attempt(tx: Transaction) -> None:
+            if not tx.is_snapshot:
+                meet_sender(tx, request)  # their conversation may be new. This is rolled back
             tx.forbid_writing()
             reply = run_reading(self._build_context(tx, request, command), self.registry.keywords)
             if isinstance(reply, Reply):

@@ -296,6 +296,15 @@ def test_nobody_is_asked_to_read_a_correction_once_the_minutes_are_agreed(held: 
     assert held.office.shows("Alba", "note-corrected", held.first.id, held.office.now) is None
 
 
+def test_whoever_objects_sees_no_second_button_to_object(held: HeldMeeting) -> None:
+    call = held.circulate()
+    held.says("Dede", f"object {call} We were online.")
+
+    for name, is_offered in (("Dede", False), ("Alba", True)):
+        commands = [button.command for button in held.office.chats(name, f"own {call}").buttons]
+        assert ("object" in commands) is is_offered
+
+
 def test_somebody_who_cannot_object_is_told_before_the_form(held: HeldMeeting) -> None:
     call = held.circulate()
     held.office.member("Hugo")

@@ -69,7 +69,9 @@ def test_only_somebody_who_may_run_a_command_is_offered_to_try_it(people: Office
 
 
 def test_nobody_is_offered_to_try_what_would_be_refused(people: Office) -> None:
-    assert "Try it" not in people.says("member", "help unlink")
+    card = as_card(people.asks("member", *split_command("help unlink")).view)
+
+    assert "unlink" not in [button.command for button in card.buttons]
 
 
 def test_a_newcomer_is_not_offered_to_set_a_time_zone(people: Office) -> None:
