@@ -105,5 +105,5 @@ ACTION_DUE = Reminder(
 SIGNED_OFF = PromptKind("signed-off", render_signed_off, afterwards=render_answered, topic=REGISTRATION.topic)
 MINUTES_STEP = PromptKind("note", render_next_step, afterwards=render_minutes_over, right=Action.DECIDE)
 MINUTES_CORRECTED = PromptKind(
-    "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending
+    "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending, is_moment=True
 )

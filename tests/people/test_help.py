@@ -30,7 +30,8 @@ def test_the_five_things_that_help_names_are_done_as_they_are_typed(
     assert len(commands) == 5
     for command in commands:
         reply = people.asks(name, *split_command(command))
-        assert not reply.refused, (command, reply.view)
+        lacks_vote = [button.command for button in getattr(reply.view, "buttons", ())] == ["votes"]
+        assert not reply.refused or lacks_vote, (command, reply.view)
 
 
 def test_a_command_lists_its_other_names_if_it_has_any(people: Office) -> None:

@@ -116,6 +116,17 @@ def test_one_person_of_another_workspace_is_confirmed_without_their_colleagues(c
     assert list_woodworkers(club) == ["Olga"]
 
 
+def test_somebody_of_another_workspace_is_only_offered_what_they_may_do(club: Club) -> None:
+    waiting = club.writes("Olga", "organisation", "T2", name="Olga")
+    club.does("clerk", "refuse Olga")
+
+    refused = club.shows("Olga", "refused-claim", 1, club.now)
+
+    assert '"command":"groups"' not in waiting
+    assert refused
+    assert [button.command for button in refused.buttons] == ["organisation"]
+
+
 def test_a_member_who_asks_to_join_is_not_refused(club: Club) -> None:
     """The button is offered until Slack has said that they are no guest."""
     club.member("Ana")

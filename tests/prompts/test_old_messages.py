@@ -103,7 +103,7 @@ def test_the_call_to_a_session_stays_while_its_items_begin(coming: Coming) -> No
     assert "is over" in read_now(coming, call)
 
 
-def test_the_notice_of_corrected_minutes_follows_a_withdrawn_objection(coming: Coming) -> None:
+def test_the_notice_of_corrected_minutes_does_not_keep_a_withdrawn_objection(coming: Coming) -> None:
     coming.outage(days=23)
     coming.does("clerk", "note 1 draft")
     coming.confirms("clerk", "note 1 circulate")
@@ -111,7 +111,7 @@ def test_the_notice_of_corrected_minutes_follows_a_withdrawn_objection(coming: C
     coming.does("clerk", "correct 1 agenda en Fuel was discussed.")
     coming.later(days=1)
     notice = find_message(coming, "ana", "were corrected")
-    assert "stopped the clock" in notice.text
+    assert "Withdraw objection" in [button.label for button in notice.buttons]
 
     coming.does("ana", "retract 1")
 

@@ -293,7 +293,10 @@ def render_corrected(
     title = speech.words(
         "The minutes of {meeting} were corrected", meeting=read_meeting(tx, minutes.meeting_id)
     )
-    return consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, speech)
+    card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, speech)
+    if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
+        return speech.card(title, *card.buttons)
+    return card
 
 
 def render_corrected_ending(
