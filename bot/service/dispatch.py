@@ -245,8 +245,7 @@ class Dispatcher:
                 return await self._answer_in_transaction(request, reply.command, reply.prepared)
         except Unchanged as unchanged:
             reply = unchanged.reply
-        if command is None or not command.casts:  # a whole hall may be too late, just before the count
-            reply = await self._drop_refused_buttons(reply, request, command.name if command else "")
+        reply = await self._drop_refused_buttons(reply, request, command.name if command else "")
         if command is None or command.name != "thanks":  # the question before it stays open
             await self._questions.note(request, reply)
         return reply
@@ -336,11 +335,14 @@ class Dispatcher:
         return reply if reply and reply.refused and not reply.offers_choices(command.name) else None
 
     async def _drop_refused_buttons(self, reply: Reply, request: Request, own: str = "") -> Reply:
-        """Neither a refusal nor the help offers what would be refused. Buttons for the `own` command stay."""
+        """Neither a refusal nor the help offers what would be refused.
+
+        Buttons for the `own` command stay. So does the result for a late voter, which comes within a second.
+        """
         card = reply.view
         if not ((reply.refused or own == "help") and isinstance(card, Card)):
             return reply
-        others = (button for button in card.buttons if button.command != own)
+        others = (button for button in card.buttons if button.command not in (own, "result"))
         refusals = {one: found for one in others if (found := await self._find_refusal(one, request))}
         return replace(reply, view=drop_refused(card, refusals, self.speeches(card.language)))
 

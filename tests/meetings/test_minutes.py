@@ -311,6 +311,7 @@ def test_somebody_who_cannot_object_is_told_before_the_form(held: HeldMeeting) -
 
     assert isinstance(held.office.chats_form("Dede", f"object {call}"), Form)
     assert "Only the delegate" in held.says("Hugo", f"object {call}")
+    assert '"command":"object"' not in held.says("Hugo", f"vote {call} yes")
 
 
 def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) -> None:
