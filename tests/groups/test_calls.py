@@ -361,6 +361,7 @@ def test_somebody_who_cannot_come_tells_the_lead_once(timely: Timely) -> None:
     assert "I can’t come" not in lines(timely.chats("ana", "calls"))
     assert "not in Training" in timely.says("eva", "miss call 1")
     assert "Nobody else leads" in timely.says("ana", "miss call 1")
+    assert "I can’t come" not in lines(timely.chats("ana", "rejoin call 1"))
 
     for expected in ({"ana": "ben (Blue Ridge Relief) cannot come to the Training call"}, {}):
         assert (

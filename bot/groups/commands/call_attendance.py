@@ -198,11 +198,11 @@ def take_back_excuse(ctx: Context) -> Reply:
     _require_membership(ctx, group)
     call = plan_coming_call(ctx)
     _store_answer(ctx, call, is_absent=False)
-    excuse = cards.put_in_place(cards.offer_excuse(call, ctx.speech))
+    excuse = cards.choose_excuse(ctx.tx, call, ctx.member, ctx.speech)
     return ctx.show(
         ctx.speech.words("You are coming to the {group} call", group=group),
         cards.describe_call(call, ctx.speech),
-        *cards.list_buttons(call, ctx.now, ctx.speech, excuse),
+        *cards.list_buttons(call, ctx.now, ctx.speech, excuse and cards.put_in_place(excuse)),
         *list_changes(ctx, call),
     )
 
