@@ -32,7 +32,7 @@ SECRETARIAT = {
     "void 0 Because": "I cannot find vote 0",
     "certify {open}": "nothing to make final",
     "certify twelve": "I cannot find vote twelve",
-    "certify": "Make a result final",
+    "certify": "There is no vote for this right now",
     "ballot {open} “{home}” maybe letter “mail 1”": "is not one of the options",
     "ballot {open} “Nowhere at all” yes letter “mail 1”": "Nowhere at all",
     "ballot {open} “{home}” yes": "Written instruction",
