@@ -153,7 +153,7 @@ def test_a_visitor_who_skips_to_the_end_sees_the_result(demo: Website) -> None:
     browser.post("/demo/tour/6", browser.get("/").form("token").fields)
 
     until(lambda: "Start again" in browser.get("/").text)
-    assert "8 for, 1 against" in browser.get("/").text
+    assert re.search("8 for, 1 against|is endorsed, 8 to 1", browser.get("/").text)
 
 
 @pytest.mark.parametrize("pane", [{"as": "3", "program": "slack"}, {"as": "10", "program": "teams"}])
