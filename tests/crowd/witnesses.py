@@ -188,9 +188,9 @@ def list_unasked(crowd: Crowd) -> list[tuple[int, list[Person]]]:
             (tx.now - LONG_ENOUGH).timestamp() * 1e6,
         )
         for vote in (tx.votes.get(number) for (number,) in opened):
-            asked = {
-                one for (one,) in world.query("SELECT sent_to FROM deliveries WHERE subject_id = ?", vote.id)
-            }
+            # A message goes with an account that is unlinked later, but its addressee has had it.
+            sent = "SELECT sent_to, member_id FROM deliveries WHERE subject_id = ? AND sent_to NOT NULL"
+            asked = {one for readers in world.query(sent, vote.id) for one in readers}
             if tx.minutes.find_by_call(vote.id) and vote.rule.kind is Kind.CONSENSUS:
                 asked.add(vote.mover_id)  # they have sent the minutes round
             answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)
