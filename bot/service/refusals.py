@@ -54,7 +54,7 @@ def _read_reason(refusal: View, speech: Speech) -> Spans:
     if isinstance(refusal, Card) and refusal.title != speech.words("That did not work"):
         return (refusal.title,)
     parts = refusal.body if isinstance(refusal, Card) else refusal.intro
-    return next(part.spans for part in parts if isinstance(part, Text))
+    return next((part.spans for part in parts if isinstance(part, Text)), (refusal.title,))
 
 
 def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech) -> Reply:
