@@ -261,10 +261,11 @@ def test_an_update_that_is_gone_is_quoted_nowhere_and_takes_no_replies(
 
 def test_hiding_a_deleted_update_keeps_the_reason(chat: Chat) -> None:
     chat.office.do(lambda tx: tx.updates.withdraw(1, is_deleted=True))
+    chat.office.member("Sue", "secretary")
 
-    hidden = chat.office.chats("ana", "hide update 1 It names a patient.")
+    chat.office.does("Sue", "hide update 1 It names a patient.")
 
-    assert "It names a patient." in read(hidden)
+    assert chat.office.do(lambda tx: tx.updates.get(1)).hidden == "It names a patient."
 
 
 def test_the_replies_come_back_with_their_update(chat: Chat) -> None:
