@@ -6,7 +6,7 @@ import pytest
 
 from bot.requests import Args, Reply, split_command
 from bot.views import Actions, Card, Fields, Text, Typed
-from tests.rigs.office import REGISTRY, Office, add_person, as_card, list_commands
+from tests.rigs.office import REGISTRY, WORDS, Office, add_person, as_card, list_commands
 
 pytestmark = pytest.mark.slow
 
@@ -30,8 +30,10 @@ def test_the_five_things_that_help_names_are_done_as_they_are_typed(
     assert len(commands) == 5
     for command in commands:
         reply = people.asks(name, *split_command(command))
-        lacks_vote = [button.command for button in getattr(reply.view, "buttons", ())] == ["votes"]
-        assert not reply.refused or lacks_vote, (command, reply.view)
+        if command == WORDS(language).name("verb", "certify"):  # no result waits for it here
+            assert f"{reply.view.title}." == WORDS(language).words("There is no vote for this right now.")
+        else:
+            assert not reply.refused, (command, reply.view)
 
 
 def test_a_command_lists_its_other_names_if_it_has_any(people: Office) -> None:
