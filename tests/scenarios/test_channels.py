@@ -28,6 +28,7 @@ def test_a_channel_follows_a_group_from_the_invitation_on_and_under_another_id(s
     lead.says("follow training in en", channel=TRUCKS)
     number = stage.opens("training", "Do we share trucks?", lead)
     (notice,) = until(lambda: _shown(stage, TRUCKS, "Do we share trucks?"))
+    stage.rests()  # Slack shows a message before the bot has stored its id
 
     assert lead.client.share(TRUCKS, SHARED).ok
     lead.says(f"vote {number} yes")
