@@ -136,10 +136,14 @@ class Accounts(Subject):
         self._sql.update(identities, identity.id, name=name)
 
     def move(self, identity_id: int, member_id: int) -> None:
-        """Moves an identity to another member, with the messages in its chat. Ballots stay where they are."""
+        """Moves an identity to another member, with the messages in its chat. Ballots stay where they are.
+
+        The messages get other keys, so that what is still open can be asked again in the remaining accounts.
+        """
         account = self._sql.execute(select(identities).where(identities.c.id == identity_id)).one()
         there = {"sent_to": account.member_id, "platform": account.platform, "tenant": account.tenant}
-        self._sql.execute(update(deliveries).filter_by(**there).values(sent_to=member_id))
+        moved = {"sent_to": member_id, "key": deliveries.c.key + f":moved:{member_id}"}
+        self._sql.execute(update(deliveries).filter_by(**there).values(moved))
         self._sql.update(identities, identity_id, member_id=member_id)
 
     def set_tenant(self, identity: Identity, tenant: str) -> None:

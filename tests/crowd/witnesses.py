@@ -29,6 +29,11 @@ from tests.rigs.office import WORDS
 LONG_ENOUGH = timedelta(days=3)
 """A vote that is open for so long has had a working hour of everybody."""
 RECENT = timedelta(days=60)
+_ASKED = (
+    "SELECT coalesce(sent_to, member_id) FROM deliveries WHERE subject_id = ?"
+    " AND (sent_to OR state = 'new' AND planned_at > ?)"
+)
+"""Who has a message about a vote in their chat, or gets a new one in their next working hours."""
 
 
 def quote(text: str, word: str) -> str:
@@ -158,7 +163,7 @@ def list_due_times(world: World, prompt: Prompt) -> list[int]:
     rows = world.query(
         "SELECT min(due_at) FROM deliveries WHERE (kind, subject_id, unit, member_id, deadline) ="
         " (SELECT kind, subject_id, unit, member_id, deadline FROM deliveries WHERE key = ?)"
-        " AND state = 'sent' AND key NOT LIKE 'nudge%'"
+        " AND state = 'sent' AND sent_to = member_id AND key NOT LIKE 'nudge%'"
         " AND sent_at > (SELECT coalesce(max(at), 0) FROM events WHERE subject LIKE 'meeting:%' AND actor_id"
         " OR kind = 'accounts-linked' AND subject = 'member:' || deliveries.member_id)"
         " GROUP BY reference",
@@ -183,14 +188,10 @@ def list_unasked(crowd: Crowd) -> list[tuple[int, list[Person]]]:
         people.setdefault(world.find_member_id(person), []).append(person)  # a secretary can merge two
 
     def find(tx: Transaction) -> Iterator[tuple[int, list[Person]]]:
-        opened = world.query(
-            "SELECT id FROM votes WHERE state = 'open' AND opened_at < ?",
-            (tx.now - LONG_ENOUGH).timestamp() * 1e6,
-        )
+        long_ago = (tx.now - LONG_ENOUGH).timestamp() * 1e6
+        opened = world.query("SELECT id FROM votes WHERE state = 'open' AND opened_at < ?", long_ago)
         for vote in (tx.votes.get(number) for (number,) in opened):
-            # A message goes with an account that is unlinked later, but its addressee has had it.
-            sent = "SELECT sent_to, member_id FROM deliveries WHERE subject_id = ? AND sent_to NOT NULL"
-            asked = {one for readers in world.query(sent, vote.id) for one in readers}
+            asked = {one for (one,) in world.query(_ASKED, vote.id, long_ago)}
             if tx.minutes.find_by_call(vote.id) and vote.rule.kind is Kind.CONSENSUS:
                 asked.add(vote.mover_id)  # they have sent the minutes round
             answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)

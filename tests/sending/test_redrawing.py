@@ -380,6 +380,17 @@ def test_an_unlinked_account_loses_what_it_has_read_as_a_member(office: Watched)
     assert "only for members" in office.read("Mo Diallo")
 
 
+def test_what_an_unlinked_account_was_asked_is_asked_again_in_the_remaining_one(office: Watched) -> None:
+    (mo,) = office.do(lambda tx: tx.people.find_by_name("Mo Diallo"))
+    office.do(lambda tx: tx.accounts.introduce(IdentityKey(Platform.WEB, "web", "other"), mo.id, Hints()))
+    office.does("other", "me")
+
+    office.does("Mo Diallo", "unlink")
+    office.rest(hours=24)
+
+    assert "Are you coming" in office.read("other")
+
+
 def test_two_replicas_that_draw_differently_come_to_rest(
     office: Watched, monkeypatch: pytest.MonkeyPatch
 ) -> None:
