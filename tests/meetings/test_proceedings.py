@@ -69,6 +69,18 @@ def test_a_meeting_that_runs_over_can_still_ask_the_room(hall: HeldMeeting) -> N
     assert [vote.meeting_id for vote in read(hall)[fleet].votes] == [hall.first.id]
 
 
+def test_the_items_keep_their_lengths_when_the_meeting_ends_early(hall: HeldMeeting) -> None:
+    def list_lengths() -> list[int | None]:
+        return [item.minutes for item in hall.office.do(lambda tx: list_agenda_items(tx, hall.first))]
+
+    planned = list_lengths()
+    begin(hall, "Fleet")
+
+    hall.office.confirms("chair", f"end-meeting {hall.first.id}")
+
+    assert list_lengths() == planned
+
+
 def test_the_items_keep_their_numbers_when_the_meeting_ends_early(hall: HeldMeeting) -> None:
     def list_ids() -> list[int]:
         return [item.id for item in hall.office.do(lambda tx: list_agenda_items(tx, hall.first))]

@@ -243,7 +243,8 @@ def _note_early_start(ctx: Context, meeting: Meeting) -> None:
 
 
 def _fix_order(ctx: Context, items: Sequence[Item], held: Sequence[int]) -> None:
-    """Keeps each item's number. The items of cancelled sessions end the last session that was `held`."""
+    """Keeps each item's number and length. Those of cancelled sessions end the last one that was `held`."""
     ctx.tx.agenda.set_order([item.id for item in items])
     for item in items:
         ctx.tx.agenda.change(item.id, session_id=item.session_id if item.session_id in held else held[-1])
+        ctx.tx.agenda.set_length(item.id, item.minutes)
