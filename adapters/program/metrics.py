@@ -16,7 +16,8 @@ from bot.ports.messenger import AccountReader, Connection
 from bot.ports.rosters import Entrance, RosterPage, RosterReader
 from bot.requests import Reply, Request
 from bot.sending import Messengers
-from bot.service.dispatch import Dispatch, NotForUs
+from bot.service.dispatch import Dispatch
+from bot.service.serving import NotForUs
 from bot.views import Card
 
 T = TypeVar("T")

@@ -29,7 +29,7 @@ from bot.home.commands.trial import is_pressed
 from bot.ports import Store, Transaction, Undelivered
 from bot.requests import Reply, Request
 from bot.service.diagnosis import Diagnosis, Finding, Problem, Success
-from bot.service.dispatch import NotForUs
+from bot.service.serving import NotForUs
 from bot.service.trials import Trial, prepare_trials
 from store import open_store
 

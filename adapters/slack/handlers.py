@@ -26,8 +26,9 @@ from bot.commands.rich_text import offer_as_update
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Overloaded, Undelivered
 from bot.requests import Reply, Request, split_command
-from bot.service.dispatch import Dispatch, NeedsProfile, NotForUs
+from bot.service.dispatch import Dispatch
 from bot.service.refusals import answer_busy, ask_to_wait
+from bot.service.serving import NeedsProfile, NotForUs
 from bot.views import Card, Form
 
 log = logging.getLogger("plenary.slack")

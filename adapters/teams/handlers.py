@@ -31,8 +31,9 @@ from bot.phrases import Speech, Speeches
 from bot.ports import Overloaded
 from bot.requests import Args, Hints, Reply, Request, split_command
 from bot.sending.bounded_dict import BoundedDict
-from bot.service.dispatch import Dispatch, NeedsProfile, NotForUs
+from bot.service.dispatch import Dispatch
 from bot.service.refusals import answer_busy, ask_to_wait
+from bot.service.serving import NeedsProfile, NotForUs
 from bot.views import Card, View
 
 MOST_WELCOMES = 10_000  # conversations that have got a welcome message

@@ -6,46 +6,36 @@ command itself.
 
 from __future__ import annotations
 
-import asyncio
 import logging
 import secrets
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TypeVar
 
-from bot.commands.access import Asker, find_actor
 from bot.commands.command import Command
-from bot.commands.context import Context
 from bot.commands.left_out import note_left_out
-from bot.commands.registry import Registry
 from bot.commands.rich_text import insert_links
-from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.groups.reading import offer_as_reply
 from bot.home.commands.start import add_introduction
 from bot.home.listed_commands import is_listed
 from bot.people.homes import place_sender
-from bot.people.identities import identify_sender, is_newcomer, meet_sender
+from bot.people.identities import identify_sender
 from bot.people.picked import introduce_picked
-from bot.phrases import Speech, Speeches, fit_speeches
-from bot.ports import CommitUnknown, Overloaded, Store, Transaction, WouldWrite
-from bot.ports.people import KnownPerson, NotIntroduced
-from bot.ports.votes import Seals
-from bot.ports.webhooks import Caller
+from bot.phrases import Speech
+from bot.ports import CommitUnknown, Overloaded, Transaction
+from bot.ports.people import NotIntroduced
 from bot.prompts.cards.mail_buttons import describe_press
 from bot.reading.readings import Reading, Understood
-from bot.requests import LONGEST_LINE, TYPED, Args, Reply, Request, split_command
-from bot.service.after_vote import AFTER_VOTE
+from bot.requests import LONGEST_LINE, Args, Reply, Request
 from bot.service.asking import add_other_readings
-from bot.service.chat_messages import is_under_update, read_deletion, read_edit, read_overheard
+from bot.service.chat_messages import read_deletion, read_edit, read_overheard
 from bot.service.command_values import fill_values
 from bot.service.handling import MustWrite, Unchanged, catch_refusals, run_reading, run_writing
 from bot.service.last_questions import LastQuestions
 from bot.service.lasting_answers import load_reply
 from bot.service.long_cards import show_in_parts
-from bot.service.page_links import PAGE_COMMANDS, find_in_chat, remove_page_links
+from bot.service.page_links import PAGE_COMMANDS, remove_page_links
 from bot.service.placing import place_reply
 from bot.service.refusals import (
     answer_failure,
@@ -53,48 +43,21 @@ from bot.service.refusals import (
     answer_too_long,
     answer_unknown,
     answer_unsure,
-    drop_refused,
 )
-from bot.service.typed_lines import PROPOSE, read_line
+from bot.service.serving import NotForUs, Service, unpack_typed_line
+from bot.service.trying import drop_refused_buttons, find_refusal, try_out
+from bot.service.typed_lines import read_line
 from bot.service.unsaved_texts import quote_request
-from bot.views import Button, Card
-
-STORE_SECONDS = 20.0
-"""How long to wait for the database. After that the reader gets an answer, and the work may still be done.
-
-The store refuses work that could not begin in eight seconds, so work that began has at least twelve."""
-
-T = TypeVar("T")
+from bot.views import Button
 
 log = logging.getLogger("plenary.dispatch")
 
 Dispatch = Callable[[Request], Awaitable[Reply]]
 
 
-class NotForUs(Exception):
-    """People talk to each other, and there is nothing to answer."""
-
-
-class NeedsProfile(NotForUs):
-    """Somebody new presses a button or replies to an update. The platform sends it again with a profile."""
-
-
 @dataclass(frozen=True)
-class Dispatcher:
-    """Carries out requests, each in one transaction. `wake` is called after a commit."""
-
-    store: Store
-    seals: Seals
-    registry: Registry
-    speeches: Speeches
-    url: str
-    wake: Callable[[], None]
-    mails: bool = False
-    """whether people who have only a browser can get mail"""
-    caller: Caller | None = None
-    """sends news to webhooks"""
-    without_pages: frozenset[Platform] = frozenset()
-    """the platforms whose people cannot reach the pages at `url`"""
+class Dispatcher(Service):
+    """Carries out requests, each in one transaction."""
 
     @cached_property
     def _questions(self) -> LastQuestions:
@@ -102,8 +65,8 @@ class Dispatcher:
 
     async def __call__(self, request: Request) -> Reply:
         """The answer; raises `Overloaded`, and `NotForUs` if nobody asked. A refusal changes nothing."""
-        reply = await self._reply(insert_links(_unpack_typed_line(request)))
-        if self._has_pages(request):
+        reply = await self._reply(insert_links(unpack_typed_line(request)))
+        if self.has_pages(request):
             return reply
         return replace(
             reply, view=remove_page_links(reply.view, self.url, self.speeches(reply.view.language))
@@ -116,9 +79,9 @@ class Dispatcher:
         try:
             request = await self._place_sender(request)
             if request.is_link:
-                return await self._answer_link(*self._choose_command(request))
+                return await self._answer_link(*self.choose_command(request))
             request, others = await self._understand(request)
-            request, command = self._choose_command(request)
+            request, command = self.choose_command(request)
             reply = add_other_readings(await self._answer(request, command), others, self.speeches)
             has_run = command is not None and (command.answers_questions or not request.is_guess)
         except Unchanged as unchanged:  # the words get a question, or the link has its answer
@@ -146,7 +109,7 @@ class Dispatcher:
         homes = request.homes
         if homes is None:
             return request
-        return await self._read_or_introduce(lambda tx: place_sender(tx, request, homes))
+        return await self.read_or_introduce(lambda tx: place_sender(tx, request, homes))
 
     # Step 1: which command the words mean
 
@@ -157,20 +120,20 @@ class Dispatcher:
         if self._is_plain(request):
             return request, ()
         if request.is_first:
-            await self._write(lambda tx: identify_sender(tx, request, self.speeches))
+            await self.write(lambda tx: identify_sender(tx, request, self.speeches))
         if request.unasked:
-            understood = await self._read(lambda tx: self._overhear(tx, request))
+            understood = await self.read(lambda tx: self._overhear(tx, request))
         else:
-            understood = await self._read_or_introduce(lambda tx: self._interpret(tx, request))
+            understood = await self.read_or_introduce(lambda tx: self._interpret(tx, request))
         if isinstance(understood, Reply):
-            understood = await self._drop_refused_buttons(understood, request)
+            understood = await drop_refused_buttons(self, understood, request)
             await self._questions.note(request, understood)
             raise Unchanged(understood)
         # Of those who talk to each other, only somebody who casts a ballot gets an answer.
         stays_silent = request.unasked and not self.registry.commands[understood.command].casts
         meant = replace(request, command=understood.command, args=understood.args, unasked=stays_silent)
         from_step = request.from_step or understood.ends_proposal
-        others = [button for button in understood.others if not await self._find_refusal(button, request)]
+        others = [button for button in understood.others if not await find_refusal(self, button, request)]
         return replace(meant, is_guess=not understood.is_certain, from_step=from_step), tuple(others)
 
     def _is_plain(self, request: Request) -> bool:
@@ -194,7 +157,7 @@ class Dispatcher:
 
     def _overhear(self, tx: Transaction, request: Request) -> Understood:
         """What people say to each other or delete, if it is a ballot, a comment or an update."""
-        ctx = self._build_context(tx, request)
+        ctx = self.build_context(tx, request)
         understood = read_deletion(ctx) or read_overheard(request.args.line, ctx, self.registry)
         if understood is None:
             raise NotForUs
@@ -203,7 +166,7 @@ class Dispatcher:
     def _interpret(self, tx: Transaction, request: Request) -> Understood:
         """What plain words mean. If a newcomer's first words ask for nothing, they get the start page."""
         is_new = not tx.is_snapshot and tx.accounts.get(request.identity) is None
-        ctx = self._build_context(tx, request)
+        ctx = self.build_context(tx, request)
         if request.args.line and not request.is_edit and (stored := load_reply(tx, ctx.request_key)):
             return stored  # sent again, the same words would answer the next question
         ctx.question = self._questions.recall(ctx)
@@ -218,25 +181,16 @@ class Dispatcher:
         is_known = self.registry.resolve(understood.command, understood.args)[0] is not None
         return offer_as_reply(understood, ctx) if is_known or not is_new else start_page
 
-    def _choose_command(self, request: Request) -> tuple[Request, Command | None]:
-        """Returns the request with the arguments for its command, and the command if we know it."""
-        command, args = self.registry.choose(request.command or "home", request.args)
-        is_for_page = command is not None and command.name == "web" and not self._has_pages(request)
-        if is_for_page and (instead := find_in_chat(" ".join(args.tokens))):  # the button of an older message
-            command = self.registry.commands[instead.command]
-            return replace(request, command=command.name, args=Args.from_button(*instead.args)), command
-        return request if args is request.args else replace(request, args=args), command
-
     # Step 2: the answer, from a snapshot if the command only reads, otherwise in a transaction
 
     async def _answer(self, request: Request, command: Command | None) -> Reply:
-        if command and command.name in PAGE_COMMANDS and not self._has_pages(request):
+        if command and command.name in PAGE_COMMANDS and not self.has_pages(request):
             refusal = Refusal("This needs a public address, and I have none.")
-            return await self._read_or_introduce(
-                lambda tx: answer_refusal(refusal, self._build_context(tx, request).speech)
+            return await self.read_or_introduce(
+                lambda tx: answer_refusal(refusal, self.build_context(tx, request).speech)
             )
         if request.picked:  # apart from the command, whose question may name them after it is rolled back
-            await self._write(lambda tx: introduce_picked(tx, request, self.speeches))
+            await self.write(lambda tx: introduce_picked(tx, request, self.speeches))
         try:
             if command and not (command.reads or command.writes_if):
                 return await self._answer_in_transaction(request, command)
@@ -245,7 +199,7 @@ class Dispatcher:
                 return await self._answer_in_transaction(request, reply.command, reply.prepared)
         except Unchanged as unchanged:
             reply = unchanged.reply
-        reply = await self._drop_refused_buttons(reply, request, command.name if command else "")
+        reply = await drop_refused_buttons(self, reply, request, command.name if command else "")
         if command is None or command.name != "thanks":  # the question before it stays open
             await self._questions.note(request, reply)
         return reply
@@ -254,7 +208,7 @@ class Dispatcher:
         """Answers from a snapshot. New people are stored separately, so that slow work delays no ballot."""
 
         def work(tx: Transaction) -> Reply | MustWrite:
-            ctx = self._build_context(tx, request, command)
+            ctx = self.build_context(tx, request, command)
             if command is None:
                 nearest = [
                     near for near in self.registry.find_nearest(request.command) if is_listed(tx, near)
@@ -267,21 +221,21 @@ class Dispatcher:
             return reply
 
         try:
-            return await self._read(work)
+            return await self.read(work)
         except NotIntroduced:
-            await self._write(lambda tx: identify_sender(tx, request, self.speeches))
+            await self.write(lambda tx: identify_sender(tx, request, self.speeches))
             self.wake()
-        return await self._read_or_introduce(work)  # two accounts of one person may not be merged yet
+        return await self.read_or_introduce(work)  # two accounts of one person may not be merged yet
 
     async def _answer_in_transaction(
         self, request: Request, command: Command, prepared: object = None
     ) -> Reply:
         def work(tx: Transaction) -> Reply:
-            ctx = self._build_context(tx, request, command)
+            ctx = self.build_context(tx, request, command)
             ctx.prepared = prepared
             return run_writing(ctx, self.registry.keywords)
 
-        reply = await self._write(work, batched=command.casts)
+        reply = await self.write(work, batched=command.casts)
         self._questions.drop(request)
         self.wake()
         return reply
@@ -290,144 +244,24 @@ class Dispatcher:
         """A link changes nothing. If its command would, the answer asks for a press."""
 
         def ask(tx: Transaction) -> Reply:
-            ctx = self._build_context(tx, request, command)
+            ctx = self.build_context(tx, request, command)
             if command is None:
                 raise Unchanged(answer_unknown(request, (), ctx.speech))
             with catch_refusals(ctx):
                 return fill_values(ctx, self.registry.keywords) or Reply(describe_press(ctx))
 
-        if command and (reply := await self._try_out(request, command)):
+        if command and (reply := await try_out(self, request, command)):
             raise Unchanged(reply)
-        return await self._read(ask)
-
-    # What both steps use
-
-    async def _try_out(self, request: Request, command: Command) -> Reply | None:
-        """Runs a command up to its first change. Returns its answer if it comes to none."""
-
-        def attempt(tx: Transaction) -> None:
-            if not tx.is_snapshot:
-                meet_sender(tx, request)  # their conversation may be new. This is rolled back
-            tx.forbid_writing()
-            reply = run_reading(self._build_context(tx, request, command), self.registry.keywords)
-            if isinstance(reply, Reply):
-                raise Unchanged(reply)
-
-        may_lock = not (command.reads or command.writes_if)
-        try:
-            with suppress(WouldWrite, CommitUnknown):
-                await (self._write if may_lock else self._read)(attempt)
-        except Unchanged as unchanged:
-            return unchanged.reply
-        return None
-
-    async def _find_refusal(self, button: Button, request: Request) -> Reply | None:
-        """The refusal that the request's sender would get for pressing the button now."""
-        args = Args.from_button(*button.args)
-        press = Request(request.id, request.identity, request.conversation, button.command, args)
-        press, command = self._choose_command(_unpack_typed_line(press))
-        if command is None or button.url:
-            return None
-        try:
-            reply = await self._try_out(replace(press, in_chat=request.in_chat, is_link=True), command)
-        except NotForUs:  # the sender is not stored yet
-            return None
-        return reply if reply and reply.refused and not reply.offers_choices(command.name) else None
-
-    async def _drop_refused_buttons(self, reply: Reply, request: Request, own: str = "") -> Reply:
-        """Neither a refusal nor the help offers what would be refused.
-
-        Buttons for the `own` command stay. So does the result for a late voter, which comes within a second.
-        """
-        card = reply.view
-        if not ((reply.refused or own == "help") and isinstance(card, Card)):
-            return reply
-        others = (button for button in card.buttons if button.command not in (own, "result"))
-        refusals = {one: found for one in others if (found := await self._find_refusal(one, request))}
-        return replace(reply, view=drop_refused(card, refusals, self.speeches(card.language)))
-
-    async def _read(self, work: Callable[[Transaction], T]) -> T:
-        try:
-            async with asyncio.timeout(STORE_SECONDS):
-                return await self.store.read(work)
-        except TimeoutError as error:
-            raise Overloaded("the database took too long") from error
-
-    async def _read_or_introduce(self, work: Callable[[Transaction], T]) -> T:
-        """Runs `work` on a snapshot, or in a transaction if the sender has to be stored first."""
-        try:
-            return await self._read(work)
-        except NotIntroduced:
-            return await self._write(work)
-
-    async def _write(self, work: Callable[[Transaction], T], *, batched: bool = False) -> T:
-        try:
-            async with asyncio.timeout(STORE_SECONDS):
-                return await self.store.run(work, batched=batched)
-        except TimeoutError as error:
-            raise CommitUnknown("the database took too long") from error
-
-    def _build_context(self, tx: Transaction, request: Request, command: Command | None = None) -> Context:
-        sender = self._find_sender(tx, request)
-        if sender is None or (request.offers_profile and is_newcomer(sender, self.speeches)):
-            raise NeedsProfile
-        member = sender.member
-        commands = self.registry.fit(tx.community)
-        speeches = fit_speeches(self.speeches, tx.community)
-        return Context(
-            tx=tx,
-            seals=self.seals,
-            after=AFTER_VOTE,
-            request=request,
-            command=commands[command.name if command else "home"],
-            identity=sender.identity,
-            member=member,
-            actor=Asker(tx, member, admitted=sender.admitted),
-            speech=speeches(member.language),
-            speeches=speeches,
-            commands=commands,
-            url=self.url,
-            mails=self.mails,
-            caller=self.caller,
-            has_pages=self._has_pages(request),
-        )
-
-    def _find_sender(self, tx: Transaction, request: Request) -> KnownPerson | None:
-        """Stores nobody whose profile may still come."""
-        if request.unasked or request.is_link:
-            return _find_speaker(tx, request)
-        if request.offers_profile:
-            return meet_sender(tx, request)
-        return identify_sender(tx, request, self.speeches)
-
-    def _has_pages(self, request: Request) -> bool:
-        return request.identity.platform not in self.without_pages
+        return await self.read(ask)
 
     def _guess_speech(self, request: Request) -> Speech:
         """The language to use without asking the store."""
         return self.speeches(request.hints.locale[:2])
 
 
-def _unpack_typed_line(request: Request) -> Request:
-    """Turns the press on a button that stands for a typed line into that line."""
-    if request.command not in (TYPED, PROPOSE) or not request.args.pressed or request.is_link:
-        return request
-    word, args = split_command(request.args.source)
-    return replace(request, command=word, args=args, is_guess=request.command == PROPOSE)
-
-
 def _is_greeted(request: Request) -> bool:
     """Whether typed words get the start page, as the first words of a newcomer may."""
     return request.command == "home" and bool(request.args.line)
-
-
-def _find_speaker(tx: Transaction, request: Request) -> KnownPerson:
-    """A known person who talks to others or opens a link. This does not change where they get messages."""
-    identity = tx.accounts.get(request.identity)
-    if identity is None:
-        raise NeedsProfile if is_under_update(tx, request) else NotForUs
-    member = tx.people.member(identity.member_id)
-    return KnownPerson(identity, member, find_actor(tx, request.identity, member).admitted, noted=False)
 
 
 def _name_for_log(request: Request) -> str:

@@ -26,8 +26,8 @@ from bot.ports.messenger import BY_MAIL, Connection
 from bot.requests import Reply, Request
 from bot.sending import Couriers
 from bot.service import handling
-from bot.service.dispatch import NotForUs
 from bot.service.erasure import erase_due_people
+from bot.service.serving import NotForUs
 from bot.views import Button, Card
 from tests.crowd.screens import Person, read_view
 from tests.rigs.mail_office import SERVER
