@@ -115,9 +115,14 @@ def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
 
 @law(3, ON_ACT)
 def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
-    """If its card now has the same label for something else, the old button no longer does what it says."""
+    """If its card now has the same label for something else, the old button no longer does what it says.
+
+    A page may show a button's form in its place, and that has no values to compare.
+    """
     now = act.source_now
-    if act.facts and isinstance(now, Card) and now.title == act.cause.exchanges[-1].reply.view.title:
+    if not (act.facts and isinstance(now, Card)) or (act.offer.boxes and not act.offer.args):
+        return
+    if now.title == act.cause.exchanges[-1].reply.view.title:
         alike = [button for button in now.buttons if button.label == act.offer.label]
         if len(alike) == 1 and witnesses.drop_once(alike[0].args) != witnesses.drop_once(act.offer.args):
             yield f"old button of {act.cause.place}: {act.command}", f"It sends {act.offer.args}: {alike[0]}"
