@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 
 from hypothesis import HealthCheck, given, settings
 
+from bot.requests import Args
 from bot.service.bilingual_cards import join_languages
 from bot.views import (
     Actions,
@@ -157,3 +158,10 @@ def test_a_menu_stays_a_menu_in_two_languages() -> None:
     french = Card("Where?", (Actions(options, "Choisir", "Dakar · Lima"),), "fr")
 
     assert join_languages(english, french).body == (Actions(options, "Choose / Choisir", "Dakar · Lima"),)
+
+
+def test_a_button_links_only_to_a_page_that_a_private_link_could_open() -> None:
+    by_name = Args.from_names({"page": "portfolio"}).to_button()
+    buttons = (Button("Open", "web", args) for args in (("notes/1",), ("portfolio",), by_name))
+
+    assert [button.page for button in buttons] == ["notes/1", "", ""]

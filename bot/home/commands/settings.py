@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import secrets
 from dataclasses import replace
 from fnmatch import fnmatchcase
@@ -23,14 +22,10 @@ from bot.people.cards.offices import list_seat_fields
 from bot.phrases import Cell, marked
 from bot.prompts.cards import reminders
 from bot.requests import Reply
-from bot.views import Link, Strong
+from bot.views import PAGES, Link, Strong
 
 router = Router()
 
-PAGES = re.compile(
-    r"my-data|(calendar|calls|decisions|groups|meetings|notes|votes)(/[a-z0-9-]+){0,2}(\.ics)?"
-)
-"""Pages that a private link can open, besides the start page."""
 _LINK_NAMES = {
     "meetings/*/briefing": marked("Open the briefing"),
     "notes/*": marked("Open the minutes"),
