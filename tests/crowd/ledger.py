@@ -23,7 +23,9 @@ _STANDING = f"""
         WHERE {_STANDS} AND (update_id IS NULL OR update_id IN (SELECT id FROM updates WHERE {_STANDS}))
     UNION ALL SELECT name FROM members"""
 _STRUCK = "struck from the minutes"
-_PUBLISHED = "SELECT content AS words FROM note_versions JOIN notes USING (meeting_id) WHERE published_at"
+_DRAFTED = "removed after a version of the minutes"
+_VERSIONS = "SELECT content AS words FROM note_versions"
+_PUBLISHED = f"{_VERSIONS} JOIN notes USING (meeting_id) WHERE published_at"
 
 
 class Ledger:
@@ -56,14 +58,20 @@ class Ledger:
         if change.table == "members" and old.get("name") in NAMES and self._is_erased(old["id"]):
             yield old["name"].split()[-1], "erased name"
         if any(new.get(column) and not old.get(column) for column in ("hidden", "withdrawn_at")):
-            for place in find_places(old):
-                is_published = self._contains(_PUBLISHED, place)
-                yield place, "removed after publication" if is_published else f"removed from {change.table}"
+            yield from ((place, self._name_removal(place, change.table)) for place in find_places(old))
+        if change.table == "note_versions" and not old:
+            again = (place for place in find_places(new) if self._gone.get(place) == _DRAFTED)
+            yield from ((place, "removed, and drafted again") for place in again)
         if change.table == "updates" and (new.get("hidden") or new.get("withdrawn_at")):
             replies = self._world.query("SELECT text FROM remarks WHERE update_id = ?", new["id"])
             yield from (
                 (place, "reply to a removed update") for place in find_places(replies) - self._gone.keys()
             )
+
+    def _name_removal(self, place: str, table: str) -> str:
+        if self._contains(_PUBLISHED, place):
+            return "removed after publication"
+        return _DRAFTED if self._contains(_VERSIONS, place) else f"removed from {table}"
 
     def _is_erased(self, member_id: int) -> bool:
         return bool(self._world.query("SELECT 1 FROM erasures WHERE member_id = ? AND done_at", member_id))
