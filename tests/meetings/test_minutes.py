@@ -352,6 +352,15 @@ def objected_and_moved(held: HeldMeeting) -> int:
     return expect(held.office.do(lambda tx: tx.vote_history.rerun_as(call)))
 
 
+def test_the_minutes_do_not_link_to_a_motion_that_is_still_a_draft(held: HeldMeeting) -> None:
+    motion = objected_and_moved(held)
+
+    card = repr(held.office.chats("Alba", "note 1"))
+
+    assert f"/votes/{held.note().calls[-1]}" in card
+    assert f"/votes/{motion}" not in card
+
+
 def opens(held: HeldMeeting, motion: int) -> None:
     def registered(tx: Transaction) -> None:
         vote = expect(tx.votes.get(motion))

@@ -236,9 +236,10 @@ def render_notice(tx: Transaction, minutes: Minutes, speech: Speech, url: str) -
 
 def render_summary(tx: Transaction, minutes: Minutes, speech: Speech, url: str) -> Card:
     state = read_minutes_state(tx, minutes)
+    opened = [vote for vote in list_minutes_calls(tx, minutes) if vote.opened_at]  # a draft has no page
     call_link = (
         speech.paragraph(Link(_name_call_link(tx, vote, speech), f"{url}/votes/{vote.id}"))
-        for vote in list_minutes_calls(tx, minutes)[-1:]
+        for vote in opened[-1:]
     )
     fingerprint = (speech.words("Fingerprint"), (Code(minutes.latest.hash),))
     return speech.card(
