@@ -28,6 +28,13 @@ def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(
     ]  # fmt: skip
 
 
+def test_a_call_that_an_objection_has_stopped_is_not_said_to_close_too_early(office: Office) -> None:
+    office.open_motion("clerk", "“global meeting” “Shall we?” as record-call")
+    office.does("delegate", "object 1 It is too dear.")
+
+    assert "still closes" not in office.confirms("clerk", f"meeting 1 date {SECOND}")
+
+
 def test_where_no_vote_is_open_only_those_are_told_who_registered_or_drafted(office: Office) -> None:
     office.says("chair", "motion “global meeting” “Shall we?”")
 

@@ -11,6 +11,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.meetings import ends_too_early
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.meetings import find_session_number, read_meeting
+from bot.facts.votes import find_call
 from bot.meetings.cards.meetings import render_line
 from bot.meetings.cards.sessions import name_session
 from bot.phrases import Speech
@@ -44,9 +45,10 @@ def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
 
 
 def render_open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    """The open votes of a meeting that has moved, and which of them close too early."""
+    """The open votes of a meeting that has moved, and which close too early. A stopped call has no close."""
     elements: list[Element] = []
-    for vote in (v for v in tx.votes.of_meeting(meeting.id) if v.state is VoteState.OPEN):
+    votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
+    for vote in (vote for vote in votes if not find_call(tx, vote).objections):
         elements.append(speech.paragraph(*questions.say_question(vote.rule, speech)))
         elements += _render_kept_close(vote, meeting, speech)
     return elements
