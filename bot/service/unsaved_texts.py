@@ -47,7 +47,7 @@ def quote_request(reply: Reply, request: Request, command: Command | None, speec
     if request.form:
         return quote_texts(reply, list_texts(command, request.args.by_name), speech)
     line = request.args.line[: LONGEST_SHAPE + 1]
-    takes_text = command is not None and any(map(_is_free, command.params[:1]))
+    takes_text = command is not None and any(map(_is_free, command.params))
     shortest = 1 + _SHORTEST_TEXT if takes_text else _SHORTEST_SENTENCE
     if len(line.split()) < shortest or _may_have_secret(line, reply, command, speech):
         return reply

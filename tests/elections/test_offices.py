@@ -382,6 +382,15 @@ def test_the_room_hears_who_has_no_rival_and_the_minutes_have_it_under_its_item(
     assert "Other votes and decisions" not in minutes
 
 
+def test_the_call_for_candidates_does_not_ask_a_candidate_to_stand(club: Makers) -> None:
+    election = club.call("Treasurer", "Ana")
+
+    calls = {name: club.shows(name, "election-called", election, club.now) for name in ("Ana", "Ben")}
+
+    assert "Stand for election" not in repr(calls["Ana"])
+    assert "Stand for election" in repr(calls["Ben"])
+
+
 def test_somebody_who_stays_out_gets_no_ballot_on_the_election(club: Makers) -> None:
     election = club.call("Treasurer", "Ana", "Ben")
     club.reads("Sam", f"close-nominations {election}", is_sure=True)

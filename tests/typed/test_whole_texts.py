@@ -178,8 +178,9 @@ def test_the_next_call_needs_no_choice(prepared: Office) -> None:
     assert prepared.chats("lead", "please cancel the next call").title == "Cancel the call?"
 
 
-def test_a_refused_line_of_three_words_is_shown_back(stage: Stage) -> None:
-    answer = stage.types("delegate", "Plan-meeting Goma depot?")
+@pytest.mark.parametrize(("who", "command"), [("delegate", "Plan-meeting"), ("newcomer", "Poll")])
+def test_a_refused_line_of_three_words_is_shown_back(stage: Stage, who: str, command: str) -> None:
+    answer = stage.types(who, f"{command} Goma depot?")
 
     assert answer.reply.refused
     assert "Goma depot" in answer.text

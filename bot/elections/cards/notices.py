@@ -7,6 +7,7 @@ from collections.abc import Collection
 from bot.domain.elections.candidates import (
     Candidate,
     Consent,
+    find_candidacy,
     find_place_in_line,
     find_seconding_units,
     list_unfilled_seats,
@@ -36,16 +37,17 @@ def _read_election(tx: Transaction, candidate: Candidate) -> Election:
     return expect(tx.elections.get(candidate.election_id))
 
 
-def render_call(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
     """Lists no candidates, so that a nomination does not edit everybody's message."""
     election = tx.elections.get(prompt.subject_id)
     if election is None or not is_nominating(election, tx.now):
         return None
+    stands = find_candidacy(tx.elections.candidates(election.id), member.id) is not None
     return speech.card(
         name_election(tx, election, speech),
         *render_overview(tx, election, speech),
         build_see_button(election, speech),
-        *build_nomination_buttons(election, speech),
+        *build_nomination_buttons(election, speech, stands=stands),
     )
 
 
