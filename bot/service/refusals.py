@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 
 from bot.commands.command import Command
 from bot.commands.proposals import ONCE
@@ -37,12 +38,14 @@ def list_offers(refusal: Refusal, speech: Speech) -> tuple[Button, ...]:
     )
 
 
-def drop_refused(card: Card, refusals: Mapping[Button, Reply], speech: Speech) -> Card:
-    """The card without these buttons. If its first one is among them, it says why."""
+def drop_refused(view: View, refusals: Mapping[Button, Reply], speech: Speech) -> View:
+    """The view without these buttons. If a card's first one is among them, it says why."""
     if not refusals:
-        return card
-    first = card.buttons[0]
-    rest = card.drop_buttons(refusals)
+        return view
+    if not isinstance(view, Card):
+        return replace(view, others=tuple(button for button in view.others if button not in refusals))
+    first = view.buttons[0]
+    rest = view.drop_buttons(refusals)
     if first not in refusals:
         return rest
     reason = _read_reason(refusals[first].view, speech)

@@ -12,7 +12,7 @@ from bot.requests import Args, Reply, Request
 from bot.service.handling import Unchanged, run_reading
 from bot.service.refusals import drop_refused
 from bot.service.serving import NotForUs, Service, unpack_typed_line
-from bot.views import Button, Card
+from bot.views import Button
 
 
 async def try_out(service: Service, request: Request, command: Command) -> Reply | None:
@@ -54,9 +54,9 @@ async def drop_refused_buttons(service: Service, reply: Reply, request: Request,
 
     Buttons for the `own` command stay. So does the result for a late voter, which comes within a second.
     """
-    card = reply.view
-    if not ((reply.refused or own == "help") and isinstance(card, Card)):
+    if not (reply.refused or own == "help"):
         return reply
-    others = (button for button in card.buttons if button.command not in (own, "result"))
+    view = reply.view
+    others = (button for button in view.buttons if button.command not in (own, "result"))
     refusals = {one: found for one in others if (found := await find_refusal(service, one, request))}
-    return replace(reply, view=drop_refused(card, refusals, service.speeches(card.language)))
+    return replace(reply, view=drop_refused(view, refusals, service.speeches(view.language)))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bot.domain.people.delegations import Rank
@@ -173,3 +175,17 @@ def test_an_objection_that_many_hear_of_is_not_delayed(timely: Timely) -> None:
     timely.open_motion("lead", "training “Agreed?” as consensus-call")
 
     assert not timely.asks("ana", *split_command("object 1 The budget is missing")).is_question
+
+
+@pytest.mark.usefixtures("five_voters")
+@pytest.mark.parametrize(("name", "offered"), [("ana", ["Object"]), ("clerk", [])])
+def test_a_refused_form_offers_only_what_its_reader_may_do(
+    timely: Timely, name: str, offered: list[str]
+) -> None:
+    timely.open_motion("clerk", "training “Agreed?” as consensus-call")
+    timely.says(name, "me")
+    sent = replace(timely.last, id="form", command="recuse", args=Args.from_form({"vote": "1"}))
+
+    form = as_form(timely.replies(replace(sent, form="stay-out", in_chat=True)).view)
+
+    assert [button.label for button in form.others] == offered
