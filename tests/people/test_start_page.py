@@ -169,10 +169,11 @@ def test_a_suggested_organisation_is_accepted_next_to_the_misspelt_name(staffed:
     fields = {"organisation": "Harbour Aid", "unlisted": "harbor aid"}
 
     here = ConversationKey(Platform.SLACK, "T1", "DU9", personal=True)
-    staffed.replies(
+    answer = staffed.gets(
         Request("form", IdentityKey(Platform.SLACK, "T1", "U9"), here, "organisation", Args.from_form(fields))
     )
 
+    assert "harbor aid" in answer
     claims = " ".join(
         plain(part.spans) for part in staffed.chats("clerk", "claims").body if isinstance(part, Text)
     )

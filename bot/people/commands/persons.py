@@ -26,7 +26,7 @@ def ask_to_join(ctx: Context) -> Reply:
     """Asks the secretariat. Anybody may, because a single person needs no admitted workspace."""
     if ctx.member.organisation_id is not None:
         return ctx.done("You are a member already.", ctx.button("See groups", "groups"))
-    return make_claim(ctx, find_or_add_own(ctx.tx, ctx.member, Unlisted.NAMED))
+    return Reply(make_claim(ctx, find_or_add_own(ctx.tx, ctx.member, Unlisted.NAMED)))
 
 
 @router.command(
