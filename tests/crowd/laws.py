@@ -130,7 +130,9 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
 
 @law(4, ON_ACT)
 def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
-    """An old button may repeat words that were stored once, and that somebody has taken back since."""
+    """An old button may repeat words that somebody has taken back since, or has edited and sent."""
+    if not (act.touched or act.facts) and witnesses.was_sent_from_form(judge.crowd, act.cause):
+        return
     replies = [one.reply for one in act.exchanges]
     kept = find_places(
         *(one.new for one in act.changes if one.table not in ("requests", "questions")),

@@ -70,6 +70,12 @@ def _lacks_key(world: World, act: Act) -> bool:
     return any(drop_stamp(word) == str(number) for word in named for number in lost)
 
 
+def was_sent_from_form(crowd: Crowd, question: Act | None) -> bool:
+    """Whether somebody has opened a question's form, and has sent it with changes."""
+    edits = (act for act in crowd.acts if act.touched and act.cause)
+    return question is not None and any(act.cause.cause is question and act.facts for act in edits)
+
+
 def drop_once(args: Sequence[str]) -> list[str]:
     """A button's values without the one that differs each time a question is asked."""
     return [value for before, value in pairwise(("", *args)) if before != ONCE]
