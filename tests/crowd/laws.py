@@ -104,6 +104,8 @@ def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
     leads_on = any(one.reply.offers_choices(act.command) for one in act.exchanges)
     if not (act.is_fresh and act.is_refused) or act.offer.boxes or leads_on:
         return
+    if witnesses.waits_for_correction(judge.world, act):
+        return
     message = judge.world.messages.get(act.source.reference)
     if message and witnesses.draw_again(judge.world, message) == message.card:
         kind = witnesses.name_kind(judge.world, message)

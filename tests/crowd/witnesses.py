@@ -70,6 +70,16 @@ def _lacks_key(world: World, act: Act) -> bool:
     return any(drop_stamp(word) == str(number) for word in named for number in lost)
 
 
+def waits_for_correction(world: World, act: Act) -> bool:
+    """Whether it opens minutes that were sent round, and are held back because words were struck since."""
+    page = re.fullmatch(r"/notes/(\d+)", act.screen.path)
+    drafted_again = (
+        "SELECT 1 FROM events WHERE subject = 'note:' || ?1 AND kind = 'note-drafted' AND id >"
+        " (SELECT max(id) FROM events WHERE subject = 'note:' || ?1 AND kind = 'note-circulated')"
+    )
+    return bool(page and act.screen.status == 403 and world.query(drafted_again, page[1]))
+
+
 def was_sent_from_form(crowd: Crowd, question: Act | None) -> bool:
     """Whether somebody has opened a question's form, and has sent it with changes."""
     edits = (act for act in crowd.acts if act.touched and act.cause)
