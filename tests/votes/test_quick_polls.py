@@ -205,6 +205,8 @@ def test_a_group_is_asked_again_only_by_people_who_may_ask_it(office: Office) ->
     refused = asks(office, "UBEN", Button("Ask again", "repoll", (number,)))
 
     assert "You are not in" in str(refused.view)
+    assert "Ask again" in str(asks(office, "UANA", f"answer {number} 1").view)
+    assert "Ask again" not in str(asks(office, "UBEN", f"answer {number} 1").view)
     assert card_of(asks(office, "UANA", f"repoll {number}")).title == card_of(asked).title
 
 
@@ -249,6 +251,8 @@ def test_a_poll_can_be_asked_again_only_in_an_active_group(office: Office, state
             anonymous=False,
             group_id=group,
         )
+        tx.people.set(asker, organisation_id=office.home(tx).id)
+        tx.memberships.join(group, asker, office.home(tx).id, Role.REPRESENTATIVE)
         tx.groups.add_step(group, GroupStep(state, tx.now, None, ""))
         return render_poll(tx, poll, WORDS("en"), asker)
 

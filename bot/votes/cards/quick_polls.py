@@ -9,7 +9,7 @@ from string import ascii_uppercase
 
 from bot import views
 from bot.commands.access import Asker
-from bot.domain.community import GroupKind, choose_name
+from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
@@ -26,6 +26,7 @@ from bot.facts.votes import find_shown_figures
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.votes.cards.questions import render_link
+from bot.votes.new_votes import list_askable_groups
 
 MOST_BUTTONS = 5
 
@@ -197,8 +198,9 @@ def _can_repeat(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
     if poll.dates or poll.group_id is None:
         return not poll.dates
     group = tx.groups.get(poll.group_id)
-    may_ask = group.kind is not GroupKind.PLENARY or reader in (None, poll.asker_id)
-    return may_ask and group.state in ACTIVE_STATES
+    if reader is None:
+        return group.state in ACTIVE_STATES
+    return group in list_askable_groups(tx, Asker(tx, tx.people.member(reader), admitted=True))
 
 
 def _build_menu(
