@@ -329,6 +329,15 @@ def test_the_form_of_a_call_begins_with_what_is_stored_and_moves_only_its_time(
     assert (call.link, call.topic) == (before.link, before.topic)
 
 
+def test_a_lead_can_press_plan_a_call_in_the_channel_of_another_group(timely: Timely) -> None:
+    timely.member("sol", "secretary")
+    timely.chats("sol", "follow procurement in en", "C1")
+
+    form = timely.presses("ana", timely.chats("ana", Button("See calls", "calls"), "C1"), "Plan a call", "C1")
+
+    assert as_form(form).command == "call"
+
+
 def test_a_call_that_has_begun_can_last_longer(timely: Timely) -> None:
     timely.says("ana", PLAN)
     timely.now = expect(get_call(timely)).starts_at + timedelta(minutes=30)
