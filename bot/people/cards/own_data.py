@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 
+from bot.commands.access import find_actor
 from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, Kept
 from bot.domain.prompts.prompts import Prompt
@@ -129,4 +130,11 @@ def render_erasure_notice(
         speech.button("What is kept", "my data"),
     )
     headline = speech.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
-    return speech.card(speech.words("You will be forgotten here"), headline, why, *buttons)
+    offered = () if _is_shut_out(tx, member) else buttons
+    return speech.card(speech.words("You will be forgotten here"), headline, why, *offered)
+
+
+def _is_shut_out(tx: Transaction, member: Member) -> bool:
+    """Whether all of somebody's accounts are in workspaces that are not admitted."""
+    actors = [find_actor(tx, account.key, member) for account in tx.accounts.of_member(member.id)]
+    return bool(actors) and not any(actor.admitted for actor in actors)
