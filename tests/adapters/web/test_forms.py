@@ -183,6 +183,22 @@ def test_a_page_from_before_one_signed_in_again_gives_the_text_back(site: Websit
     assert "Posted to" in ana.post(again.action, again.fields | {"field-group": "training"}).text
 
 
+def test_a_refused_form_that_its_page_no_longer_has_gives_its_lines_back(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.says("update").form("field-text")
+    hidden = {name: value for name, value in form.fields.items() if not name.startswith("field-")}
+    written = {
+        "form": "ask-room",
+        "back": "/groups",
+        "field-question": "Where?",
+        "field-options": "Goma\nBunia",
+    }
+
+    page = ana.post(form.action, hidden | written)
+
+    assert "Bunia" in page.text
+
+
 def test_a_line_and_a_press_come_back_too(site: Website) -> None:
     for fields, shown in (
         ({"text": "vote 3 no"}, 'value="vote 3 no"'),
