@@ -48,8 +48,9 @@ def quote_request(reply: Reply, request: Request, command: Command | None, speec
         return quote_texts(reply, list_texts(command, request.args.by_name), speech)
     line = request.args.line[: LONGEST_SHAPE + 1]
     takes_text = command is not None and any(map(_is_free, command.params))
-    shortest = 1 + _SHORTEST_TEXT if takes_text else _SHORTEST_SENTENCE
-    if len(line.split()) < shortest or _may_have_secret(line, reply, command, speech):
+    has_text = takes_text and _count_words(line) > _SHORTEST_TEXT
+    is_sentence = len(line.split()) >= _SHORTEST_SENTENCE
+    if not (has_text or is_sentence) or _may_have_secret(line, reply, command, speech):
         return reply
     return quote_texts(reply, [_write_plain(line)], speech)
 
@@ -61,8 +62,11 @@ def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[s
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
-        words = [word for word in value.split() if any(map(str.isalpha, word))]
-        if len(words) >= _SHORTEST_TEXT and not is_choice and name not in (*_SECRET_PARAMS, LEFT_OUT):
+        if (
+            _count_words(value) >= _SHORTEST_TEXT
+            and not is_choice
+            and name not in (*_SECRET_PARAMS, LEFT_OUT)
+        ):
             yield value if param and param.shaped else _write_plain(value)
 
 
@@ -80,6 +84,11 @@ def quote_texts(reply: Reply, texts: Iterable[str], speech: Speech) -> Reply:
     if isinstance(view, Card):
         return replace(reply, view=view.add_notes(*notes))
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
+
+
+def _count_words(text: str) -> int:
+    """Numbers do not count."""
+    return sum(any(map(str.isalpha, word)) for word in text.split())
 
 
 def _list_typed_texts(ctx: Context) -> Iterator[str]:
