@@ -89,7 +89,7 @@ def vote_in_secret_between_meetings(club: Club) -> None:
 def call_the_election(club: Club) -> None:
     club.notes(club.sol.says("call-election"))
     club.fills(club.sol, office="Treasurer", when="1")
-    club.town.await_in_channel("Treasurer")
+    club.town.await_in_channel("Nominations close")
     for person in club.people[1:3]:
         club.presses(person, "Stand for election")
 
@@ -107,7 +107,7 @@ def ask_the_room(club: Club) -> None:
     club.presses(club.sol, "Next item")
     club.notes(club.sol.presses("Ask the room"))
     club.fills(club.sol, question="Which evening do we open?", options="Monday\nFriday")
-    club.town.await_in_channel("Which evening")
+    club.town.await_in_channel("0 of 5 have voted")  # the meeting's message may name the question earlier
     for person in club.people[:5]:
         assert counted(club.presses(person, "Friday", "Which evening"))
     club.notes(shown(club.sol, "decisions", "Friday"))
