@@ -202,6 +202,17 @@ def test_the_outcome_of_a_review_does_not_renew_a_mandate_that_has_ended(started
     assert state(started) is GroupState.DORMANT
 
 
+def test_a_group_that_has_not_begun_is_not_offered_for_completion(started: Timely) -> None:
+    group_id = started.do(find_group).id
+    assert "Complete it" in repr(started.shows("clerk", "mandate-expiring", group_id, started.now))
+
+    started.do(lambda tx: tx.groups.add_step(group_id, GroupStep(GroupState.APPROVED, tx.now, None, "")))
+
+    card = started.shows("clerk", "mandate-expiring", group_id, started.now)
+    assert card is not None
+    assert "Complete it" not in repr(card)
+
+
 def test_a_start_again_plans_nothing_twice(started: Timely) -> None:
     started.later(**TO_THE_END)
     for _ in range(2):

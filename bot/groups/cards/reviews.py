@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role
+from bot.domain.groups.lifecycle import GroupMove, can_take
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import find_group_life, list_roles
@@ -55,7 +56,7 @@ def _offer_renewals(tx: Transaction, group: Group, member: Member, speech: Speec
     buttons = [speech.button("Show the mandate", "mandate", group.slug)]
     if held - {Role.FOCAL_POINT}:
         buttons.insert(0, speech.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))
-    if "secretary" in held:
+    if "secretary" in held and can_take(GroupMove.COMPLETE, group.state):
         buttons += [
             speech.button("Extend it", "group", group.slug, "extend"),
             speech.button("Complete it", "group", group.slug, "complete"),
