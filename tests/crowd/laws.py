@@ -163,6 +163,7 @@ def an_edit_changes_only_what_was_edited(judge: Judge, act: Act) -> Found:
     gone = act.edit.struck | find_places(
         judge.world.query("SELECT text FROM minute_texts WHERE source != ''")
     )
+    gone |= witnesses.list_given_back(act.edit.cause) - find_places(act.edit.offer.boxes)
     if lost := shown - gone - find_places(after.text, after.offers):
         yield f"words lost: {act.edit.command}", f"Lost: {sorted(lost)}"
     elif plain := find_places(before.bold) - gone - find_places(after.bold):

@@ -24,6 +24,7 @@ from bot.views import Button, Card
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.screens import Offer, Person
 from tests.crowd.world import URL, Message, World
+from tests.crowd.writing import find_places
 from tests.rigs.office import WORDS
 
 LONG_ENOUGH = timedelta(days=3)
@@ -78,6 +79,13 @@ def waits_for_correction(world: World, act: Act) -> bool:
         " (SELECT max(id) FROM events WHERE subject = 'note:' || ?1 AND kind = 'note-circulated')"
     )
     return bool(page and act.screen.status == 403 and world.query(drafted_again, page[1]))
+
+
+def list_given_back(act: Act) -> set[str]:
+    """The places that a page shows only once, in the answer to a form that has changed nothing."""
+    is_unused = act.offer and act.offer.boxes and not act.facts
+    cards = (one.reply.view for one in act.exchanges if isinstance(one.reply.view, Card))
+    return find_places(*cards) if is_unused else set()
 
 
 def was_sent_from_form(crowd: Crowd, question: Act | None) -> bool:
