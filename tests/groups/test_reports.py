@@ -252,7 +252,7 @@ def test_an_answer_to_the_request_is_shown_first_and_then_begins_the_report(room
 def test_an_answer_to_the_request_can_be_posted_as_an_update_instead(room: Room) -> None:
     preview = room.office.chats("lead", "preview-report training We met twice.")
 
-    room.office.presses("lead", preview, "Post this as an update")
+    room.office.presses("lead", preview, "Post as update")
 
     assert "We met twice." in room.says("bob", "updates training")
     assert list_sent(room) == []

@@ -168,7 +168,7 @@ def test_a_sentence_of_somebody_in_no_group_can_still_be_posted(room: Room) -> N
 
     asked = room.office.chats("ana", text)
 
-    assert text in words(room.office.presses("ana", asked, "Post this as an update").body)
+    assert text in words(room.office.presses("ana", asked, "Post as update").body)
 
 
 def test_a_form_that_only_looks_shows_back_a_text_that_it_cannot_use(room: Room) -> None:

@@ -103,7 +103,7 @@ def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage:
 
     lead.client.say(lead.user, "The pilot in Dakar is finished and two more are planned.")
 
-    assert "Post this as an update" in told(lead, "Use this for Procurement’s report?")
+    assert "Post as update" in told(lead, "Use this for Procurement’s report?")
     lead.presses("Finish the report", "Use this for")
     assert "two more are planned" in lead.fills(state="on-track")
 

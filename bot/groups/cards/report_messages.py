@@ -111,7 +111,7 @@ def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_pos
         speech.words("Use this for {group}’s report?", group=group),
         speech.prose(draft.text),
         speech.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
-        speech.button("Post this as an update", "post-update", number, group.slug) if can_post else None,
+        speech.button("Post as update", "post-update", number, group.slug) if can_post else None,
     )
     return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))))
 

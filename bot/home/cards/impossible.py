@@ -24,7 +24,7 @@ def _open_form(**values: str) -> str:
     return " ".join(Args.from_names({**values, EDIT: "yes"}).to_button())
 
 
-_POST = Offer(marked("Post this as an update"), "preview-update", "{news}")
+_POST = Offer(marked("Post as update"), "preview-update", "{news}")
 _PEOPLE = Offer(marked("People"), "people")
 _NO_PROXY = (
     marked("I cannot give your vote to a proxy"),

@@ -45,7 +45,7 @@ _UPDATES = (
     Offer(marked("Updates: {group}"), "updates", "{group}"),
     Offer(marked("Read updates"), "updates"),
 )
-POST = Offer(marked("Post this as an update"), "preview-update", "{text}")
+POST = Offer(marked("Post as update"), "preview-update", "{text}")
 _WRITE = Offer(marked("Write an update"), "update")
 _REPORT = Offer(marked("Report of {group}"), "report", "{group}")
 _CALLS = Offer(marked("See calls"), "calls")
