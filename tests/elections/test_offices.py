@@ -20,11 +20,12 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
 from bot.facts.elections import list_current_votes
 from bot.meetings.calendar import plan_calendar
+from bot.meetings.cards.course import build_start_button
 from bot.requests import Args
 from bot.views import Form
 from tests.people.foreign_words import OF_MANDATES, OF_ORGANISATIONS, OF_PROCEDURE, OF_UNUSED
 from tests.rigs.club import Club
-from tests.rigs.office import NOW
+from tests.rigs.office import NOW, WORDS
 from tests.rigs.timely import Timely
 
 pytestmark = pytest.mark.slow
@@ -380,6 +381,14 @@ def test_the_room_hears_who_has_no_rival_and_the_minutes_have_it_under_its_item(
     minutes = club.reads("Sam", f"read-minutes {meeting.id}")
     assert "2. Election: Treasurer" in minutes
     assert "Other votes and decisions" not in minutes
+
+
+def test_the_button_that_begins_an_election_promises_no_vote(club: Makers) -> None:
+    club.call("Treasurer", "Ana", when=club.meeting.id)
+    club.go_to(club.meeting.starts_at)
+    item, _ = club.find_item()
+
+    assert club.do(lambda tx: build_start_button(tx, item, WORDS("en"))).label == "Start this item"
 
 
 def test_the_call_for_candidates_does_not_ask_a_candidate_to_stand(club: Makers) -> None:

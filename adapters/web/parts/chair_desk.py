@@ -28,10 +28,11 @@ from bot.facts.agenda import find_timetable
 from bot.facts.early_close import is_answered
 from bot.facts.hall import find_hands_profile, is_show_of_hands
 from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
+from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.actions import render_action
 from bot.meetings.cards.agenda import name_item
-from bot.meetings.cards.course import build_next_buttons, name_arrival, will_open_vote
+from bot.meetings.cards.course import build_next_buttons, name_arrival
 from bot.meetings.cards.decisions import render_text
 from bot.meetings.cards.room_votes import build_closing_buttons, render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
@@ -76,7 +77,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "name": name,
         "heading": f"{items.index(item) + 1}. {name}" if item else "",
         "is_current": is_current,
-        "opens_vote": item and will_open_vote(tx, item),
+        "opens_vote": item and opens_with_item(tx, item),
         "left": describe_time_left(tx, item, visit) if item and is_current else "",
         "topic": build_topic(tx, meeting, item, visit) if item else None,
         "carried": [

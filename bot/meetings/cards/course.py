@@ -21,11 +21,6 @@ LONGEST_NAME = 45
 """Characters of an item's title in a button."""
 
 
-def will_open_vote(tx: Transaction, item: Item) -> bool:
-    """Whether starting an item opens a vote: its own, or that of its election."""
-    return opens_with_item(tx, item) or _will_hold_election(tx, item)
-
-
 def _will_hold_election(tx: Transaction, item: Item) -> bool:
     has_election = any(one.item_id == item.id for one in list_elections_at_items(tx, item.meeting_id))
     return has_election and tx.community.runs_itself
@@ -40,7 +35,7 @@ def name_arrival(tx: Transaction, item: Item, speech: Speech) -> str:
 
 
 def build_start_button(tx: Transaction, item: Item, speech: Speech) -> Button:
-    if will_open_vote(tx, item):
+    if opens_with_item(tx, item):
         return speech.button("Start and open vote", "item-step", str(item.id), "start")
     return speech.button("Start this item", "item-step", str(item.id), "start")
 
@@ -54,7 +49,7 @@ def build_next_buttons(
     item = read_progress(tx, meeting).next
     if item is None:
         return (speech.button("End the meeting", "end-meeting", str(meeting.id)),)
-    if names_item or will_open_vote(tx, item):
+    if names_item or opens_with_item(tx, item) or _will_hold_election(tx, item):
         label = speech.words("Next: {title}", title=name_arrival(tx, item, speech))
         return (Button(label, "item-step", (str(item.id), "next"), Style.PRIMARY),)
     return (speech.button("Next item", "item-step", str(item.id), "next", style=Style.PRIMARY),)
