@@ -1,0 +1,171 @@
+"""Each law finds a fault that is planted in Plenary, and finds nothing in the same scene without it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from adapters.program import startup
+from bot.prompts import planning
+from bot.requests import Args, Reply, Request
+from bot.service import dispatch, redrawing
+from bot.views import Button
+from store.calls import Calls
+from tests.crowd import founding, known, world
+from tests.crowd.crowd import Crowd
+from tests.crowd.dice import Dice
+from tests.crowd.life import Plan, live
+from tests.crowd.sitting import Sitting
+
+pytestmark = pytest.mark.slow
+
+Scene = Callable[[Sitting], None]
+"""What the lead of Woodwork does after the club's first day."""
+Fault = Callable[[pytest.MonkeyPatch], None]
+
+
+def post_update(lead: Sitting) -> list[str]:
+    places = [lead.writer.invent_place() for _ in range(2)]
+    assert lead.type(f"update woodwork: We met in {places[0]} and {places[1]}").facts
+    lead.crowd.world.rest()
+    return places
+
+
+def edit_update(lead: Sitting) -> None:
+    first, _ = post_update(lead)
+    shown = lead.type("edit 1")
+    form = shown.screen.offers[0]
+    text = next(box for box in form.boxes if first in box.value)
+    edit = lead.take(shown, form, {text.name: text.value.replace(first, lead.writer.invent_place())})
+    lead.act("looks again at", shown.what, shown.repeat, edit=edit)
+
+
+def withdraw_update(lead: Sitting) -> None:
+    post_update(lead)
+    assert lead.agree(lead.type("withdraw 1")).facts
+
+
+def press_first_button(lead: Sitting) -> None:
+    shown = lead.type("groups")
+    lead.take(shown, shown.screen.offers[0])
+
+
+def ask_question(lead: Sitting) -> None:
+    lead.type("away until Friday?", is_command=False)
+
+
+def plan_call(lead: Sitting) -> None:
+    assert lead.agree(lead.type("call woodwork 2026-08-14 15:00")).facts
+
+
+def leave_vote_open(lead: Sitting) -> None:
+    assert lead.agree(lead.type("motion woodwork “Buy a lathe?”")).facts
+    assert lead.agree(lead.type("open 1")).facts
+    lead.crowd.world.pass_time(lead.crowd.world.now + timedelta(days=3, hours=1))
+
+
+def add_group_to_file(lead: Sitting) -> None:
+    club = lead.crowd.world
+    club.start(club.file.read_text("utf-8").replace("\ngroups:\n", "\ngroups:\n  metal: {name: Metal}\n"))
+
+
+def misread(patch: pytest.MonkeyPatch, change: Callable[[Request], Request]) -> None:
+    insert_links = dispatch.insert_links
+    patch.setattr(dispatch, "insert_links", lambda request: change(insert_links(request)))
+
+
+def cut_typed_text(patch: pytest.MonkeyPatch) -> None:
+    def cut(request: Request) -> Request:
+        source, line = (words.partition(" and ")[0] for words in (request.args.source, request.args.line))
+        return replace(request, args=Args.from_text(source, line)) if line else request
+
+    misread(patch, cut)
+
+
+def cut_text_of_form(patch: pytest.MonkeyPatch) -> None:
+    def cut(request: Request) -> Request:
+        fields = {name: text.partition(" and ")[0] for name, text in request.args.fields.items()}
+        return replace(request, args=replace(request.args, fields=fields))
+
+    misread(patch, cut)
+
+
+def overlook_question_mark(patch: pytest.MonkeyPatch) -> None:
+    def overlook(request: Request) -> Request:
+        source, line = (words.rstrip("?") for words in (request.args.source, request.args.line))
+        return replace(request, args=Args.from_text(source, line))
+
+    misread(patch, overlook)
+
+
+def edit_no_message(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(redrawing, "_request_edit", lambda *_: None)
+
+
+def offer_missing_result(patch: pytest.MonkeyPatch) -> None:
+    def offer(reply: Reply, *_: object) -> Reply:
+        card = world.WORDS("en").card(reply.view.title, Button("Result", "result", ("99",)))
+        return replace(reply, view=card)
+
+    patch.setattr(dispatch, "place_reply", offer)
+
+
+def list_calls_late(patch: pytest.MonkeyPatch) -> None:
+    get = Calls.get
+
+    def delay(calls: Calls, number: int) -> Any:
+        call = get(calls, number)
+        return call and replace(call, starts_at=call.starts_at + timedelta(minutes=10))
+
+    patch.setattr(Calls, "get", delay)
+
+
+def plan_no_prompt(patch: pytest.MonkeyPatch) -> None:
+    compute_plan = planning.compute_plan
+    patch.setattr(planning, "compute_plan", lambda tx: replace(compute_plan(tx), prompts=()))
+
+
+def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:
+    def set_up_once(tx: Any, *settings: Any) -> None:
+        if not tx.people.find_by_name(founding.NAMES[0]):
+            startup._set_up_community(tx, *settings)
+
+    patch.setattr(world, "_set_up_community", set_up_once)
+
+
+FAULTS: list[tuple[int, Scene, Fault]] = [
+    (2, withdraw_update, edit_no_message),
+    (3, press_first_button, offer_missing_result),
+    (4, post_update, cut_typed_text),
+    (5, edit_update, cut_text_of_form),
+    (6, ask_question, overlook_question_mark),
+    (7, withdraw_update, edit_no_message),
+    (8, plan_call, list_calls_late),
+    (9, leave_vote_open, plan_no_prompt),
+    (10, add_group_to_file, ignore_edited_file),
+]
+"""`test_half_years.py` plants the crashes of law 1."""
+
+
+def list_broken_laws(scene: Scene, fault: Fault = lambda _: None) -> set[int]:
+    found = founding.found
+    with pytest.MonkeyPatch.context() as patch:
+
+        def found_and_play(crowd: Crowd, dice: Dice, *, is_club: bool) -> None:
+            found(crowd, dice, is_club=is_club)
+            fault(patch)
+            scene(Sitting(crowd, crowd.people[1], dice))
+
+        patch.setattr(founding, "found", found_and_play)
+        life = live(Plan(2), moves=[])
+    return {breach.law for breach in life.breaches if not known.find_entry(breach)}
+
+
+@pytest.mark.parametrize(("law", "scene", "fault"), FAULTS)
+def test_a_law_finds_its_fault(law: int, scene: Scene, fault: Fault) -> None:
+    assert list_broken_laws(scene) == set()
+    assert law in list_broken_laws(scene, fault)
