@@ -16,10 +16,10 @@ from bot.service import dispatch, redrawing
 from bot.views import Button
 from store.calls import Calls
 from tests.crowd import founding, known, world
-from tests.crowd.crowd import Crowd
-from tests.crowd.dice import Dice
-from tests.crowd.life import Plan, live
+from tests.crowd.dice import Dice, Move
+from tests.crowd.life import Plan, _Run, live
 from tests.crowd.sitting import Sitting
+from tests.rigs.office import WORDS
 
 pytestmark = pytest.mark.slow
 
@@ -108,7 +108,7 @@ def edit_no_message(patch: pytest.MonkeyPatch) -> None:
 
 def offer_missing_result(patch: pytest.MonkeyPatch) -> None:
     def offer(reply: Reply, *_: object) -> Reply:
-        card = world.WORDS("en").card(reply.view.title, Button("Result", "result", ("99",)))
+        card = WORDS("en").card(reply.view.title, Button("Result", "result", ("99",)))
         return replace(reply, view=card)
 
     patch.setattr(dispatch, "place_reply", offer)
@@ -152,16 +152,15 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
 
 
 def list_broken_laws(scene: Scene, fault: Fault = lambda _: None) -> set[int]:
-    found = founding.found
+    plan = Plan(2)
     with pytest.MonkeyPatch.context() as patch:
 
-        def found_and_play(crowd: Crowd, dice: Dice, *, is_club: bool) -> None:
-            found(crowd, dice, is_club=is_club)
+        def play(run: _Run, dice: Dice) -> None:
             fault(patch)
-            scene(Sitting(crowd, crowd.people[1], dice))
+            scene(Sitting(run.crowd, run.crowd.people[1], dice))
 
-        patch.setattr(founding, "found", found_and_play)
-        life = live(Plan(2), moves=[])
+        patch.setattr(_Run, "_choose", play)
+        life = live(plan, [Move(1, plan.first_day + timedelta(minutes=20))])
     return {breach.law for breach in life.breaches if not known.find_entry(breach)}
 
 
