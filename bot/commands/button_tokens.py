@@ -5,10 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.commands.command import Command, Takes
+from bot.requests import Args
+
+_RECOGNISED = (Takes.GROUP, Takes.ORGANISATION, Takes.NUMBERED)
+"""The kinds of values that no other word is taken for."""
 
 
 def write_tokens(command: Command, values: Mapping[str, str]) -> tuple[str, ...]:
     """The words that give `values` again: a button that completes the command carries them."""
+    if has_gap(command, values):
+        return Args.from_names(values).to_button()
     words: list[str] = []
     for param in command.params:
         value = values.get(param.name)
@@ -25,3 +31,11 @@ def write_tokens(command: Command, values: Mapping[str, str]) -> tuple[str, ...]
         else:
             words.append(value)
     return tuple(words)
+
+
+def has_gap(command: Command, values: Mapping[str, str]) -> bool:
+    """Whether a value is left out, so that a later one would be read in its place."""
+    places = [param for param, _ in command.positional]
+    while places and places[-1].name not in values:
+        places.pop()
+    return any(param.name not in values and param.takes not in _RECOGNISED for param in places)
