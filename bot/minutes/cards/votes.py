@@ -191,8 +191,10 @@ def _render_question(vote: Vote, speech: Speech) -> Text:
 
 def _render_count(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
     figures = find_shown_figures(tx, vote) if _has_count(vote) else None
-    stages = count_stages.render_count(vote.rule, figures, speech) if isinstance(figures, Contest) else []
-    return [_render_question(vote, speech), *map(_flatten_heading, stages)] if stages else []
+    if not isinstance(figures, Contest):
+        return []
+    stages = map(_flatten_heading, count_stages.render_count(vote.rule, figures, speech))
+    return [_render_question(vote, speech), _render_options(vote, figures, speech), *stages]
 
 
 def _flatten_heading(element: Element) -> Element:
