@@ -58,6 +58,8 @@ class Refusal(Exception):
         self.remedy = Phrase(remedy, {}) if isinstance(remedy, str) else remedy
         self.buttons: tuple[tuple[Phrase, str, tuple[str, ...]], ...] = ()
         self.about = ""
+        self.choices: list[str] = []
+        """the labels of the buttons that answer its question, for a form that cannot have them"""
 
     def offer(self, label: Phrase | str, command: str, *args: str) -> Refusal:
         """Adds a button, and returns this refusal."""

@@ -25,7 +25,7 @@ from bot.domain.votes import stamps
 from bot.requests import DIFFERS, Args, Reply
 from bot.service.refusals import list_offers
 from bot.service.saved_forms import find_conflict, is_untouched, merge_with_saved, note_seen
-from bot.views import Element, Form, Style, join_sentences
+from bot.views import Element, Form, Style, join_facts, join_sentences
 from bot.votes.cards.ballots import render_ballot_options
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import may_see
@@ -170,7 +170,8 @@ def show_refused_form(ctx: Context, refusal: Refusal) -> Reply | None:
         return None
     speech = ctx.speech
     remedy = speech.phrase(refusal.remedy) if refusal.remedy else ()
-    reason = join_sentences(speech.phrase(refusal.phrase), remedy)
+    choices = join_facts(*((label,) for label in refusal.choices))
+    reason = join_sentences(speech.phrase(refusal.phrase), remedy, choices)
     offers = tuple(button for button in list_offers(refusal, speech) if button.command != form.command)
     form = replace(
         form,

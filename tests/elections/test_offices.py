@@ -391,6 +391,34 @@ def test_the_button_that_begins_an_election_promises_no_vote(club: Makers) -> No
     assert club.do(lambda tx: build_start_button(tx, item, WORDS("en"))).label == "Start this item"
 
 
+def test_a_name_with_more_words_leads_to_the_person_with_whom_it_begins(club: Makers) -> None:
+    club.call("Treasurer")
+
+    asked = club.chats("Sam", "nominate Ana for treasurer")
+
+    assert club.presses("Sam", asked, "Ana").title.startswith("Ana is nominated")
+
+
+def test_an_unknown_meeting_leads_to_the_form_with_the_office(club: Makers) -> None:
+    refused = club.chats("Sam", "elect Auditor at the next meeting")
+
+    form = club.presses("Sam", refused, "Call an election")
+
+    assert [field.value for field in form.inputs] == ["Auditor", "1", str(club.meeting.id)]
+
+
+def test_the_minutes_count_the_votes_of_each_candidate_also_after_one_stage(club: Makers) -> None:
+    meeting = club.meeting
+    election = club.call("Treasurer", "Ana", "Ben", when=meeting.id)
+    club.go_to(meeting.starts_at)
+    club.does("Sam", "item 2 now")
+    club.vote(election, Sam="Ana", Ana="Ana", Ben="Ben", Cleo="Ana", Dev="Ana", Eli="Ben")
+
+    club.go_to(meeting.ends_at + timedelta(days=1))
+
+    assert re.search(r"Ana ?\(4\) · .*Ben ?\(2\)", club.reads("Sam", f"read-minutes {meeting.id}"))
+
+
 def test_the_call_for_candidates_does_not_ask_a_candidate_to_stand(club: Makers) -> None:
     election = club.call("Treasurer", "Ana")
 

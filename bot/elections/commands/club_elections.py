@@ -30,7 +30,7 @@ from bot.elections.stages import end_nominations
 from bot.facts.elections import name_candidate
 from bot.facts.meetings import find_current_meeting
 from bot.phrases import marked
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Form
 
 router = Router()
@@ -122,7 +122,9 @@ def _read_meeting(ctx: Context) -> Meeting | None:
         return None
     meeting = next((one for one in ctx.tx.meetings.upcoming() if one.id == ctx.number("when")), None)
     if meeting is None:
-        raise Refusal("Choose a coming meeting, or hold the election now.")
+        rest = Args.from_names({name: words for name, words in ctx.words.items() if name != "when"})
+        refusal = Refusal("Choose a coming meeting, or hold the election now.")
+        raise refusal.offer("Call an election", "elect", *rest.to_button())
     return meeting
 
 
