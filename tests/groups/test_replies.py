@@ -224,6 +224,16 @@ def test_the_words_of_a_reply_leave_the_thread_and_old_messages(chat: Chat, name
     assert "Call Tom" not in read(chat.office.chats("dan", "replies 1"))
 
 
+def test_the_reason_for_hiding_a_reply_goes_when_its_author_takes_it_back(chat: Chat) -> None:
+    chat.talks("eva", "Call Tom at home")
+    chat.does("ana", "hide 1 It names Tom.")
+    assert chat.shows("It names Tom.")
+
+    chat.does("eva", "unsay 1")
+
+    assert not chat.shows("It names Tom.")
+
+
 def test_a_hidden_reply_comes_back_only_with_other_words(chat: Chat) -> None:
     chat.talks("eva", "Call Tom at home")
     assert "Only the lead" in read(chat.office.chats("dan", "hide 1 Private."))

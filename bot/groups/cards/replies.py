@@ -173,7 +173,7 @@ def _say_who_replied(
 def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     """It does not repeat the hidden words. *Edit* shows them to their author."""
     reply = tx.remarks.get(int(prompt.unit))
-    if reply is None or not reply.hidden:
+    if reply is None or not reply.hidden or reply.withdrawn_at:
         return None
     update = expect(tx.updates.get(prompt.subject_id))
     return speech.card(
