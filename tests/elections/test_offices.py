@@ -402,7 +402,7 @@ def test_a_name_with_more_words_leads_to_the_person_with_whom_it_begins(club: Ma
 def test_an_unknown_meeting_leads_to_the_form_with_the_office(club: Makers) -> None:
     refused = club.chats("Sam", "elect Auditor at the next meeting")
 
-    form = club.presses("Sam", refused, "Call an election")
+    form = club.presses("Sam", refused, "Elect somebody")
 
     assert [field.value for field in form.inputs] == ["Auditor", "1", str(club.meeting.id)]
 

@@ -124,7 +124,7 @@ def _read_meeting(ctx: Context) -> Meeting | None:
     if meeting is None:
         rest = Args.from_names({name: words for name, words in ctx.words.items() if name != "when"})
         refusal = Refusal("Choose a coming meeting, or hold the election now.")
-        raise refusal.offer("Call an election", "elect", *rest.to_button())
+        raise refusal.offer("Elect somebody", "elect", *rest.to_button())
     return meeting
 
 
