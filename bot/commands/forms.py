@@ -8,7 +8,6 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
-from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Saved, Takes
 from bot.commands.context import Context, Value
 from bot.commands.proposals import EDIT
@@ -189,6 +188,6 @@ def ask_for_one_group(ctx: Context, command: Command, slugs: Collection[str]) ->
     refusal, speech = Refusal("I can do this for one at a time.", remedy="Which do you mean?"), ctx.speech
     for group in (group for group in ctx.tx.groups.all() if group.slug in slugs):
         label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
-        args = write_tokens(command, {"group": group.slug})
+        args = Args.from_names({"group": group.slug}).to_button()
         refusal.offer(phrase("{name}", name=label), command.name, *args)
     return refusal

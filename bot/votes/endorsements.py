@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from difflib import get_close_matches
 
-from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.domain.community import Names, choose_name
@@ -31,6 +30,7 @@ from bot.facts.routine import find_vote_item
 from bot.facts.usage import uses_mandates
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
+from bot.requests import Args
 from bot.views import Button, plain
 from bot.votes.cards.endorsements import say_subject, write_endorsement_question
 
@@ -243,7 +243,7 @@ def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidat
         name: value.slug if isinstance(value, Group) else str(value) for name, value in ctx.values.items()
     }
     for candidate in offered[:MOST_OFFERED]:
-        args = write_tokens(ctx.command, {**fields, "on": str(candidate.subject)})
+        args = Args.from_names({**fields, "on": str(candidate.subject)}).to_button()
         refusal.offer(phrase("{name}", name=candidate.label), ctx.command.name, *args)
     return refusal
 

@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from bot.commands.button_tokens import write_tokens
 from bot.commands.proposals import EDIT
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args, ConversationKey, Reply, Request, split_command
 from bot.views import Form
+from tests.rigs.command_words import write_tokens
 from tests.rigs.digest import digests
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, read_untouched
 

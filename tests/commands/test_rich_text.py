@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 
 from adapters.text.prose import read_markdown
-from bot.commands.button_tokens import write_tokens
 from bot.commands.command import Command, Param, Takes
 from bot.commands.fitting import FREE
 from bot.commands.params import write_example
@@ -24,6 +23,7 @@ from bot.domain.prose import Run
 from bot.reply_json import encode_reply
 from bot.requests import Args, ConversationKey, Reply, Request, Written, split_command
 from bot.views import Card
+from tests.rigs.command_words import write_tokens
 from tests.rigs.office import HOME, REGISTRY, WORDS, Office, as_card, as_form, find_group, read_untouched
 from tests.rigs.room import words
 

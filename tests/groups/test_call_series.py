@@ -564,3 +564,13 @@ def test_no_message_says_in_somebodys_night_that_a_call_begins(timely: Timely) -
     timely.now = list_coming(timely)[0].starts_at - timedelta(minutes=5)
 
     assert not receive(timely, "call-begins")
+
+
+def test_the_button_for_an_unclear_date_keeps_the_rhythm_and_the_topic_apart(timely: Timely) -> None:
+    question = timely.chats("ana", f"call training 10/11/2026 15:00 every two weeks {LINK} Review")
+
+    timely.chats("ana", question.buttons[0])
+
+    first, second, *_ = list_coming(timely)
+    assert (first.topic, first.link) == ("Review", LINK)
+    assert (second.starts_at - first.starts_at).days == 14

@@ -94,6 +94,15 @@ def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led
     assert "asks this already" in led_group.presses("Ben", refusal, "Send the question").title
 
 
+def test_an_option_that_is_a_keyword_reaches_the_lead_as_an_option(led_group: Office) -> None:
+    refusal = led_group.chats("Ben", "motion training “Which list?” “public” “secret” “none”")
+
+    led_group.presses("Ben", refusal, "Send the question")
+
+    draft = led_group.do(lambda tx: tx.votes.get(1))
+    assert [dict(option.names)["en"] for option in draft.rule.options] == ["public", "secret", "none"]
+
+
 @pytest.mark.parametrize("state", [GroupState.CLOSING, GroupState.DORMANT])
 def test_no_question_is_sent_to_the_lead_of_a_group_that_cannot_vote(
     led_group: Office, state: GroupState

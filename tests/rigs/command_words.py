@@ -1,0 +1,27 @@
+"""Writes the values of a command in their order, as people type them and released buttons carry them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from bot.commands.command import Command, Takes
+
+
+def write_tokens(command: Command, values: Mapping[str, str]) -> tuple[str, ...]:
+    """Keywords come last, because each takes the words up to the next one."""
+    words: list[str] = []
+    for param in sorted(command.params, key=lambda param: bool(param.after)):
+        value = values.get(param.name)
+        if value is None:
+            continue
+        if param.takes is Takes.FLAG:
+            words.append(param.after)
+        elif param.takes is Takes.LINES:
+            words += value.splitlines()
+        elif param.takes is Takes.NUMBERED:
+            words.append(f"#{value}")
+        elif param.after:
+            words += [param.after, value]
+        else:
+            words.append(value)
+    return tuple(words)
