@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Actor
 from bot.domain.profiles import Body, Profile
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
@@ -103,7 +103,7 @@ def _read_close(
             "This close is too soon. The vote must be open for at least {time}, and I read {at}.",
             at=closes_at,
             time=profile.shortest,
-            remedy="Choose a later close.",
+            remedy=phrase("It cannot open before {at}. Choose a later close.", at=opening),
         )
     return closes_at
 

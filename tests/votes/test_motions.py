@@ -5,11 +5,12 @@ from __future__ import annotations
 import pytest
 
 from adapters import community
-from bot.domain.groups.groups import GroupState, GroupStep
+from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.reply_json import decode_reply
 from bot.views import Actions, Card, Choice, Text, plain
 from manifest import list_communities
-from tests.rigs.office import Office, as_form, find_group
+from tests.rigs.office import Office, as_form, find_group, read_untouched
+from tests.rigs.reading import lines
 
 OF_A_GROUP = ["group-decision", "group-choice", "group-ranking", "straw-poll", "consensus-call"]
 OF_THE_MEETING = [
@@ -92,6 +93,36 @@ def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led
     led_group.presses("Ana", preview, "Open the vote")
     assert "Prepare the vote" not in str(led_group.chats("Ana", "to do"))
     assert "asks this already" in led_group.presses("Ben", refusal, "Send the question").title
+
+
+def test_a_members_deadline_reaches_the_lead_and_the_quick_poll(led_group: Office) -> None:
+    refusal = led_group.chats("Ben", "vote training Which venue? Goma, Dakar until 30 September 17:00")
+
+    led_group.presses("Ben", refusal, "Send the question")
+    poll = led_group.presses("Ben", refusal, "Ask as a quick poll")
+
+    assert f"{led_group.do(lambda tx: tx.votes.get(1)).closes_at:%F %R}" == "2026-09-30 17:00"
+    assert read_untouched(poll)["closes"] == "30 September 17:00"
+
+
+def test_a_typed_suggestion_is_not_cut_at_the_word_closes(led_group: Office) -> None:
+    assert "The shop closes on Friday" in led_group.does("Ben", "suggest training The shop closes on Friday")
+
+
+def test_the_names_of_several_leads_follow_a_title_that_says_why(led_group: Office) -> None:
+    led_group.add_voting_lead("Eva", group="procurement")
+    led_group.joins("Ben", Role.REPRESENTATIVE, group="procurement")
+
+    refusal = led_group.chats("Ben", "motion Adopt the list?")
+
+    assert refusal.title == "A group’s lead starts its formal votes"
+    assert "Eva (Procurement)" in read(refusal)
+
+
+def test_a_close_that_is_too_soon_is_refused_with_the_opening(led_group: Office) -> None:
+    refusal = led_group.chats("Ana", "motion training “Adopt the list?” closes in 1h")
+
+    assert "It cannot open before 2026-09-21 09:00" in lines(refusal)
 
 
 def test_an_option_that_is_a_keyword_reaches_the_lead_as_an_option(led_group: Office) -> None:

@@ -82,7 +82,8 @@ def drafts(ctx: Context) -> Reply:
     Action.TAKE_PART,
     summary="Send a question for a formal vote to the lead of a group",
     example="suggest {group} “Adopt the common vocabulary?”",
-    params=(GROUP, motions.QUESTION, motions.OPTIONS, motions.SECRET),
+    # Only a button or a form gives the close. In a typed line, “closes” is a word of the question.
+    params=(GROUP, motions.QUESTION, motions.OPTIONS, motions.SECRET, replace(motions.CLOSES, after="")),
     title="Suggest a vote",
     hidden=True,
     submit="Send the question",
