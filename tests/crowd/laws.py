@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import difflib
 import logging
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import timedelta
@@ -150,6 +151,18 @@ def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
             f"{'form' if act.offer else 'line'} {how}: {act.command}",
             f"Lost: {sorted(lost)}\n{act.screen.text[:300]}",
         )
+
+
+@law(4, ON_ACT)
+def a_refusal_passes_on_a_text_with_its_date(_judge: Judge, act: Act) -> Found:
+    """A button for the same command may have corrected the date."""
+    for one in act.exchanges:
+        dates = re.findall(r"\bin \d+d\b|\d{4}-\d\d-\d\d", one.request.args.line)
+        for button in one.reply.view.buttons if one.reply.refused and one.command else ():
+            carried = " ".join(button.args)
+            has_text = button.command != one.command and act.places & find_places(carried)
+            if has_text and (lost := [date for date in dates if date not in carried]):
+                yield f"date lost: from {one.command} to {button.command}", f"Lost: {lost}"
 
 
 @law(5, ON_ACT)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 import pytest
@@ -14,6 +15,7 @@ from bot.prompts import planning
 from bot.requests import Args, Reply, Request
 from bot.service import dispatch, redrawing
 from bot.views import Button
+from bot.votes.commands import motions
 from store.calls import Calls
 from tests.crowd import founding, known, world
 from tests.crowd.dice import Dice, Move
@@ -68,6 +70,11 @@ def leave_vote_open(lead: Sitting) -> None:
     lead.crowd.world.pass_time(lead.crowd.world.now + timedelta(days=3, hours=1))
 
 
+def start_vote_as_member(lead: Sitting) -> None:
+    member = Sitting(lead.crowd, lead.crowd.people[5], lead.dice)
+    assert member.type(f"motion woodwork “Go to {member.writer.invent_place()}?” closes in 9d").is_refused
+
+
 def add_group_to_file(lead: Sitting) -> None:
     club = lead.crowd.world
     club.start(club.file.read_text("utf-8").replace("\ngroups:\n", "\ngroups:\n  metal: {name: Metal}\n"))
@@ -92,6 +99,10 @@ def cut_text_of_form(patch: pytest.MonkeyPatch) -> None:
         return replace(request, args=replace(request.args, fields=fields))
 
     misread(patch, cut)
+
+
+def carry_no_deadline(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(motions, "_carry_question", partial(motions._carry_question, closes=""))
 
 
 def overlook_question_mark(patch: pytest.MonkeyPatch) -> None:
@@ -141,6 +152,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (2, withdraw_update, edit_no_message),
     (3, press_first_button, offer_missing_result),
     (4, post_update, cut_typed_text),
+    (4, start_vote_as_member, carry_no_deadline),
     (5, edit_update, cut_text_of_form),
     (6, ask_question, overlook_question_mark),
     (7, withdraw_update, edit_no_message),
