@@ -98,8 +98,12 @@ def _read_repetition(ctx: Context) -> Repetition | None:
 
 
 def _offer_form(ctx: Context, refusal: Refusal) -> Refusal:
-    values = Args.from_names({**ctx.words, EDIT: "yes"})
-    return refusal.offer("Choose a rhythm", ctx.command.name, *values.to_button())
+    return refusal.offer("Choose a rhythm", ctx.command.name, *_fill_form(ctx))
+
+
+def _fill_form(ctx: Context) -> tuple[str, ...]:
+    """The arguments of a button that opens the form with all that was typed."""
+    return Args.from_names({**ctx.words, EDIT: "yes"}).to_button()
 
 
 def _offer_rhythms(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
@@ -180,7 +184,7 @@ def _read_start(ctx: Context, words: str) -> datetime:
             _ask_about_last_words(ctx)
         remedy = None if ctx.request.args.fields else phrase("Put a topic in quotation marks.")
         refusal = Refusal("I cannot read “{words}” as a time.", words=words, remedy=remedy)
-        raise refusal.offer("Plan a call", "call")
+        raise refusal.offer("Plan a call", "call", *_fill_form(ctx))
     if not _HAS_HOUR.search(words):
         raise Refusal(
             "At what time does the call begin?", remedy="For example Friday 15:00, by your own clock"
@@ -225,7 +229,7 @@ def _ask_about_last_words(ctx: Context) -> None:
         _ask_whether_repeated(split, topic)
     refusal = Refusal("Is “{words}” the topic?", words=topic, remedy="Put a topic in quotation marks.")
     refusal.offer("Use it as the topic", ctx.command.name, *Args.from_names(split.words).to_button())
-    raise refusal.offer("Plan a call", "call", *Args.from_names({**split.words, EDIT: "yes"}).to_button())
+    raise refusal.offer("Plan a call", "call", *_fill_form(split))
 
 
 def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:

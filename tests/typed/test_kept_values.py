@@ -46,6 +46,21 @@ def test_the_text_after_a_command_and_a_colon_fills_its_form(stage: Stage, text:
     assert open_first_form(stage, f"action: {text}")["text"] == text
 
 
+def test_a_sentence_about_a_new_meeting_keeps_its_title_and_date(stage: Stage) -> None:
+    fields = open_first_form(stage, "plan meeting “Autumn forum” 20 November 2027 09:00")
+
+    assert (fields["title"], fields["date"]) == ("Autumn forum", "2027-11-20 09:00-13:00")
+
+
+def test_a_call_whose_time_cannot_be_read_keeps_its_values(stage: Stage) -> None:
+    line = "call procurment Friday 15:00 every 2 weeks https://meet.test/p Tenders in May"
+
+    fields = open_first_form(stage, line)
+
+    assert (fields["date"], fields["repeat"]) == ("procurment Friday 15:00", "2-weeks")
+    assert (fields["link"], fields["topic"]) == ("https://meet.test/p", "Tenders in May")
+
+
 def test_an_address_ends_the_text_of_an_action(stage: Stage) -> None:
     plain = stage.types("secretary", "action Book the room ana@example.org 2026-10-01", is_addressed=True)
 

@@ -239,7 +239,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "change-meeting": (Offer(marked("Change the details"), "change-meeting", "{meeting}"), *_also(_MEETING)),
     "cancel-meeting": (Offer(marked("Cancel the meeting"), "cancel-meeting", "{meeting}"), *_also(_MEETING)),
-    "plan meeting": (Offer(marked("Plan a meeting"), "meeting", "new", action=Action.ADMINISTER),),
+    "plan meeting": (Offer(marked("Plan a meeting"), "plan-meeting"),),
     "sign up": (_SIGN_UP,),
     "in the room": (
         Offer(marked("Attend {meeting} in the room"), "attend", "{meeting} in", acts=True),
