@@ -23,7 +23,6 @@ from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.groups.call_series import keep_next_of_series
-from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import OVER, Group
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES
@@ -138,10 +137,16 @@ def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Conten
     return list_posts(tx, latest, visit, names_group=True)
 
 
-def _list_calls(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[tuple[Call, str]]:
-    """The next calls, each with its name."""
+def _list_calls(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[Content]:
     calls = keep_next_of_series(tx.calls.list_coming([group.id for group in groups]))[:MOST_CALLS]
-    return [(call, speech.words("{group}’s call", group=tx.groups.get(call.group_id))) for call in calls]
+    return [
+        {
+            "path": f"/calls/{call.id}",
+            "title": speech.words("{group}’s call", group=tx.groups.get(call.group_id)),
+            "starts_at": call.starts_at,
+        }
+        for call in calls
+    ]
 
 
 def _render_polls(tx: Transaction, member: Member, speech: Speech) -> list[Card]:
@@ -173,9 +178,9 @@ def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked
         # The meeting's page has the buttons.
         coming = tuple(part for part in coming if isinstance(part, Text))
     return {
-        "number": meeting.id,
+        "path": f"/meetings/{meeting.id}",
         "title": visit.speech.title(meeting, is_dated=True),
-        "at": visit.speech.say("{at}", at=meeting.starts_at),
+        "starts_at": meeting.starts_at,
         "away": format_distance(meeting.starts_at, tx.now, visit.speech.language),
         "coming": coming,
     }

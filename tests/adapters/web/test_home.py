@@ -26,6 +26,16 @@ def test_votes_come_first_by_how_soon_they_end_then_duties(site: Website) -> Non
     assert sorted(waiting, key=text.index) == list(waiting)
 
 
+def test_calls_and_the_meeting_come_up_in_the_order_of_their_dates(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    for day in ("2026-10-01", "2026-11-11"):
+        ana.press(ana.says(f"call preparedness {day} 15:00 https://meet.test/p Tents"), "Plan the call")
+
+    coming = ana.get("/chat").text.partition("Coming up")[2]
+
+    assert coming.index("1 Oct") < coming.index("20 Oct") < coming.index("11 Nov")
+
+
 def test_what_waits_is_counted_and_goes_once_it_is_done(site: Website) -> None:
     ana = site.member("Ana Reyes")
     assert heading(ana) == "4 things to do"
