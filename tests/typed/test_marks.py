@@ -58,10 +58,14 @@ def test_a_keyword_in_quotation_marks_is_an_option(staffed: Office, words: str) 
 
 
 def test_who_names_options_under_other_rules_is_offered_those_that_choose(staffed: Office) -> None:
-    answer = staffed.says("clerk", "motion training “Which way?” “North” “South” as group-decision")
+    answer = staffed.chats("clerk", "motion training “Which way?” “North” “South” as group-decision")
 
-    assert '"motion","args":["training","Which way?","North","South","as","group-choice"]' in answer
-    assert "seat-election" not in answer
+    staffed.chats("clerk", next(button for button in answer.buttons if "group-choice" in button.args))
+
+    rule = staffed.do(lambda tx: tx.votes.get(1)).rule
+    assert (rule.profile, choose_name(rule.question, "en")) == ("group-choice", "Which way?")
+    assert [choose_name(option.names, "en") for option in rule.options] == ["North", "South"]
+    assert "seat-election" not in str(answer)
 
 
 @pytest.mark.parametrize(
