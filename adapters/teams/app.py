@@ -29,8 +29,8 @@ DRAIN_SECONDS = 5.0
 class TeamsApp:
     """Serves POST /api/messages with `asgi`, and sends to every tenant with `shared`.
 
-    `now` must be the real time in UTC, because tokens expire by it. `clock` decides when people's profiles
-    are read again. `session` must stay open until `close`.
+    `now` must be the real time in UTC, because tokens expire by it. `clock` decides when profiles and
+    rosters are read again, and which year a date leaves out. `session` must stay open until `close`.
     """
 
     def __init__(
@@ -45,15 +45,16 @@ class TeamsApp:
         changes: Changes | None = None,
     ) -> None:
         _require_distinct(connections)
+        clock = clock or now
         self._tokens = Tokens(connections, session, now)
         self.logins = {bot.key: Login(bot.registration, now, session) for bot in connections}
         bots = {
-            bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), words, now)
+            bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), words, clock)
             for bot in connections
         }
         self.shared: Messenger = Bots(bots)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared for bot in connections}
-        self._handlers = Handlers(dispatch, now, words, bots, Profiles(clock or now), changes)
+        self._handlers = Handlers(dispatch, now, words, bots, Profiles(clock), changes)
         self._loading: asyncio.Task[Turns] | None = None
         self._starting: asyncio.Task[None] | None = None
         self.installer = None

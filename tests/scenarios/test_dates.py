@@ -22,6 +22,16 @@ def test_est_is_the_time_of_new_york_in_summer_too(stage: Town) -> None:
     assert "17:00" in lead.says("motion training “At five?” closes 2028-07-06 17:00 EST")
 
 
+def test_teams_leaves_out_the_year_of_plenarys_clock_and_not_the_machines(stage: Town) -> None:
+    person = stage.delegate("teams")
+
+    assert "5 Jan 2028, " in person.says("away until 2028-01-05 12:00")
+
+    stage.later(days=365)
+
+    assert "20 Feb, " in person.says("away until 2028-02-20 12:00")
+
+
 def test_the_weekend_is_that_of_the_place(stage: Town) -> None:
     person = stage.delegate("web")
     person.says("timezone Amman")
