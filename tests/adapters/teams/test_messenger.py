@@ -151,11 +151,11 @@ def test_a_chat_that_is_known_needs_no_creating(world: World) -> None:
 
 def test_instants_are_in_the_conversations_zone_and_people_of_its_tenant_are_mentioned(world: World) -> None:
     ann = Person("Ann Otieno", (("teams", world.fake.tenant, world.ann.aad_id),))
-    spans = (ann, " until ", Moment(datetime(2027, 5, 14, 15, tzinfo=UTC)))
+    spans = (ann, " until ", Moment(datetime(2021, 5, 14, 15, tzinfo=UTC)))
     world.messenger.post(world.channel(), Card("Vote", (Text(spans, "en"),), "en"))
 
     (message,) = world.fake.channel(world.customs)
-    assert "Ann Otieno until Fri, 14 May 2027, 18:00 (Nairobi)" in text_of(message)
+    assert "Ann Otieno until Fri, 14 May 2021, 18:00 (Nairobi)" in text_of(message)
     assert message.card["msteams"]["entities"][0]["mentioned"]["id"] == world.ann.aad_id
 
 
