@@ -105,6 +105,16 @@ def test_a_members_deadline_reaches_the_lead_and_the_quick_poll(led_group: Offic
     assert read_untouched(poll)["closes"] == "30 September 17:00"
 
 
+def test_the_rules_that_a_member_names_reach_the_lead(led_group: Office) -> None:
+    line = "motion training “Where?” Goma Dakar Lima as group-ranking"
+    impossible = led_group.chats("Ben", f"{line} seats 2")
+    assert "suggest" not in [button.command for button in impossible.buttons]
+
+    led_group.presses("Ben", led_group.chats("Ben", line), "Send the question")
+
+    assert led_group.do(lambda tx: tx.votes.get(1)).rule.profile == "group-ranking"
+
+
 def test_a_typed_suggestion_is_not_cut_at_the_word_closes(led_group: Office) -> None:
     assert "The shop closes on Friday" in led_group.does("Ben", "suggest training The shop closes on Friday")
 

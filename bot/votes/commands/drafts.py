@@ -82,8 +82,16 @@ def drafts(ctx: Context) -> Reply:
     Action.TAKE_PART,
     summary="Send a question for a formal vote to the lead of a group",
     example="suggest {group} “Adopt the common vocabulary?”",
-    # Only a button or a form gives the close. In a typed line, “closes” is a word of the question.
-    params=(GROUP, motions.QUESTION, motions.OPTIONS, motions.SECRET, replace(motions.CLOSES, after="")),
+    params=(
+        GROUP,
+        motions.QUESTION,
+        motions.OPTIONS,
+        motions.SECRET,
+        # Only a button or a form gives these. In a typed line, their keywords are words of the question.
+        replace(motions.CLOSES, after=""),
+        replace(motions.RULES, after="", typed_only=True),
+        replace(motions.SEATS, after="", typed_only=True),
+    ),
     title="Suggest a vote",
     hidden=True,
     submit="Send the question",
