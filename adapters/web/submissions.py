@@ -37,7 +37,7 @@ from bot.ports import Overloaded, Transaction
 from bot.requests import Args, Reply, Request
 from bot.service.all_commands import all_commands
 from bot.service.unsaved_texts import list_texts, quote_texts
-from bot.views import Actions, Button, Card, Code, Form, Style, Text
+from bot.views import Actions, Button, Card, Code, Form, Style
 from bot.votes.cards import ballot_forms, remark_forms
 
 log = logging.getLogger("plenary.web")
@@ -184,17 +184,14 @@ def build_unsent_answer(tx: Transaction, unsent: Mapping[str, str], visit: Visit
     speech = visit.speech
     warning = speech.text("Your session had ended, so I did not get this. Check it, then send it.")
     title = speech.words("Not sent yet")
-    if "press" in unsent:
-        typed, send = _describe_sending(*forms.parse_form(unsent), speech)
-        return Answer(Reply(speech.card(title, warning, speech.paragraph(typed), send)))
-    form = _find_form(tx, unsent.get("at", ""), unsent["form"], visit) if "form" in unsent else None
-    if form:
-        fields = forms.parse_form(unsent)[1].fields
-        return Answer(Reply(speech.card(title, warning)), refill_form(form, fields))
-    lines = (
-        () if "text" in unsent else tuple(Text((text,), speech.language) for text in forms.list_texts(unsent))
-    )
-    return Answer(Reply(speech.card(title, warning, *lines)), typed=unsent.get("text", ""))
+    if "text" in unsent:
+        return Answer(Reply(speech.card(title, warning)), typed=unsent["text"])
+    command, args = forms.parse_form(unsent)
+    if "form" in unsent and (form := _find_form(tx, unsent.get("at", ""), command, visit)):
+        return Answer(Reply(speech.card(title, warning)), refill_form(form, args.fields))
+    typed, send = _describe_sending(command, args, speech)
+    others = (speech.paragraph(text) for text in forms.list_texts(unsent) if text not in typed.text)
+    return Answer(Reply(speech.card(title, warning, speech.paragraph(typed), *others, send)))
 
 
 def _describe_sending(command: str, args: Args, speech: Speech) -> tuple[Code, Actions]:

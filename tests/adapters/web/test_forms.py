@@ -183,6 +183,20 @@ def test_a_page_from_before_one_signed_in_again_gives_the_text_back(site: Websit
     assert "Posted to" in ana.post(again.action, again.fields | {"field-group": "training"}).text
 
 
+def test_the_box_of_a_page_from_before_one_signed_in_again_can_still_be_sent(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    form = ana.get("/groups/training").form("field-text")
+    enter = ana.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
+    ana.post(enter.action, enter.fields)
+    text = "Two trucks & “one” boat.\nMore tomorrow."
+
+    page = ana.post(form.action, form.fields | {"field-text": text})
+    assert page.text.count("Two trucks") == 1
+    ana.press(page, "Send")
+
+    assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == text
+
+
 def test_a_refused_form_that_its_page_no_longer_has_gives_its_lines_back(site: Website) -> None:
     ana = site.member("Ana Reyes")
     form = ana.says("update").form("field-text")
