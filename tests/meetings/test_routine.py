@@ -329,6 +329,7 @@ def test_the_draft_of_an_endorsement_names_the_month_of_its_meeting(running: Hel
     draft = running.office.chats("clerk", f"motion plenary {ENDORSEMENT}")
 
     assert f"The global meeting votes in {running.first.starts_at:%B}." in write_words(draft.body)
+    assert "Quorum: more than 1/2 of those who can vote." in write_words(draft.body)
 
 
 def test_a_cancelled_meeting_gets_no_minutes(running: HeldMeeting) -> None:
