@@ -86,7 +86,7 @@ def _list_proposals(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterat
         )
         titles = [agenda.name_item(tx, item, speech) for item in others]
         # The button names the items, so that it accepts nothing that was proposed after it was shown.
-        label = speech.words("Accept all") if len(others) > 1 else speech.words("Accept")
+        label = speech.words("Accept all") if len(others) > 1 else speech.words("Add it")
         accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
         see = speech.button("Agenda", "agenda", str(meeting.id))
         yield Task(Need.PROPOSALS, title, join_names(titles, speech, 2), until, (accept, see))

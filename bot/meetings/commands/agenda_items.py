@@ -343,7 +343,7 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
             "It is not on the agenda: {title}",
             title=cards.name_item(ctx.tx, item, ctx.speech),
             remedy="Accept it first.",
-        ).offer("Accept", "item", str(item.id), "accept")
+        ).offer("Add it", "item", str(item.id), "accept")
     if not ctx.text("place"):
         raise Refusal(
             "Say which place it should have: {title}",

@@ -186,7 +186,7 @@ def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptan
     browser = editor.browser
     editor.site.member(DELEGATE).says("item “Customs delays”")
     page = editor.open()
-    accept = next(given for text, given in page.form("rows").buttons if text.strip() == "Accept")
+    accept = next(given for text, given in page.form("rows").buttons if text.strip() == "Add it")
     editor.send(page, {"press": accept["value"]})
 
     editor.site.member(DELEGATE).says(f"attend {editor.number} in")
