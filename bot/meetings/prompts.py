@@ -86,8 +86,8 @@ def _list_due_actions(tx: Transaction) -> Iterator[Deadline]:
             yield Deadline(action.id, action.given_at, action.due_at)
 
 
-def _explain_action(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
-    return speech.text("Action {number} is yours and was not done.", number=prompt.subject_id)
+def _explain_action(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech) -> Text:
+    return speech.text("This action is yours and was still open.")
 
 
 ACTION_DUE = Reminder(
