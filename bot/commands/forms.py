@@ -152,7 +152,7 @@ def _build_input(ctx: Context, param: Param, value: str) -> Input:
         only = options[0][0] if len(options) == 1 and not (value or param.optional) else ""
         keys = {fold_text(word): key for key, name in options for word in (name, key) if value}
         known = value if value in dict(options) else keys.get(fold_text(value), only)
-        if not known and value and param.optional and ctx.words.get(param.name):
+        if not known and value and ctx.words.get(param.name):
             known, options = value, ((value, value), *options)  # the command reads or refuses these words
         return Choice(param.name, label, options, known, hint, param.optional)
     if _has_lines(param):

@@ -232,3 +232,16 @@ def test_a_proposal_that_is_accepted_after_another_change_overwrites_nothing(ana
 
     assert ana.read_state() == theirs
     assert read_untouched(both)[case.input] == case.mine
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("words", ["Bakotuwick", "training Bakotuwick", "1 Bakotuwick", "“Bakotuwick depot”"])
+def test_a_form_that_a_line_opens_has_its_words(tmp_path: Path, words: str) -> None:
+    names = sorted(REGISTRY.commands.keys() - {"name"})  # a new name would be in other forms
+    with Office(tmp_path) as office:
+        office.add_voting_lead("Sam", "secretary", "chair")
+        views = {name: office.asks("Sam", *split_command(f"{name} {words}")).view for name in names}
+
+    forms = {name: view for name, view in views.items() if isinstance(view, Form)}
+    assert forms
+    assert [name for name, form in forms.items() if "Bakotuwick" not in repr(form)] == []

@@ -49,7 +49,7 @@ def _list_times(ctx: Context) -> list[tuple[str, str]]:
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.tx.community.is_of_people:
-        return open_other_form(ctx, "call-election", {})
+        return open_other_form(ctx, "call-election", {"seats": values.get("office", "")})
     meeting = None if find_current_meeting(ctx.tx) else ctx.tx.meetings.next()
     profile = next((one for one in ctx.tx.community.profiles if one.election), None)
     is_secret = profile and profile.secrecy is not Secrecy.OPEN
