@@ -77,7 +77,7 @@ def leave_organisation(
     for action in actions:
         tell(tx, join_key(key, Key.ACTION.of(action.id)), ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:
-        tell(tx, join_key(key, seat.slug), SEAT_VACANT, seat.id, secretaries - {by})
+        tell(tx, join_key(key, seat.slug), SEAT_VACANT, seat.id, secretaries)
     replan_prompts(tx)  # takes the meetings out of their calendar
     tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, by)
 

@@ -25,7 +25,7 @@ from bot.requests import Args
 from bot.views import Form
 from tests.people.foreign_words import OF_MANDATES, OF_ORGANISATIONS, OF_PROCEDURE, OF_UNUSED
 from tests.rigs.club import Club
-from tests.rigs.office import NOW, WORDS
+from tests.rigs.office import NOW, WORDS, read_untouched
 from tests.rigs.timely import Timely
 
 pytestmark = pytest.mark.slow
@@ -452,3 +452,34 @@ def test_somebody_without_a_rival_is_among_what_the_meeting_has_decided(club: Ma
     assert "Ana is elected Treasurer." in club.reads("Ben", "decisions")
     club.reads("Sam", f"note {meeting.id} draft", is_sure=True)
     assert re.search(r"\d\W+Election 1: Treasurer\W+Elected", club.reads("Sam", f"read-minutes {meeting.id}"))
+
+
+@pytest.mark.parametrize("words", ["Treasurer", "assembly Treasurer"])
+def test_a_typed_office_is_in_the_form(club: Makers, words: str) -> None:
+    form = club.chats_form("Sam", f"call-election {words}")
+
+    assert read_untouched(form)["office"] == "Treasurer"
+
+
+def test_the_secretary_who_removes_a_holder_hears_of_the_vacancy(club: Makers) -> None:
+    club.call("Treasurer", "Ana")
+    club.later(hours=1)
+
+    club.does("Sam", "left Ana")
+
+    assert "the office needs an election" in club.told("Sam")
+
+
+def test_ending_the_meeting_early_names_the_vote_that_stays_open(club: Makers) -> None:
+    club.call("Treasurer", "Ana", "Ben", when=club.meeting.id)
+    club.go_to(club.meeting.starts_at + timedelta(minutes=1))
+    club.does("Sam", "item 2 now")
+
+    assert "Vote 1 is open and still closes" in club.reads("Sam", "end-meeting")
+
+
+def test_a_first_name_in_the_roll_call_leads_to_the_whole_name(club: Makers) -> None:
+    club.member("Sol Quintero")
+    club.go_to(club.meeting.starts_at)
+
+    assert "Did you mean: Sol Quintero?" in club.reads("Sam", "attendance 1 Sol, Ben in")

@@ -45,7 +45,7 @@ def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
 
 
 def render_open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    """The open votes of a meeting that has moved, and which close too early. A stopped call has no close."""
+    """The open votes of a meeting that changes, and which close too early. A stopped call has no close."""
     elements: list[Element] = []
     votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
     for vote in (vote for vote in votes if not find_call(tx, vote).objections):

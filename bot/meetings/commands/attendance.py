@@ -6,13 +6,12 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from difflib import get_close_matches
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, name_act
 from bot.commands.registry import Router
-from bot.commands.values import resolve_values
+from bot.commands.values import list_similar_organisations, resolve_values
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import PRESENCES, Presence, find_expected, list_coming, list_present
 from bot.domain.meetings.meetings import Meeting
@@ -304,8 +303,7 @@ def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
 
 
 def _refuse_unknown(ctx: Context, words: str) -> Refusal:
-    known = {fold_text(o.name): o.name for o in ctx.tx.organisations.all()}
-    close = ", ".join(known[name] for name in get_close_matches(fold_text(words), known, 3, 0.5))
+    close = ", ".join(similar.name for similar in list_similar_organisations(ctx.tx, words))
     return Refusal(
         "No organisation called “{words}” is on the list; nobody has been marked.",
         words=words,

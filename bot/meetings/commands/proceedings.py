@@ -27,6 +27,7 @@ from bot.facts.hall import find_hands_profile, list_room_profiles
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import list_times_of_work
 from bot.meetings.cards.agenda import name_item
+from bot.meetings.cards.rescheduling import render_open_votes
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
 from bot.meetings.decisions import write_notes
@@ -224,6 +225,7 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     ctx.confirm(
         ctx.speech.words("End {meeting} now?", meeting=meeting),
         *(ctx.speech.text("{name} would be cancelled.", name=name) for name in names),
+        *render_open_votes(ctx.tx, meeting, ctx.speech),
         ctx.speech.text("You cannot undo this."),
         yes=ctx.speech.words("End the meeting"),
     )
