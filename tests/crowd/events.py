@@ -16,7 +16,7 @@ from tests.crowd.chat import OTHER_WORKSPACE
 from tests.crowd.crowd import Crowd
 from tests.crowd.dice import Dice
 from tests.crowd.founding import add_person
-from tests.crowd.moves import look_at_home
+from tests.crowd.moves import look_at_home, sign_in
 from tests.crowd.screens import CHANNELS, Screen
 from tests.crowd.sitting import Sitting
 from tests.crowd.writing import TEXTS
@@ -136,6 +136,18 @@ def _has_thread(screen: Screen) -> bool:
     return bool(screen.answer) and any(one.command in ("reply update", "vote") for one in screen.offers)
 
 
+def post_from_old_page(crowd: Crowd, dice: Dice) -> str:
+    """Somebody signs in again, and then writes into a page that was open already."""
+    sitting = Sitting(crowd, dice.pick((one.name, not one.is_gone, one) for one in crowd.people), dice)
+    sign_in(sitting)
+    page = sitting.open(f"/groups/{dice.choice(crowd.list_groups(sitting.person))}")
+    form = dice.pick((one.label, bool(one.boxes), one) for one in page.screen.offers)
+    sitting.person.cookies.clear()
+    sign_in(sitting)
+    sitting.go_on(sitting.take(page, form, sitting.writer.fill(form, eagerness=0.5)))
+    return ""
+
+
 def date_secret(crowd: Crowd, _: Dice) -> str:
     secret = ClientSecret("mail", crowd.world.now.date() + timedelta(days=35))
     crowd.world.do(lambda tx: plan_secret_warnings(tx, [secret]))
@@ -153,6 +165,7 @@ EVENTS: dict[Event, float] = {
     lose_keys: 3,
     try_out_app: 0.5,
     write_at_length: 3,
+    post_from_old_page: 3,
     date_secret: 0.4,
 }
 """How often each is tried in a half-year. Some need an open vote, and so happen less often."""

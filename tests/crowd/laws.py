@@ -136,12 +136,12 @@ def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
     """An old button may repeat words that somebody has taken back since, or has edited and sent."""
     if not (act.touched or act.facts) and witnesses.was_sent_from_form(judge.crowd, act.cause):
         return
-    replies = [one.reply for one in act.exchanges]
+    views = [one.reply.view for one in act.exchanges]
     kept = find_places(
         *(one.new for one in act.changes if one.table not in ("requests", "questions")),
         act.screen.text,
         act.screen.offers,
-        *replies,
+        *views,
     )
     if act.offer and not act.touched:
         kept |= judge.ledger.list_taken_back()
@@ -151,6 +151,13 @@ def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
             f"{'form' if act.offer else 'line'} {how}: {act.command}",
             f"Lost: {sorted(lost)}\n{act.screen.text[:300]}",
         )
+
+
+@law(4, ON_ACT)
+def a_text_from_an_ended_session_can_still_be_sent(_judge: Judge, act: Act) -> Found:
+    is_returned = (act.screen.path, act.screen.status) == ("/chat", 403) and act.touched
+    if is_returned and (lost := act.places - find_places(act.screen.offers)):
+        yield f"cannot be sent again: {act.offer.command}", f"Only shown: {sorted(lost)}"
 
 
 @law(4, ON_ACT)
@@ -271,6 +278,17 @@ def whoever_must_vote_is_asked(judge: Judge) -> Found:
             {f"{one.platform}{', only in a channel' if one.only_channel else ''}" for one in people}
         )
         yield f"voter not asked: {'; '.join(ways)}", f"Vote {vote}: {[one.name for one in people]}"
+
+
+@law(9, ON_ACT)
+def a_secretary_who_empties_a_seat_learns_how_to_fill_it(judge: Judge, act: Act) -> Found:
+    """Leaving empties a seat in passing, so the answer says nothing about a successor."""
+    member_id = witnesses.find_removing_secretary(judge.world, act)
+    seats = (one for one in act.facts if one.table == "seats" and member_id)
+    if any(one.old["holder_id"] and not one.new["holder_id"] for one in seats):
+        told = "SELECT 1 FROM deliveries WHERE kind = 'seat-vacant' AND member_id = ?"
+        if not judge.world.query(told, member_id):
+            yield f"vacancy not told: {act.command}", act.screen.text[:300]
 
 
 @law(9, ON_MESSAGE)

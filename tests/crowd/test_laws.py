@@ -11,6 +11,9 @@ from typing import Any
 import pytest
 
 from adapters.program import startup
+from adapters.web import submissions
+from bot.elections.commands import elections
+from bot.people import leaving
 from bot.prompts import planning
 from bot.requests import Args, Reply, Request
 from bot.service import dispatch, redrawing
@@ -20,6 +23,7 @@ from store.calls import Calls
 from tests.crowd import founding, known, world
 from tests.crowd.dice import Dice, Move
 from tests.crowd.life import Plan, _Run, live
+from tests.crowd.moves import sign_in
 from tests.crowd.sitting import Sitting
 from tests.rigs.office import WORDS
 
@@ -75,6 +79,28 @@ def start_vote_as_member(lead: Sitting) -> None:
     assert member.type(f"motion woodwork “Go to {member.writer.invent_place()}?” closes in 9d").is_refused
 
 
+def name_office(lead: Sitting) -> None:
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    secretary.type(f"call-election {secretary.writer.invent_place()}")
+
+
+def post_after_signing_in_again(lead: Sitting) -> None:
+    sign_in(lead)
+    page = lead.open("/groups/woodwork")
+    form = next(offer for offer in page.screen.offers if offer.command == "update")
+    lead.person.cookies.clear()
+    sign_in(lead)
+    lead.take(page, form, {"field-text": f"We met in {lead.writer.invent_place()}"})
+
+
+def remove_treasurer(lead: Sitting) -> None:
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    assert secretary.agree(secretary.type("elect Treasurer at now")).facts
+    assert lead.agree(lead.type("nominate 1 me")).facts
+    lead.crowd.world.pass_time(lead.crowd.world.now + timedelta(hours=2))
+    assert secretary.agree(secretary.type(f"left {lead.person.mail}")).facts
+
+
 def add_group_to_file(lead: Sitting) -> None:
     club = lead.crowd.world
     club.start(club.file.read_text("utf-8").replace("\ngroups:\n", "\ngroups:\n  metal: {name: Metal}\n"))
@@ -103,6 +129,18 @@ def cut_text_of_form(patch: pytest.MonkeyPatch) -> None:
 
 def carry_no_deadline(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(motions, "_carry_question", partial(motions._carry_question, closes=""))
+
+
+def forget_office(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(elections, "_read_office", lambda *_: ("", 1))
+
+
+def offer_no_sending(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(submissions, "Button", lambda *_: Button("Home", "home"))
+
+
+def tell_nobody_of_leaving(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(leaving, "tell", lambda *_: None)
 
 
 def overlook_question_mark(patch: pytest.MonkeyPatch) -> None:
@@ -153,11 +191,14 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (3, press_first_button, offer_missing_result),
     (4, post_update, cut_typed_text),
     (4, start_vote_as_member, carry_no_deadline),
+    (4, name_office, forget_office),
+    (4, post_after_signing_in_again, offer_no_sending),
     (5, edit_update, cut_text_of_form),
     (6, ask_question, overlook_question_mark),
     (7, withdraw_update, edit_no_message),
     (8, plan_call, list_calls_late),
     (9, leave_vote_open, plan_no_prompt),
+    (9, remove_treasurer, tell_nobody_of_leaving),
     (10, add_group_to_file, ignore_edited_file),
 ]
 """`test_half_years.py` plants the crashes of law 1."""

@@ -272,3 +272,12 @@ def _list_untouched_meetings(world: World) -> list[str]:
         world.microseconds,
     )
     return [at for (at,) in rows]
+
+
+def find_removing_secretary(world: World, act: Act) -> int:
+    """The number of the secretary whose act has ended somebody's membership; 0 for any other act."""
+    if not any(one.table == "events" and one.new.get("kind") == "left-organisation" for one in act.facts):
+        return 0
+    member_id = world.find_member_id(act.person)
+    holds = "SELECT 1 FROM community_roles WHERE role = 'secretary' AND member_id = ?"
+    return member_id if world.query(holds, member_id) else 0
