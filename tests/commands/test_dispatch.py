@@ -97,7 +97,7 @@ def test_a_yes_never_answers_an_older_question_because_the_store_was_busy(
 
     office.says("Ana", "join training")
     office.says("Ana", "update training The guide on packaging is finished.")
-    assert "Withdraw this update?" in office.says("Ana", "withdraw 1")
+    assert "Withdraw update 1?" in office.says("Ana", "withdraw 1")
     with monkeypatch.context() as busy:
         busy.setattr(office.store, "run", refuse)
         assert not office.asks("Ana", *split_command("votes")).refused

@@ -203,7 +203,7 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
     place = {IN_PLACE: "yes"} if IN_PLACE in ctx.request.args.by_name else {}
     keeping = Args.from_names({"update": str(update.id), **place})
     ctx.confirm(
-        ctx.speech.words("Withdraw this update?"),
+        ctx.speech.words("Withdraw update {number}?", number=update.id),
         *cards.render_body(ctx.tx, update, ctx.speech),
         _warn_of_loss(ctx, update),
         ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
