@@ -109,10 +109,13 @@ class Ledger:
         member = self._world.read(lambda tx: tx.people.member(member_id)) if places and member_id else None
         for place in places:
             reason = self._deny(self._homes[place], person, member)
-            if reason and not (
-                self._has_written(place, person, member_id) or self._contains(_PUBLISHED, place)
-            ):
+            if reason and not (self._has_written(place, person, member_id) or self._is_public(place)):
                 yield place, reason
+
+    def _is_public(self, place: str) -> bool:
+        """Anybody may see the name of a group (RULES §7), also if a private text repeats it."""
+        names = self._world.read(lambda tx: [group.entry.names for group in tx.groups.all()])
+        return place in find_places(names) or self._contains(_PUBLISHED, place)
 
     def _deny(self, home: Change, person: Person, member: Member | None) -> str:
         if person.is_gone and person.platform != "mail":  # no platform reports a closed mailbox

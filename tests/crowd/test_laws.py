@@ -12,6 +12,7 @@ import pytest
 
 from adapters.program import startup
 from adapters.web import submissions
+from bot.domain import policy
 from bot.elections.commands import elections
 from bot.people import leaving
 from bot.prompts import planning
@@ -101,6 +102,18 @@ def remove_treasurer(lead: Sitting) -> None:
     assert secretary.agree(secretary.type(f"left {lead.person.mail}")).facts
 
 
+def remove_member(lead: Sitting) -> Sitting:
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    member = Sitting(lead.crowd, lead.crowd.people[6], lead.dice)
+    assert secretary.agree(secretary.type(f"left {member.person.mail}")).facts
+    return member
+
+
+def read_after_leaving(lead: Sitting) -> None:
+    post_update(lead)
+    remove_member(lead).type("updates woodwork")
+
+
 def add_group_to_file(lead: Sitting) -> None:
     club = lead.crowd.world
     club.start(club.file.read_text("utf-8").replace("\ngroups:\n", "\ngroups:\n  metal: {name: Metal}\n"))
@@ -141,6 +154,10 @@ def offer_no_sending(patch: pytest.MonkeyPatch) -> None:
 
 def tell_nobody_of_leaving(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(leaving, "tell", lambda *_: None)
+
+
+def let_anybody_read(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(policy, "_TABLE", {**policy._TABLE, policy.Action.SEE: (policy.Who.ADMITTED,)})
 
 
 def overlook_question_mark(patch: pytest.MonkeyPatch) -> None:
@@ -196,6 +213,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (5, edit_update, cut_text_of_form),
     (6, ask_question, overlook_question_mark),
     (7, withdraw_update, edit_no_message),
+    (7, read_after_leaving, let_anybody_read),
     (8, plan_call, list_calls_late),
     (9, leave_vote_open, plan_no_prompt),
     (9, remove_treasurer, tell_nobody_of_leaving),
@@ -221,3 +239,14 @@ def list_broken_laws(scene: Scene, fault: Fault = lambda _: None) -> set[int]:
 def test_a_law_finds_its_fault(law: int, scene: Scene, fault: Fault) -> None:
     assert list_broken_laws(scene) == set()
     assert law in list_broken_laws(scene, fault)
+
+
+def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
+    def quote_group(lead: Sitting) -> None:
+        secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+        name = secretary.writer.invent_place()
+        assert secretary.agree(secretary.type(f"new group {name} with {lead.person.mail}")).facts
+        assert lead.type(f"update woodwork: We have met {name}").facts
+        assert name in remove_member(lead).type("groups").screen.text
+
+    assert list_broken_laws(quote_group) == set()
