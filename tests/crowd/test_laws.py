@@ -20,6 +20,7 @@ from bot.requests import Args, Reply, Request
 from bot.service import dispatch, redrawing
 from bot.views import Button
 from bot.votes.commands import motions
+from store import voters
 from store.calls import Calls
 from tests.crowd import founding, known, world
 from tests.crowd.dice import Dice, Move
@@ -114,6 +115,16 @@ def read_after_leaving(lead: Sitting) -> None:
     remove_member(lead).type("updates woodwork")
 
 
+def vote_as_guest(lead: Sitting, group: str = "woodwork") -> None:
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    guest = Sitting(lead.crowd, lead.crowd.people[6], lead.dice)
+    guest.type("join woodwork")
+    assert secretary.agree(secretary.type(f"motion {group} “Buy a lathe?”")).facts
+    assert secretary.agree(secretary.type("open 1")).facts
+    assert secretary.agree(secretary.type(f"role {group} {guest.person.mail} as guest")).facts
+    guest.type("vote 1 yes")
+
+
 def add_group_to_file(lead: Sitting) -> None:
     club = lead.crowd.world
     club.start(club.file.read_text("utf-8").replace("\ngroups:\n", "\ngroups:\n  metal: {name: Metal}\n"))
@@ -158,6 +169,10 @@ def tell_nobody_of_leaving(patch: pytest.MonkeyPatch) -> None:
 
 def let_anybody_read(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(policy, "_TABLE", {**policy._TABLE, policy.Action.SEE: (policy.Who.ADMITTED,)})
+
+
+def bar_nobody(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(voters, "_list_barred", lambda *_: frozenset())
 
 
 def overlook_question_mark(patch: pytest.MonkeyPatch) -> None:
@@ -215,6 +230,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (7, withdraw_update, edit_no_message),
     (7, read_after_leaving, let_anybody_read),
     (8, plan_call, list_calls_late),
+    (8, vote_as_guest, bar_nobody),
     (9, leave_vote_open, plan_no_prompt),
     (9, remove_treasurer, tell_nobody_of_leaving),
     (10, add_group_to_file, ignore_edited_file),
@@ -250,3 +266,7 @@ def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
         assert name in remove_member(lead).type("groups").screen.text
 
     assert list_broken_laws(quote_group) == set()
+
+
+def test_a_role_takes_no_vote_in_the_meeting() -> None:
+    assert list_broken_laws(partial(vote_as_guest, group="assembly")) == set()

@@ -13,7 +13,7 @@ from typing import Any
 from bot.commands.proposals import ONCE
 from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.people.people import Member
-from bot.domain.profiles import Kind, Secrecy
+from bot.domain.profiles import Body, Kind, Secrecy
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.stamps import drop_stamp
 from bot.domain.votes.votes import VoteState
@@ -200,6 +200,9 @@ def list_due_times(world: World, prompt: Prompt) -> list[int]:
 
 
 def list_roles(world: World, vote_id: int, member_id: int) -> set[str]:
+    """The roles that count for a vote. Seats and the global meeting do not depend on any (RULES §2)."""
+    if world.read(lambda tx: tx.votes.get(vote_id)).rule.body in (Body.SEATS, Body.PLENARY):
+        return set()
     held = "SELECT role FROM memberships JOIN votes USING (group_id) WHERE votes.id = ? AND member_id = ?"
     return {role for (role,) in world.query(f"{held} AND until IS NULL", vote_id, member_id)}
 
