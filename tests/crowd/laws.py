@@ -134,7 +134,10 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
 @law(4, ON_ACT)
 def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
     """An old button may repeat words that somebody has taken back since, or has edited and sent."""
-    if not (act.touched or act.facts) and witnesses.was_sent_from_form(judge.crowd, act.cause):
+    is_idle = not (act.touched or act.facts)
+    if is_idle and witnesses.was_sent_from_form(judge.crowd, act.cause):
+        return
+    if is_idle and witnesses.was_taken_before(judge.crowd, act):
         return
     views = [one.reply.view for one in act.exchanges]
     kept = find_places(

@@ -270,3 +270,14 @@ def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
 
 def test_a_role_takes_no_vote_in_the_meeting() -> None:
     assert list_broken_laws(partial(vote_as_guest, group="assembly")) == set()
+
+
+def test_a_second_press_need_not_show_the_words_that_were_edited_since() -> None:
+    def post_twice(lead: Sitting) -> None:
+        question = lead.type(f"update We met in {lead.writer.invent_place()}", is_command=False)
+        assert lead.take(question, question.screen.offers[0]).facts
+        shown = lead.type("edit 1")
+        assert lead.take(shown, shown.screen.offers[0], {"text": "We met at home"}).facts
+        lead.take(question, question.screen.offers[0])
+
+    assert list_broken_laws(post_twice) == set()

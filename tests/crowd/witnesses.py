@@ -88,6 +88,11 @@ def list_given_back(act: Act) -> set[str]:
     return find_places(*cards) if is_unused else set()
 
 
+def was_taken_before(crowd: Crowd, press: Act) -> bool:
+    """Whether this very button has had its effect already."""
+    return press.offer is not None and any(act.offer is press.offer and act.facts for act in crowd.acts)
+
+
 def was_sent_from_form(crowd: Crowd, question: Act | None) -> bool:
     """Whether somebody has opened a question's form, and has sent it with changes."""
     edits = (act for act in crowd.acts if act.touched and act.cause)
