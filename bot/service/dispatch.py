@@ -47,7 +47,7 @@ from bot.service.refusals import (
 from bot.service.serving import NotForUs, Service, unpack_typed_line
 from bot.service.trying import drop_refused_buttons, find_refusal, try_out
 from bot.service.typed_lines import read_line
-from bot.service.unsaved_texts import quote_request
+from bot.service.unsaved_texts import quote_request, read_as_refused
 from bot.views import Button
 
 log = logging.getLogger("plenary.dispatch")
@@ -177,7 +177,9 @@ class Dispatcher(Service):
             return add_introduction(ctx, note_left_out(ctx, answer_refusal(refusal, ctx.speech)))
         start_page = Reading("home", Args(line=request.args.line))
         if isinstance(understood, Reply):
-            return start_page if is_new else add_introduction(ctx, note_left_out(ctx, understood))
+            if is_new:
+                return start_page
+            return read_as_refused(ctx, understood) or add_introduction(ctx, note_left_out(ctx, understood))
         is_known = self.registry.resolve(understood.command, understood.args)[0] is not None
         return offer_as_reply(understood, ctx) if is_known or not is_new else start_page
 

@@ -10,12 +10,14 @@ from bot.commands.command import Command, Param
 from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.commands.proposals import LEFT_OUT, SURE
+from bot.domain.policy import Action
 from bot.domain.prose import LONGEST_SHAPE, quote_plain
 from bot.domain.spelling import replace_ids
 from bot.domain.titled_links import spell_out_links
 from bot.domain.typed_words import split_texts
 from bot.phrases import Speech
-from bot.requests import Reply, Request
+from bot.reading.readings import Reading
+from bot.requests import Args, Reply, Request
 from bot.views import Card, Prose, Text
 
 _SHORTEST_SENTENCE = 4
@@ -53,6 +55,14 @@ def quote_request(reply: Reply, request: Request, command: Command | None, speec
     if not (has_text or is_sentence) or _may_have_secret(line, reply, command, speech):
         return reply
     return quote_texts(reply, [_write_plain(line)], speech)
+
+
+def read_as_refused(ctx: Context, guesses: Reply) -> Reading | None:
+    """If the writer may not even pass the words on, that refusal says why and shows them back."""
+    contact = next((button for button in guesses.view.buttons if button.command == "contact"), None)
+    if contact is None or ctx.is_allowed(Action.BASICS):
+        return None
+    return Reading(contact.command, Args.from_button(*contact.args))
 
 
 def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:

@@ -100,6 +100,12 @@ def test_the_first_words_of_a_newcomer_are_not_lost(office: Office) -> None:
     assert "Goma" in office.writes("UNEW", TEXT)
 
 
+def test_somebody_who_is_not_admitted_gets_back_a_sentence_about_a_vote(office: Office) -> None:
+    office.writes("UNEW", tenant="TOTHER")
+
+    assert "Goma" in office.writes("UNEW", f"put it to the vote in training: {TEXT}", tenant="TOTHER")
+
+
 def test_a_day_that_is_both_picked_and_written_comes_back_in_its_form(office: Office) -> None:
     reply = submits(office, "away", until="2027-02-11 ≠ next Friday")
 
