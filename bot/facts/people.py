@@ -165,6 +165,7 @@ def _add_organisation(tx: Transaction, name: str, organisation_id: int | None) -
 
 
 def mention(tx: Transaction, member_id: int) -> Person:
-    accounts = (identity.key for identity in tx.accounts.of_member(member_id))
+    """A platform no longer knows a closed account, so the name stays plain there."""
+    accounts = (identity.key for identity in tx.accounts.of_member(member_id) if not identity.is_closed)
     references = tuple((key.platform.value, key.tenant, key.user) for key in accounts)
     return Person(tx.people.member(member_id).name, references)

@@ -14,6 +14,7 @@ from adapters.web import session
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Member, Platform, Unreachable
+from bot.facts.people import mention
 from bot.facts.prompts import tell
 from bot.people.closed_accounts import note_account
 from bot.people.code_mails import send_sign_in_link
@@ -23,7 +24,7 @@ from bot.people.workspaces import leave_conversation
 from bot.ports import Address, Gone, Severed, Transaction, Uncertain
 from bot.ports.messenger import BY_MAIL
 from bot.requests import ConversationKey, Hints
-from bot.views import Card, Form
+from bot.views import Card, Form, Person
 from tests.rigs.club import Club
 from tests.rigs.finding import find_in
 from tests.rigs.office import HOME, Office, find_group, read_untouched
@@ -368,3 +369,11 @@ def test_both_answers_work_for_a_delegate_and_the_organisation_keeps_its_vote(
         assert scene.read_question().buttons == []
         assert not scene.is_on_desk()
         assert [sent.user for sent in scene.mail.sent][:1] == ([ADDRESS] if "mail" in label else [])
+
+
+def test_a_closed_account_is_named_and_not_mentioned(scene: Scene) -> None:
+    assert scene.office.do(lambda tx: mention(tx, scene.ivy.id)).references
+
+    scene.close()
+
+    assert scene.office.do(lambda tx: mention(tx, scene.ivy.id)) == Person("Ivy")
