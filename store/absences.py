@@ -32,8 +32,8 @@ class Absences(Subject):
 
     def list_ahead(self, member_id: int) -> Sequence[Absence]:
         """A member's absences that have not ended."""
-        query = select(absences).where(absences.c.member_id == member_id, absences.c.until > self._sql.now)
-        return self._list(partial(read_row, Absence), query.order_by(absences.c.since))
+        own = self._list_by(partial(read_row, Absence), absences.c.member_id, member_id)
+        return sorted((one for one in own if one.until > self._sql.now), key=lambda one: one.since)
 
     def of_group(self, group_id: int) -> Sequence[Absence]:
         """Absences of the group's current representatives."""

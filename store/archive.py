@@ -5,8 +5,22 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import Any
 
-from sqlalchemy import ColumnElement, TextClause, and_, delete, func, or_, select, text, type_coerce, update
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    TextClause,
+    and_,
+    bindparam,
+    delete,
+    func,
+    or_,
+    select,
+    text,
+    type_coerce,
+    update,
+)
 
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
 from bot.ports.record import Place
@@ -71,6 +85,10 @@ class Archive(Subject):
         )
         return [Piece(PieceKind(row.kind), row.number) for row in rows]
 
+    def list_votes(self, group_id: int, since: datetime, limit: int) -> Sequence[int]:
+        """The numbers of a group's votes from an instant on, newest first."""
+        return [row.number for row in self._sql.rows(_votes, group=group_id, since=since, limit=limit)]
+
     def list_after(self, place: Place | None, wanted: Wanted, limit: int) -> Sequence[tuple[Place, Piece]]:
         """The entries after a place in the list, newest first. Late pages are as fast as the first."""
         at = type_coerce(archive.c.at, Id)
@@ -122,3 +140,13 @@ class Archive(Subject):
 
 def _is(kind: PieceKind, number: int) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
     return archive.c.kind == kind.value, archive.c.number == number
+
+
+def _votes() -> Select[Any]:
+    row = archive.c
+    wanted = (
+        row.kind == PieceKind.VOTE.value,
+        row.group_id == bindparam("group"),
+        row.at >= bindparam("since"),
+    )
+    return select(row.number).where(*wanted).order_by(row.at.desc(), row.id.desc()).limit(bindparam("limit"))

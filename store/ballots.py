@@ -51,7 +51,7 @@ class Ballots(Subject):
 
     def is_awaited(self, unit: str) -> bool:
         """Whether an open vote still waits for the ballot of this unit."""
-        return self._sql.row(_vote_awaiting, unit=unit, now=self._sql.now) is not None
+        return bool(self._sql.rows_since(_vote_awaiting, "closes_at", self._sql.now, unit=unit))
 
     def recuse(self, vote_id: int, unit: str, member_id: int) -> None:
         """Recuses a unit from the vote and keeps its ballots as superseded. Repeating it is harmless."""
@@ -123,11 +123,11 @@ def _vote_awaiting() -> Select[Any]:
         for table in (ballots, recusals)
     )
     return (
-        select(rolls.c.vote_id)
-        .join(votes, votes.c.id == rolls.c.vote_id)
+        select(votes.c.closes_at)
+        .join_from(rolls, votes, votes.c.id == rolls.c.vote_id)
         .where(
             votes.c.state == VoteState.OPEN.value,
-            votes.c.closes_at > bindparam("now", type_=votes.c.closes_at.type),
+            votes.c.closes_at > bindparam("since"),
         )
         .where(rolls.c.unit == bindparam("unit"), *(~condition for condition in done))
         .order_by(votes.c.closes_at.desc())  # people do the urgent ones first

@@ -70,13 +70,11 @@ class Calls(Subject):
 
     def list_coming(self, group_ids: Collection[int]) -> Sequence[Call]:
         """The calls of these groups that are neither over nor cancelled, the earliest first."""
-        now = self._sql.now
-        rows = self._sql.rows(_coming, ids=tuple(group_ids), now=now)
-        return [read_row(Call, row) for row in rows if row.ends_at > now]
+        return [call for call in self.list_recent(group_ids, self._sql.now) if call.cancelled_at is None]
 
     def list_held(self, group_id: int, since: datetime) -> Sequence[Call]:
         """The calls of a group that have taken place since an instant, the earliest first."""
-        rows = self._sql.rows(_held, group=group_id, since=since)
+        rows = self._sql.rows_since(_held, "ends_at", since, group=group_id)
         return [read_row(Call, row) for row in rows if row.ends_at <= self._sql.now]
 
     def count_attended(self, group_id: int, since: datetime, until: datetime) -> int:
@@ -85,14 +83,14 @@ class Calls(Subject):
 
     def list_recent(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
         """The calls of these groups that end after an instant, also cancelled ones."""
-        return self._read(calls.c.group_id.in_(group_ids), calls.c.ends_at > since)
+        rows = self._sql.rows_since(_recent, "ends_at", since, ids=tuple(group_ids))
+        return [read_row(Call, row) for row in rows]
 
     @remembered
     def list_rest(self, series_id: int) -> Sequence[Call]:
         """The calls of a series that are not over, also cancelled ones, the earliest first."""
-        now = self._sql.now
-        rest = self._read(calls.c.series_id == series_id, calls.c.ends_at > now)
-        return [call for call in rest if call.ends_at > now]
+        rows = self._sql.rows_since(_rest, "ends_at", self._sql.now, series=series_id)
+        return [read_row(Call, row) for row in rows]
 
     def set_series(self, call: Call, series_id: int | None) -> Call:
         self._sql.update(calls, call.id, series_id=series_id)
@@ -167,9 +165,6 @@ class Calls(Subject):
         words = f"call {topic}"  # the archive keeps nothing without words
         Archive(self._sql).add_or_update(PieceKind.CALL, call.id, words, call.starts_at, call.group_id)
 
-    def _read(self, *conditions: ColumnElement[bool]) -> list[Call]:
-        return self._list(partial(read_row, Call), _select_calls(*conditions))
-
 
 def _presence() -> Select[Any]:
     return select(call_presences.c.id).filter_by(
@@ -196,5 +191,9 @@ def _select_calls(*conditions: ColumnElement[bool]) -> Select[Any]:
     return select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)
 
 
-def _coming() -> Select[Any]:
-    return _select_calls(among(calls.c.group_id, "ids"), calls.c.ends_at > bindparam("now"), _TAKES_PLACE)
+def _recent() -> Select[Any]:
+    return _select_calls(among(calls.c.group_id, "ids"), calls.c.ends_at > bindparam("since"))
+
+
+def _rest() -> Select[Any]:
+    return _select_calls(calls.c.series_id == bindparam("series"), calls.c.ends_at > bindparam("since"))

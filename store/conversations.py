@@ -98,8 +98,7 @@ class Conversations(Subject):
             Rosters(self._sql).hasten(conversation_id)
 
     def followers(self, group_id: int) -> Sequence[Conversation]:
-        query = select(conversations).where(conversations.c.follows == group_id)
-        return self._list(_read_conversation, query.order_by(conversations.c.id))
+        return self._list_by(_read_conversation, conversations.c.follows, group_id)
 
 
 def _read_conversation(row: Any) -> Conversation:  # noqa: ANN401 - a row

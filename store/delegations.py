@@ -71,8 +71,7 @@ class Delegations(Subject):
 
     def successors(self, organisation_id: int) -> Sequence[Delegation]:
         """The people who take over from a delegate or alternate once they have an account."""
-        own = select(successions).where(successions.c.organisation_id == organisation_id)
-        return self._list(_read_successor, own.order_by(successions.c.id))
+        return self._list_by(_read_successor, successions.c.organisation_id, organisation_id)
 
     def take_over(self, member_id: int) -> Sequence[Delegation]:
         """Appoints a member to everything for which they were named as successor."""

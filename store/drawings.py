@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import datetime, timedelta
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any
 
 from sqlalchemy import (
@@ -45,9 +45,8 @@ from store.statements.subject import Subject
 
 RECENT = timedelta(days=60)
 """For this time after its deadline and its last edit, a message follows every change."""
-FRESH = timedelta(days=14)
-"""For this part of that time, a card is also drawn once a day if it is unknown when the clock changes it."""
 DAILY = timedelta(days=1)
+"""In that time, a card is drawn so often if it is unknown when the clock changes it."""
 LEASE = timedelta(minutes=1)
 JUST_BEFORE = timedelta(minutes=10)
 SOONEST = timedelta(seconds=1)
@@ -70,6 +69,7 @@ _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
 _BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "writes"})
 """A change of these tables alone is no news."""
+_TAKE_WRITES = delete(writes).returning(writes)
 
 
 def note_writes(sql: Sql) -> None:
@@ -152,15 +152,16 @@ class Drawings(Subject):
     def _mark_outdated(self) -> None:
         """Makes the drawings due whose sources have changed, or whose time has come."""
         now = self._sql.now
-        taken = self._sql.execute(delete(writes).returning(writes)).all()
+        times = {"first": now + FIRST, "early": now + EARLY, "now": now, "late": now + LATE}
+        taken = self._sql.execute(_TAKE_WRITES).all()
         sources = {name for row in taken for name in row.sources.split()}
         subjects = {key for row in taken for key in row.subjects.split()}
         if sources:
             people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
             numbers = {*map(_read_number, subjects - people)} - {0}
             about = {"numbers": numbers, "members": {*map(_read_number, people)}}
-            self._sql.execute(_mark(sources, now, any_age=ANY_AGE in subjects), about)
-        self._sql.run(_wake, now=now, early=now + EARLY, late=now + LATE)
+            self._sql.execute(_mark(frozenset(sources), any_age=ANY_AGE in subjects), {**about, **times})
+        self._sql.run(_wake, **times)
 
     def claim(self, limit: int) -> Sequence[Drawing]:
         """The most urgent drawings. Until they are settled, every change makes them due again."""
@@ -205,7 +206,8 @@ def _read_number(key: str) -> int:
     return int(number) if number.isdecimal() and len(number) < 18 else 0
 
 
-def _mark(sources: Collection[str], now: datetime, *, any_age: bool) -> Update:
+@lru_cache(256)
+def _mark(sources: frozenset[str], *, any_age: bool) -> Update:
     """Numbers are compared without their kinds. A message about call 12 may come early because of vote 12."""
     row = drawings.c
     is_about = among(row.subject_id, "numbers")
@@ -213,14 +215,15 @@ def _mark(sources: Collection[str], now: datetime, *, any_age: bool) -> Update:
     is_theirs = row.delivery_id.in_(theirs)
     is_shared = row.slot_id.is_not(None)
     is_taken_back = literal(any_age)
+    first, early, now, late = (bindparam(name, type_=Instant) for name in ("first", "early", "now", "late"))
     due_at = case(
-        (is_about & (is_shared | is_theirs), literal(now + FIRST, Instant)),
-        (is_about | is_shared, literal(now + EARLY, Instant)),
-        (is_taken_back | is_theirs, literal(now, Instant)),
-        else_=literal(now + LATE, Instant),
+        (is_about & (is_shared | is_theirs), first),
+        (is_about | is_shared, early),
+        (is_taken_back | is_theirs, now),
+        else_=late,
     )
     is_concerned = or_(
-        _reads({*sources} - {INBOX}),
+        _reads(sources - {INBOX}),
         _reads([deliveries.name] if INBOX in sources else []) & (is_theirs | is_about),
     )
     is_watched = () if any_age else (is_about | (row.recent_until > now),)
@@ -237,7 +240,7 @@ def _reads(sources: Collection[str]) -> ColumnElement[bool]:
 def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> datetime | None:
     """When the clock may change a card next."""
     spans = [max(source, SOONEST) for source in sources if isinstance(source, timedelta)]
-    if None in sources and now < drawing.recent_until - RECENT + FRESH:
+    if None in sources and now < drawing.recent_until:
         spans.append(DAILY)
     return now + min(spans) if spans else None
 

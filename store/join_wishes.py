@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete
 
 from bot.domain.groups.groups import Role
 from store.schema.groups import wishes
@@ -19,8 +19,7 @@ class JoinWishes(Subject):
 
     def of_member(self, member_id: int) -> Mapping[int, Role]:
         """The roles that a member wishes to have, by group, oldest first."""
-        query = select(wishes).where(wishes.c.member_id == member_id).order_by(wishes.c.id)
-        return {row.group_id: row.role for row in self._sql.execute(query)}
+        return {row.group_id: row.role for row in self._sql.rows_by(wishes.c.member_id, member_id)}
 
     def drop(self, member_id: int, group_id: int) -> bool:
         """Returns whether there was such a wish."""

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
+from typing import Any
 
-from sqlalchemy import delete, exists, select
+from sqlalchemy import Select, delete, exists, select
 
 from bot.domain.people.mail import Mailbox
 from store.people import People, is_open_chat
@@ -17,15 +18,12 @@ from store.statements.subject import Subject, remembered
 class Mailboxes(Subject):
     @remembered
     def get(self, member_id: int) -> Mailbox:
-        own = select(mailboxes).where(mailboxes.c.member_id == member_id)
-        return self._first(partial(read_row, Mailbox), own) or Mailbox()
+        own = self._list_by(partial(read_row, Mailbox), mailboxes.c.member_id, member_id)
+        return own[0] if own else Mailbox()
 
     def list_readers(self) -> Sequence[int]:
         """The ids of the members who get their messages by mail, because they have no open chat account."""
-        chats = exists().where(identities.c.member_id == mailboxes.c.member_id, is_open_chat())
-        stopped = exists().where(members.c.id == mailboxes.c.member_id, members.c.has_stopped_mail == 1)
-        readers = select(mailboxes.c.member_id).where(mailboxes.c.address != "", ~chats, ~stopped)
-        return self._sql.execute(readers).scalars().all()
+        return [row.member_id for row in self._sql.rows(_readers)]
 
     def request(self, member_id: int, address: str) -> None:
         """Stores a requested address. The earlier one stays valid until this one is confirmed."""
@@ -50,3 +48,9 @@ class Mailboxes(Subject):
         """Deletes a member's addresses, also from the register."""
         self._sql.execute(delete(mailboxes).where(mailboxes.c.member_id == member_id))
         People(self._sql).set(member_id, mail="", has_stopped_mail=False)
+
+
+def _readers() -> Select[Any]:
+    chats = exists().where(identities.c.member_id == mailboxes.c.member_id, is_open_chat())
+    stopped = exists().where(members.c.id == mailboxes.c.member_id, members.c.has_stopped_mail == 1)
+    return select(mailboxes.c.member_id).where(mailboxes.c.address != "", ~chats, ~stopped)

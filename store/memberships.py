@@ -27,8 +27,9 @@ class Memberships(Subject):
     @remembered
     def list_joined_before(self, group_id: int, at: datetime) -> frozenset[int]:
         """The ids of a group's current people who have been in it since before an instant."""
-        query = select(memberships.c.member_id).filter_by(group_id=group_id, until=None)
-        return frozenset(self._sql.execute(query.where(memberships.c.since < at)).scalars())
+        return frozenset(
+            row.member_id for row in self._sql.rows(_members_of, group_id=group_id) if row.since < at
+        )
 
     def list_officers(self, group_id: int) -> Sequence[Membership]:
         """The same without representatives, of whom there can be thousands."""
@@ -63,17 +64,14 @@ class Memberships(Subject):
         held = count.where(memberships.c.group_id.in_(group_ids), memberships.c.until.is_(None))
         return {row.group_id: row.people for row in self._sql.execute(held.group_by(memberships.c.group_id))}
 
-    @remembered
     def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
         """Memberships that ended at `since` or later, in the order of their end."""
-        ended = select(memberships).where(memberships.c.group_id == group_id, memberships.c.until >= since)
-        return self._list(_read_membership, ended.order_by(memberships.c.until, memberships.c.id))
+        return list(map(_read_membership, self._sql.rows_since(_ended, "until", since, group_id=group_id)))
 
     def find_last_change(self, group_id: int, roles: Collection[Role]) -> datetime | None:
         """When somebody last took or left one of these roles."""
-        last = select(func.max(func.coalesce(memberships.c.until, memberships.c.since)))
-        held = last.where(memberships.c.group_id == group_id, memberships.c.role.in_(sorted(roles)))
-        return self._sql.execute(held).scalar()
+        last: datetime | None = self._sql.row(_last_change, group_id=group_id, roles=tuple(roles)).at
+        return last
 
     def of_member(self, member_id: int) -> Sequence[Membership]:
         """A member's memberships in force now, oldest first."""
@@ -129,6 +127,20 @@ def _without_vote() -> Select[Any]:
     has_left = (held.until >= bindparam("since")) & ~is_in.where(other.until.is_(None))
     named = select(held.member_id).where(held.group_id == bindparam("group_id"), among(held.role, "roles"))
     return named.where(held.until.is_(None) | has_left)
+
+
+def _ended() -> Select[Any]:
+    held = memberships.c
+    ended = select(memberships).where(
+        held.group_id == bindparam("group_id"), held.until >= bindparam("since")
+    )
+    return ended.order_by(held.until, held.id)
+
+
+def _last_change() -> Select[Any]:
+    held = memberships.c
+    last = select(func.max(func.coalesce(held.until, held.since)).label("at"))
+    return last.where(held.group_id == bindparam("group_id"), among(held.role, "roles"))
 
 
 def _memberships_of() -> Select[Any]:

@@ -20,18 +20,15 @@ _PUBLISHED = select(notes.c.meeting_id).where(notes.c.published_at.is_not(None))
 class MinuteBook(Subject):
     @remembered
     def get(self, meeting_id: int) -> Minutes | None:
-        row = self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id)).first()
-        if row is None:
+        rows = self._sql.rows_by(notes.c.meeting_id, meeting_id)
+        if not rows:
             return None
-        versions = select(note_versions).where(note_versions.c.meeting_id == meeting_id)
-        calls = select(note_calls.c.vote_id).where(note_calls.c.meeting_id == meeting_id)
+        row = rows[0]
+        versions = self._sql.rows_by(note_versions.c.meeting_id, meeting_id)
         return Minutes(
             meeting_id,
-            tuple(
-                Version(row.version, row.content, row.at, row.member_id)
-                for row in self._sql.execute(versions.order_by(note_versions.c.version))
-            ),
-            tuple(self._sql.execute(calls.order_by(note_calls.c.vote_id)).scalars()),
+            tuple(Version(one.version, one.content, one.at, one.member_id) for one in versions),
+            tuple(call.vote_id for call in self._sql.rows_by(note_calls.c.meeting_id, meeting_id)),
             None if row.year is None else Number(row.year, row.place),
             row.published_at,
             row.erased,
@@ -66,9 +63,8 @@ class MinuteBook(Subject):
 
     @remembered
     def find_by_call(self, vote_id: int) -> Minutes | None:
-        query = select(note_calls.c.meeting_id).where(note_calls.c.vote_id == vote_id)
-        meeting_id = self._sql.execute(query).scalar()
-        return None if meeting_id is None else self._require(meeting_id)
+        calls = self._sql.rows_by(note_calls.c.vote_id, vote_id)
+        return self._require(calls[0].meeting_id) if calls else None
 
     def publish(self, meeting_id: int, year: int) -> Minutes:
         """Publishes the minutes with the next number of the year. A lock keeps numbers unique."""

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from store.schema.votes import remarks
-from store.statements.queries import insert_or, read_row
+from store.statements.queries import among, insert_or, read_row
 from store.statements.subject import Subject, remembered
 
 _IS_LISTED = remarks.c.withdrawn_at.is_(None) & (remarks.c.text != "")
@@ -99,9 +99,7 @@ class Remarks(Subject):
     @remembered
     def of_vote(self, vote_id: int) -> Sequence[Remark]:
         """All remarks about a vote, oldest first."""
-        return self._list(
-            _read_remark, select(remarks).where(remarks.c.vote_id == vote_id).order_by(remarks.c.id)
-        )
+        return self._list_by(_read_remark, remarks.c.vote_id, vote_id)
 
     def of_update(self, update_id: int) -> Sequence[Remark]:
         return self.of_updates([update_id])[update_id]
@@ -116,13 +114,7 @@ class Remarks(Subject):
 
     def count_replies(self, update_ids: Collection[int]) -> Mapping[int, int]:
         """How many replies to each update everybody can read."""
-        shown = remarks.c.update_id.in_(update_ids), _IS_LISTED, remarks.c.hidden == ""
-        query = (
-            select(remarks.c.update_id, func.count().label("replies"))
-            .where(*shown)
-            .group_by(remarks.c.update_id)
-        )
-        counted = {row.update_id: row.replies for row in self._sql.execute(query)}
+        counted = dict(self._sql.rows(_reply_counts, ids=tuple(update_ids)))
         return {update_id: counted.get(update_id, 0) for update_id in update_ids}
 
     def _new(
@@ -147,4 +139,11 @@ def _read_remark(row: Any) -> Remark:  # noqa: ANN401 - a row
         is_deleted=bool(row.is_deleted),
         given=None if row.unit is None else ReasonBallot(row.unit, Rank(row.rank), row.choice),
         place=None if row.message is None else Place(row.conversation_id, row.message),
+    )
+
+
+def _reply_counts() -> Select[Any]:
+    shown = among(remarks.c.update_id, "ids"), _IS_LISTED, remarks.c.hidden == ""
+    return (
+        select(remarks.c.update_id, func.count().label("replies")).where(*shown).group_by(remarks.c.update_id)
     )

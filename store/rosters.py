@@ -99,7 +99,9 @@ class Rosters(Subject):
         place = {"conversation_id": lease.conversation_id}
         if lease.read_at is None or read_row(Entrance, row) != entrance:
             self._sql.execute(update(rosters).filter_by(**place).values(**asdict(entrance)))
-        before = {*self._sql.execute(select(channel_members.c.hash).filter_by(**place)).scalars()}
+        before = {
+            row.hash for row in self._sql.rows_by(channel_members.c.conversation_id, lease.conversation_id)
+        }
         now = {hash_account(lease.address.conversation.platform, user) for user in users}
         for change, hashes in ((_add_member, now - before), (_remove_member, before - now)):
             self._sql.run_each(change, [{**place, "hash": digest} for digest in sorted(hashes)])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from functools import partial
 from typing import Any
@@ -61,7 +61,7 @@ class SignUps(Subject):
         Earlier versions stored only registrations. Such a registration is also the answer of who made it.
         """
         if organisation_id is None:
-            rows: Iterable[Any] = self._sql.execute(_select_answers(), {"meeting": meeting_id})
+            rows = self._sql.rows(_select_answers, meeting=meeting_id)
         else:
             rows = self._sql.rows(_answers_of, meeting=meeting_id, organisation=organisation_id)
         return {row.member_id: row.attendance for row in sorted(rows, key=lambda row: (row.is_own, row.at))}

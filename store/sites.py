@@ -19,8 +19,7 @@ class Sites(Subject):
     @remembered
     def of_meeting(self, meeting_id: int) -> Sequence[Site]:
         """The sites of a meeting, in the order of their creation."""
-        query = select(meeting_sites).where(meeting_sites.c.meeting_id == meeting_id)
-        return self._list(partial(read_row, Site), query.order_by(meeting_sites.c.id))
+        return self._list_by(partial(read_row, Site), meeting_sites.c.meeting_id, meeting_id)
 
     def has_any(self) -> bool:
         return self._has(select(meeting_sites.c.id))

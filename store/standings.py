@@ -6,8 +6,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from functools import partial
+from typing import Any
 
-from sqlalchemy import exists, func, select, true
+from sqlalchemy import Select, bindparam, exists, func, or_, select
 
 from bot.domain.groups.groups import LEADING
 from bot.domain.groups.standing import Act, Deed, StandingStep
@@ -15,7 +16,7 @@ from bot.domain.groups.updates import UpdateKind
 from bot.domain.people.delegations import organisation_unit
 from store.schema.groups import call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
-from store.statements.queries import read_row
+from store.statements.queries import among, read_row
 from store.statements.subject import Subject
 
 
@@ -25,51 +26,17 @@ class Standings(Subject):
 
         With `units`, it returns only theirs.
         """
-        readers = (self._list_updates, self._list_ballots, self._list_calls)
-        acts = (act for read in readers for act in read(group_id, since, units))
+        numbers = tuple(int(unit[1:]) for unit in units if unit.startswith("o"))
+        read = partial(self._sql.rows_since, column="at", since=since, group=group_id)
+        posted = read(_updates_of, numbers=numbers) if units else read(_updates)
+        cast = read(_ballots_of, units=tuple(units)) if units else read(_ballots)
+        called = (Act(organisation_unit(row.organisation_id), Deed.CALL, row.at) for row in read(_calls))
+        acts = (
+            *(Act(organisation_unit(row.organisation_id), Deed.UPDATE, row.at) for row in posted),
+            *(Act(row.unit, Deed.BALLOT, row.at, row.vote_id) for row in cast),
+            *(act for act in called if not units or act.unit in units),
+        )
         return sorted(acts, key=lambda act: act.at)
-
-    def _list_updates(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
-        """A report that a secretary has entered counts only for the organisation of a lead."""
-        numbers = [int(unit[1:]) for unit in units if unit.startswith("o")]
-        is_leading = exists().where(
-            memberships.c.group_id == group_id,
-            memberships.c.organisation_id == updates.c.organisation_id,
-            memberships.c.role.in_(sorted(LEADING)),
-            memberships.c.since <= updates.c.posted_at,
-            func.coalesce(memberships.c.until, updates.c.posted_at) >= updates.c.posted_at,
-        )
-        rows = self._sql.execute(
-            select(updates.c.organisation_id, updates.c.posted_at).where(
-                updates.c.group_id == group_id,
-                updates.c.posted_at >= since,
-                updates.c.withdrawn_at.is_(None),
-                (updates.c.kind != UpdateKind.ENTERED) | is_leading,
-                updates.c.organisation_id.in_(numbers) if units else true(),
-            )
-        )
-        return [Act(organisation_unit(row.organisation_id), Deed.UPDATE, row.posted_at) for row in rows]
-
-    def _list_calls(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
-        """One act for each call of an organisation, however many of its people were there."""
-        present = call_presences.c
-        rows = self._sql.execute(
-            select(present.organisation_id, func.min(present.at).label("at"))
-            .join(calls)
-            .where(calls.c.group_id == group_id, present.at >= since, calls.c.cancelled_at.is_(None))
-            .group_by(present.call_id, present.organisation_id)
-        )
-        acts = (Act(organisation_unit(row.organisation_id), Deed.CALL, row.at) for row in rows)
-        return [act for act in acts if not units or act.unit in units]
-
-    def _list_ballots(self, group_id: int, since: datetime, units: Collection[str]) -> list[Act]:
-        rows = self._sql.execute(
-            select(ballots.c.unit, ballots.c.cast_at, ballots.c.vote_id)
-            .join(votes, votes.c.id == ballots.c.vote_id)
-            .where(votes.c.group_id == group_id, ballots.c.cast_at >= since)
-            .where(ballots.c.unit.in_(units) if units else true())
-        )
-        return [Act(row.unit, Deed.BALLOT, row.cast_at, row.vote_id) for row in rows]
 
     def add_step(self, group_id: int, step: StandingStep) -> None:
         self._sql.insert(standing_steps, group_id=group_id, **asdict(step))
@@ -80,3 +47,45 @@ class Standings(Subject):
         if organisation_id:
             query = query.where(standing_steps.c.organisation_id == organisation_id)
         return self._list(partial(read_row, StandingStep), query.order_by(standing_steps.c.id))
+
+
+def _updates() -> Select[Any]:
+    """A report that a secretary has entered counts only for the organisation of a lead."""
+    row = updates.c
+    is_leading = exists().where(
+        memberships.c.group_id == row.group_id,
+        memberships.c.organisation_id == row.organisation_id,
+        or_(*(memberships.c.role == role for role in sorted(LEADING))),
+        memberships.c.since <= row.posted_at,
+        func.coalesce(memberships.c.until, row.posted_at) >= row.posted_at,
+    )
+    return select(row.organisation_id, row.posted_at.label("at")).where(
+        row.group_id == bindparam("group"),
+        row.posted_at >= bindparam("since"),
+        row.withdrawn_at.is_(None),
+        (row.kind != UpdateKind.ENTERED.value) | is_leading,
+    )
+
+
+def _updates_of() -> Select[Any]:
+    return _updates().where(among(updates.c.organisation_id, "numbers"))
+
+
+def _calls() -> Select[Any]:
+    """One act for each call of an organisation, however many of its people were there."""
+    present = call_presences.c
+    held = calls.c.group_id == bindparam("group"), calls.c.cancelled_at.is_(None)
+    first = select(present.organisation_id, func.min(present.at).label("at")).join(calls)
+    return first.where(*held, present.at >= bindparam("since")).group_by(
+        present.call_id, present.organisation_id
+    )
+
+
+def _ballots() -> Select[Any]:
+    cast = select(ballots.c.unit, ballots.c.cast_at.label("at"), ballots.c.vote_id)
+    own = cast.join(votes, votes.c.id == ballots.c.vote_id).where(votes.c.group_id == bindparam("group"))
+    return own.where(ballots.c.cast_at >= bindparam("since"))
+
+
+def _ballots_of() -> Select[Any]:
+    return _ballots().where(among(ballots.c.unit, "units"))

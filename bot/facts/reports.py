@@ -14,7 +14,6 @@ from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import sort_by_need
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.search import PieceKind, Wanted
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
@@ -112,8 +111,7 @@ def _list_represented(tx: Transaction, group: Group, at: datetime) -> set[int]:
 
 
 def _list_decisions(tx: Transaction, group: Group, since: datetime) -> list[Vote]:
-    pieces = tx.archive.find(Wanted(kinds=(PieceKind.VOTE,), groups=(group.id,), since=since), MOST_VOTES)
-    votes = (tx.votes.get(piece.number) for piece in reversed(pieces))
+    votes = map(tx.votes.get, reversed(tx.archive.list_votes(group.id, since, MOST_VOTES)))
     return [vote for vote in votes if vote and vote.state in COUNTED_STATES and vote.result in DECISIVE]
 
 

@@ -61,7 +61,7 @@ def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, Engageme
     representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
     since = tx.now - LOOKED_BACK * tx.community.standing.within
     acts = (*tx.standings.list_acts(group_id, since), *_list_attendances(tx, since, tx.attendance.of_meeting))
-    done = _group_acts(acts, since)
+    done = _group_by(acts, lambda act: act.unit)
     steps = _group_by(tx.standings.steps(group_id), lambda step: step.organisation_id)
     absences = tx.absences.of_group(group_id)
     return {
@@ -82,7 +82,7 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Eng
     attended = _list_attendances(
         tx, since, lambda meeting_id: tx.attendance.of_organisation(meeting_id, organisation_id)
     )
-    done = _group_acts((*tx.standings.list_acts(group_id, since, units), *attended), since)
+    done = _group_by((*tx.standings.list_acts(group_id, since, units), *attended), lambda act: act.unit)
     steps = tx.standings.steps(group_id, organisation_id)
     return _build_engagement(members, units, done, steps, tx.absences.of_group(group_id))
 
@@ -91,11 +91,6 @@ def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Gr
     groups = list_groups_with_standing(tx)
     engagements = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
     return {group: engagement for group, engagement in engagements if engagement}
-
-
-def _group_acts(acts: Iterable[Act], since: datetime) -> Mapping[str, Sequence[Act]]:
-    """The acts by unit. The comparison tells a sent card when one becomes too old, which SQL cannot."""
-    return _group_by((act for act in acts if since <= act.at), lambda act: act.unit)
 
 
 def _group_by(values: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:

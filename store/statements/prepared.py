@@ -2,7 +2,8 @@
 
 Prepare only what a hall presses at once (a ballot, a check-in, a sign-up, and the request under them), and
 queries that run in a loop: over people, organisations, groups or votes, or while the server waits for work.
-Write every other statement into the method that uses it. If many cards call it, mark it as `remembered`.
+Sent cards are drawn again in such a loop. `Sql.rows_by` needs no statement of its own. Write every other
+statement into the method that uses it. If many cards call it, mark it as `remembered`.
 """
 
 from __future__ import annotations

@@ -9,6 +9,7 @@ from typing import Any, Self, TypeVar
 
 from sqlalchemy import (
     Boolean,
+    Column,
     ColumnElement,
     Executable,
     FunctionElement,
@@ -81,6 +82,12 @@ def prepare_find(table: Table) -> Build:
 
 
 @cache
+def prepare_list(column: Column[Any]) -> Build:
+    table = column.table
+    return lambda: select(table).where(column == bindparam("value")).order_by(*table.primary_key)
+
+
+@cache
 def prepare_insert(table: Table, *columns: str) -> Build:
     return lambda: build_insert(table, *columns)
 
@@ -89,6 +96,11 @@ def prepare_insert(table: Table, *columns: str) -> Build:
 def build_insert(table: Table, *columns: str) -> Insert:
     """Has a parameter for each column. Building it for each row would take longer than running it."""
     return insert_or(table).values({name: bindparam(name) for name in columns})
+
+
+@cache
+def build_insert_if_new(table: Table, *columns: str) -> Insert:
+    return build_insert(table, *columns).on_conflict_do_nothing()
 
 
 @cache

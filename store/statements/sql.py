@@ -8,7 +8,17 @@ from contextlib import contextmanager
 from datetime import datetime, timedelta
 from typing import Any, Protocol, TypeVar
 
-from sqlalchemy import Connection, CursorResult, Executable, FunctionElement, Result, Select, Table, select
+from sqlalchemy import (
+    Column,
+    Connection,
+    CursorResult,
+    Executable,
+    FunctionElement,
+    Result,
+    Select,
+    Table,
+    select,
+)
 from sqlalchemy.ext.compiler import compiles
 
 from bot.ports import WouldWrite
@@ -16,15 +26,16 @@ from store.schema.types import Instant
 from store.statements.prepared import Build, Statements, list_tables
 from store.statements.queries import (
     build_insert,
+    build_insert_if_new,
     build_returning_insert,
     build_upsert,
-    insert_or,
     prepare_find,
     prepare_insert,
     prepare_lease,
+    prepare_list,
     update_row,
 )
-from store.statements.watched_time import watch_time
+from store.statements.watched_time import unwatch_time, watch_time
 
 T = TypeVar("T")
 
@@ -118,6 +129,18 @@ class Sql:
         """The first row of a prepared query, if there is one."""
         rows = self.rows(build, **values)
         return rows[0] if rows else None
+
+    def rows_by(self, column: Column[Any], value: object) -> list[Any]:
+        """The rows that have a value in a column, in the order of their key."""
+        return self.rows(prepare_list(column), value=value)
+
+    def rows_since(self, build: Build, column: str, since: datetime, **values: Any) -> list[Any]:  # noqa: ANN401
+        """Runs a prepared query that leaves out the rows whose `column` is before its parameter “since”.
+
+        The comparison here tells a sent card when a row drops out, which the one in SQL cannot.
+        """
+        rows = self.rows(build, since=unwatch_time(since), **values)
+        return [row for row in rows if getattr(row, column) >= since]
 
     def _query(self, build: Build, values: Mapping[str, Any]) -> list[Any]:
         prepared = self._statements[build]
@@ -237,7 +260,7 @@ class Sql:
 
     def insert_if_new(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """Adds a row, unless there is one with the same key."""
-        self.execute(insert_or(table).values(values).on_conflict_do_nothing())
+        self.execute(build_insert_if_new(table, *values), values)
 
     def upsert(self, table: Table, key: Sequence[str], /, **values: Any) -> None:  # noqa: ANN401 - see above
         """Adds a row, or replaces the values of the one with the same key."""

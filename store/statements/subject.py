@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
-from sqlalchemy import Executable, Select
+from sqlalchemy import Column, Executable, Select
 
 from bot.domain.community import Community
 from bot.ports.messenger import Connection
@@ -34,6 +34,10 @@ class Subject:
 
     def _list(self, read: Read[T], query: Executable) -> list[T]:
         return [read(row) for row in self._sql.execute(query)]
+
+    def _list_by(self, read: Read[T], column: Column[Any], value: object) -> list[T]:
+        """Reads the rows that have a value in a column, in the order of their key."""
+        return list(map(read, self._sql.rows_by(column, value)))
 
     def _first(self, read: Read[T], query: Executable) -> T | None:
         row = self._sql.execute(query).first()

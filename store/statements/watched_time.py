@@ -1,6 +1,7 @@
 """The time for a card that is drawn again. It reports when the clock will change that card.
 
-It cannot see a comparison in SQL. A query for cards therefore compares its rows with the time in Python too.
+It cannot see a comparison in SQL, so a query for cards takes the time through `Sql.rows_since`. The crowd
+reports every use that it cannot follow.
 """
 
 from __future__ import annotations
@@ -17,6 +18,10 @@ def watch_time(at: datetime, report: Report) -> datetime:
     watched = _WatchedTime.combine(datetime.date(at), datetime.timetz(at))
     watched._report = report  # noqa: SLF001 - this is its constructor
     return watched
+
+
+def unwatch_time(at: datetime) -> datetime:
+    return datetime.combine(datetime.date(at), datetime.timetz(at))
 
 
 def _watch_comparison(compare: Callable[[datetime, Any], bool]) -> Callable[[Any, Any], bool]:
@@ -39,7 +44,7 @@ class _WatchedTime(datetime):
     __ge__ = _watch_comparison(datetime.__ge__)
 
     def __add__(self, span: timedelta) -> Any:  # noqa: ANN401 - another one
-        return watch_time(self._unwatch() + span, self._report)
+        return watch_time(unwatch_time(self) + span, self._report)
 
     __radd__ = __add__
 
@@ -50,9 +55,9 @@ class _WatchedTime(datetime):
         return other - self._use()
 
     def astimezone(self, tz: tzinfo | None = None) -> Any:  # noqa: ANN401 - a plain one
-        local = self._unwatch().astimezone(tz)
+        local = unwatch_time(self).astimezone(tz)
         midnight = datetime.combine(local.date() + timedelta(days=1), time(), tz)
-        self._report(midnight.astimezone(UTC) - self._unwatch())
+        self._report(midnight.astimezone(UTC) - unwatch_time(self))
         return local
 
     def __getattribute__(self, name: str) -> Any:  # noqa: ANN401 - any attribute
@@ -68,7 +73,4 @@ class _WatchedTime(datetime):
 
     def _use(self) -> datetime:
         self._report(None)
-        return self._unwatch()
-
-    def _unwatch(self) -> datetime:
-        return datetime.combine(datetime.date(self), datetime.timetz(self))
+        return unwatch_time(self)

@@ -10,6 +10,7 @@ from __future__ import annotations
 import difflib
 import logging
 import re
+import traceback
 from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import timedelta
@@ -97,6 +98,14 @@ def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
         edits = Counter((edit.at.date(), edit.causes) for edit in message.edits)
         if max(edits.values(), default=0) > 4:
             yield f"edited again and again: {witnesses.name_kind(judge.world, message)}", message.card.title
+
+
+@law(2, ON_MOVE)
+def the_store_knows_when_the_clock_changes_a_card(judge: Judge) -> Found:
+    """Otherwise the card is outdated for up to a day, which the check above meets only by luck."""
+    while judge.world.unknown_uses:
+        frames = [frame for frame in judge.world.unknown_uses.pop() if "/bot/" in frame.filename]
+        yield f"unknown use of the time: {frames[-1].name}", "".join(traceback.format_list(frames[-3:]))
 
 
 @law(3, ON_ACT)

@@ -22,6 +22,7 @@ from bot.views import Button
 from bot.votes.commands import motions
 from store import voters
 from store.calls import Calls
+from store.statements.sql import Sql
 from tests.crowd import founding, known, world
 from tests.crowd.dice import Dice, Move
 from tests.crowd.life import Plan, _Run, live
@@ -187,6 +188,12 @@ def edit_no_message(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(redrawing, "_request_edit", lambda *_: None)
 
 
+def compare_time_in_sql(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(
+        Sql, "rows_since", lambda sql, build, _, since, **values: sql.rows(build, since=since, **values)
+    )
+
+
 def offer_missing_result(patch: pytest.MonkeyPatch) -> None:
     def offer(reply: Reply, *_: object) -> Reply:
         card = WORDS("en").card(reply.view.title, Button("Result", "result", ("99",)))
@@ -220,6 +227,7 @@ def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:
 
 FAULTS: list[tuple[int, Scene, Fault]] = [
     (2, withdraw_update, edit_no_message),
+    (2, plan_call, compare_time_in_sql),
     (3, press_first_button, offer_missing_result),
     (4, post_update, cut_typed_text),
     (4, start_vote_as_member, carry_no_deadline),

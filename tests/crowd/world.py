@@ -6,6 +6,7 @@ import json
 import logging
 import sqlite3
 import sys
+import traceback
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
@@ -29,6 +30,8 @@ from bot.service import handling
 from bot.service.erasure import erase_due_people
 from bot.service.serving import NotForUs
 from bot.views import Button, Card
+from store.statements import sql
+from store.statements.watched_time import Report, watch_time
 from tests.crowd.screens import Person, read_view
 from tests.rigs.mail_office import SERVER
 from tests.rigs.migrated import migrated
@@ -191,8 +194,21 @@ class World(Office):
         self.errors = Errors()
         logging.getLogger().addHandler(self.errors)
         self._watch_tables()
+        self.unknown_uses: list[traceback.StackSummary] = []
+        """where a card has used the time so that the store cannot tell when it changes"""
+        self._clock_patch = patch.object(sql, "watch_time", self._watch_time)
+        self._clock_patch.start()
+
+    def _watch_time(self, now: datetime, report: Report) -> datetime:
+        def note(lasts: timedelta | None) -> None:
+            if lasts is None:
+                self.unknown_uses.append(traceback.extract_stack())
+            report(lasts)
+
+        return watch_time(now, note)
 
     def close(self) -> None:
+        self._clock_patch.stop()
         logging.getLogger().removeHandler(self.errors)
         super().close()
 
@@ -202,8 +218,8 @@ class World(Office):
     def read(self, work: Any) -> Any:
         return self.wait(self.store.read(work))
 
-    def query(self, sql: str, *values: object) -> list[Any]:
-        return self.database.execute(sql, values).fetchall()
+    def query(self, text: str, *values: object) -> list[Any]:
+        return self.database.execute(text, values).fetchall()
 
     def connect_chats(self, chats: Mapping[Connection, Messenger]) -> None:
         messengers = {**chats, BY_MAIL: self.post_office, (Platform.WEB, "web"): WebMessenger()}

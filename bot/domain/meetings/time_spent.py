@@ -17,11 +17,11 @@ def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Ses
 
     If it began in a break, the room is running late or has started early. Up to `OVERRUN` of that counts.
     """
+    if has_night_passed(begun_at, now, sessions):
+        return None
     spent = now - begun_at
     for starts_at, ends_at in _list_breaks(sessions):
         overlap = max(min(ends_at, now) - max(starts_at, begun_at), timedelta(0))
-        if overlap > NIGHT:
-            return None
         is_working = starts_at <= begun_at and overlap <= OVERRUN
         if not is_working:
             spent -= overlap
@@ -29,7 +29,8 @@ def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Ses
 
 
 def has_night_passed(since: datetime, now: datetime, sessions: Sequence[Session]) -> bool:
-    return measure_time_spent(since, now, sessions) is None
+    breaks = _list_breaks(sessions)
+    return any(max(starts_at, since) + NIGHT < min(ends_at, now) for starts_at, ends_at in breaks)
 
 
 def _list_breaks(sessions: Sequence[Session]) -> Iterator[Span]:
