@@ -143,10 +143,7 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
 @law(4, ON_ACT)
 def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
     """An old button may repeat words that somebody has taken back since, or has edited and sent."""
-    is_idle = not (act.touched or act.facts)
-    if is_idle and witnesses.was_sent_from_form(judge.crowd, act.cause):
-        return
-    if is_idle and witnesses.was_taken_before(judge.crowd, act):
+    if not (act.touched or act.facts) and witnesses.repeats_answer(judge.crowd, act):
         return
     views = [one.reply.view for one in act.exchanges]
     kept = find_places(
@@ -298,8 +295,8 @@ def a_secretary_who_empties_a_seat_learns_how_to_fill_it(judge: Judge, act: Act)
     member_id = witnesses.find_removing_secretary(judge.world, act)
     seats = (one for one in act.facts if one.table == "seats" and member_id)
     if any(one.old["holder_id"] and not one.new["holder_id"] for one in seats):
-        told = "SELECT 1 FROM deliveries WHERE kind = 'seat-vacant' AND member_id = ?"
-        if not judge.world.query(told, member_id):
+        planned = (one.new for one in act.changes if one.table == "deliveries" and not one.old)
+        if not any((row["kind"], row["member_id"]) == ("seat-vacant", member_id) for row in planned):
             yield f"vacancy not told: {act.command}", act.screen.text[:300]
 
 

@@ -88,15 +88,14 @@ def list_given_back(act: Act) -> set[str]:
     return find_places(*cards) if is_unused else set()
 
 
-def was_taken_before(crowd: Crowd, press: Act) -> bool:
-    """Whether this very button has had its effect already."""
-    return press.offer is not None and any(act.offer is press.offer and act.facts for act in crowd.acts)
+def repeats_answer(crowd: Crowd, press: Act) -> bool:
+    """Whether a button's question was carried out before: with that button, or with changes in its form."""
 
+    def is_answer(act: Act) -> bool:
+        is_edit = act.touched and act.cause and press.cause and act.cause.cause is press.cause
+        return bool(act.facts and (is_edit or act.offer is press.offer))
 
-def was_sent_from_form(crowd: Crowd, question: Act | None) -> bool:
-    """Whether somebody has opened a question's form, and has sent it with changes."""
-    edits = (act for act in crowd.acts if act.touched and act.cause)
-    return question is not None and any(act.cause.cause is question and act.facts for act in edits)
+    return press.offer is not None and any(map(is_answer, crowd.acts))
 
 
 def drop_once(args: Sequence[str]) -> list[str]:
