@@ -183,15 +183,19 @@ def build_unsent_answer(tx: Transaction, unsent: Mapping[str, str], visit: Visit
     """Shows what somebody wrote before their session ended. They can check it and send it now."""
     speech = visit.speech
     warning = speech.text("Your session had ended, so I did not get this. Check it, then send it.")
-    title = speech.words("Not sent yet")
+    card = speech.card(speech.words("Not sent yet"), warning)
+    if unsent_forms.SHORTENED in unsent:
+        card = card.add_notes(
+            speech.text("Its end is missing, because it was too long to keep.", Style.NOTICE)
+        )
     if "text" in unsent:
-        return Answer(Reply(speech.card(title, warning)), typed=unsent["text"])
+        return Answer(Reply(card), typed=unsent["text"])
     command, args = forms.parse_form(unsent)
     if "form" in unsent and (form := _find_form(tx, unsent.get("at", ""), command, visit)):
-        return Answer(Reply(speech.card(title, warning)), refill_form(form, args.fields))
+        return Answer(Reply(card), refill_form(form, args.fields))
     typed, send = _describe_sending(command, args, speech)
     others = (speech.paragraph(text) for text in forms.list_texts(unsent) if text not in typed.text)
-    return Answer(Reply(speech.card(title, warning, speech.paragraph(typed), *others, send)))
+    return Answer(Reply(speech.card(card.title, *card.body, speech.paragraph(typed), *others, send)))
 
 
 def _describe_sending(command: str, args: Args, speech: Speech) -> tuple[Code, Actions]:

@@ -21,6 +21,8 @@ LARGEST = 3800
 """Characters of the cookie. Browsers keep 4,096 bytes, including its name and attributes."""
 LONGEST = 64 * 1024
 """Characters that an unpacked form may have."""
+SHORTENED = "shortened"
+"""The field that marks a form whose text did not fit."""
 
 
 def keep_form(site: Site, form: Mapping[str, str]) -> Response:
@@ -33,6 +35,7 @@ def keep_form(site: Site, form: Mapping[str, str]) -> Response:
         if not fields.get(longest):
             return response  # our own pages never send this much
         fields[longest] = fields[longest][: len(fields[longest]) * 3 // 4]
+        fields[SHORTENED] = "yes"
     site.remember(response, COOKIE, packed, LIFETIME)
     return response
 

@@ -179,7 +179,7 @@ def list_disclosed_votes(tx: Transaction, engagements: Iterable[Engagement]) -> 
 
 def describe_last_act(engagement: Engagement, speech: Speech) -> Spans:
     if not engagement.acts:
-        return speech.say("It has no update, vote or meeting so far.")
+        return speech.say("It has no recent update, vote or meeting.")
     last = engagement.acts[-1]
     return speech.say("Its latest activity: {deed}, {at}.", deed=speech.name("deed", last.deed), at=last.at)
 

@@ -223,6 +223,7 @@ def test_a_line_and_a_press_come_back_too(site: Website) -> None:
         enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
         page = visitor.post(enter.action, enter.fields)
         assert "Not sent yet" in page.text
+        assert "Its end is missing" not in page.text
         assert shown in page.html
     assert "You have not voted yet" in site.member("Ana Reyes").get("/votes/3").text
 
@@ -234,9 +235,11 @@ def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None
 
     assert len(visitor.cookies[unsent_forms.COOKIE]) <= unsent_forms.LARGEST
     enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
-    kept = visitor.post(enter.action, enter.fields).form("text").fields["text"]
+    page = visitor.post(enter.action, enter.fields)
+    kept = page.form("text").fields["text"]
     assert len(kept) > 500
     assert text.startswith(kept)
+    assert "Its end is missing" in page.text
 
 
 def test_a_made_up_draft_is_nothing(site: Website) -> None:
