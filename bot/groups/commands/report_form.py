@@ -26,7 +26,7 @@ from bot.groups.commands.new_update import is_nothing
 from bot.groups.commands.reports import LEFT_OUT, REPORTED, TEXT
 from bot.groups.report_drafts import find_saved, list_copied, list_saved
 from bot.requests import Reply
-from bot.views import Element, Form, Link, Several, Style, Text, join_sentences, plain
+from bot.views import Element, Form, Link, Several, Style, Text, plain
 
 router = Router()
 
@@ -130,11 +130,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
     saved = find_saved(ctx.tx, group, meeting)
     attached = _explain_attached(ctx, meeting, values)
-    intro = (
-        *_explain_saved(ctx, saved, has_text="text" in values),
-        *(() if offered else (attached,)),
-        _explain_readers(ctx, meeting),
-    )
+    intro = (*_explain_saved(ctx, saved, has_text="text" in values), *(() if offered else (attached,)))
     shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
     form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
     menu = ctx.speech.words("Choose updates")
@@ -174,11 +170,6 @@ def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str])
         month=speech.month(since),
     )
     return updates if attached else speech.text("Updates that come before the meeting will be attached.")
-
-
-def _explain_readers(ctx: Context, meeting: Meeting) -> Text:
-    goes_to = ctx.speech.say("It goes to {meeting}.", meeting=meeting)
-    return ctx.speech.paragraph(*join_sentences(goes_to, cards.say_who_reads(ctx.speech)), style=Style.MUTED)
 
 
 @router.command(
