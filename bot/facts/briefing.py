@@ -99,7 +99,7 @@ def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
 
 
 def list_votes_to_hold(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes to read, without the drafts that the agenda has not accepted yet."""
+    """The votes to read, except drafts that wait for the agenda, and those made in the meeting."""
     proposed = {item.source for item in list_agenda_items(tx, meeting) if item.is_waiting}
-    votes = list_votes_to_read(tx, meeting)
+    votes = (vote for vote in list_votes_to_read(tx, meeting) if vote.drafted_at < meeting.starts_at)
     return [vote for vote in votes if Source(SourceKind.VOTE, vote.id) not in proposed]

@@ -12,10 +12,11 @@ from bot.domain.meetings.agenda import SourceKind
 from bot.domain.meetings.sessions import Sitting
 from bot.facts.agenda import list_agenda_items
 from bot.facts.proceedings import Proceedings, read_proceedings
+from bot.meetings.cards.briefing_message import render_briefing
 from bot.ports import Transaction
 from bot.views import Form
 from tests.meetings.noting import HeldMeeting
-from tests.rigs.office import Office
+from tests.rigs.office import WORDS, Office
 
 pytestmark = pytest.mark.slow
 
@@ -67,6 +68,14 @@ def test_a_meeting_that_runs_over_can_still_ask_the_room(hall: HeldMeeting) -> N
     hall.office.fills("chair", "ask-room", {"item": str(fleet), "question": "Go home?"})
 
     assert [vote.meeting_id for vote in read(hall)[fleet].votes] == [hall.first.id]
+
+
+def test_the_briefing_does_not_announce_a_question_that_came_up_in_the_meeting(hall: HeldMeeting) -> None:
+    hall.office.fills("chair", "ask-room", {"item": str(begin(hall, "Fleet")), "question": "Go home?"})
+
+    briefing = hall.office.do(lambda tx: render_briefing(tx, hall.first, WORDS("en")))
+
+    assert "Go home?" not in repr(briefing)
 
 
 def test_the_items_keep_their_lengths_when_the_meeting_ends_early(hall: HeldMeeting) -> None:
