@@ -100,6 +100,17 @@ def test_a_free_text_keeps_what_it_holds(staffed: Office) -> None:
     assert staffed.do(lambda tx: expect(tx.updates.get(1)).text) == text
 
 
+@pytest.mark.parametrize(
+    ("words", "is_offered"), [("Nia Okorro", True), ("Nia Ada Okoro", True), ("Nia Write the plan", False)]
+)
+def test_a_similar_name_does_not_take_the_place_of_a_sentence(
+    staffed: Office, words: str, is_offered: bool
+) -> None:
+    staffed.member("Nia Okoro")
+
+    assert ("Who do you mean?" in staffed.says("clerk", f"action Trucks {words} 2026-10-09")) == is_offered
+
+
 def test_a_name_may_have_a_sign_or_marks_around_it(staffed: Office) -> None:
     staffed.member("Nia Okoro")
 
