@@ -119,9 +119,7 @@ class Deliverer:
         )
         changed = tx.slots.claim(connection, edits, LEASE, own_slots, posted=True)
         edits = max(edits - len(changed), 0)
-        rewritten = tx.deliveries.claim(
-            connection, edits, LEASE, under_way=own_prompts, only=(REWRITTEN.name,)
-        )
+        rewritten = tx.deliveries.claim(connection, edits, LEASE, under_way=own_prompts, only=REWRITTEN.name)
         slots += changed
         messages = [*_group_messages(due), *_group_messages(rewritten)]
         if slots or messages:

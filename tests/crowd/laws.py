@@ -100,7 +100,7 @@ def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
             yield f"edited again and again: {witnesses.name_kind(judge.world, message)}", message.card.title
 
 
-@law(2, ON_MOVE)
+@law(2, AT_REST)
 def the_store_knows_when_the_clock_changes_a_card(judge: Judge) -> Found:
     """Otherwise the card is outdated for up to a day, which the check above meets only by luck."""
     while judge.world.unknown_uses:

@@ -71,6 +71,10 @@ def plan_call(lead: Sitting) -> None:
     assert lead.agree(lead.type("call woodwork 2026-08-14 15:00")).facts
 
 
+def plan_series(lead: Sitting) -> None:
+    assert lead.agree(lead.type("call woodwork 2026-08-14 15:00 every week")).facts
+
+
 def leave_vote_open(lead: Sitting) -> None:
     assert lead.agree(lead.type("motion woodwork “Buy a lathe?”")).facts
     assert lead.agree(lead.type("open 1")).facts
@@ -227,7 +231,7 @@ def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:
 
 FAULTS: list[tuple[int, Scene, Fault]] = [
     (2, withdraw_update, edit_no_message),
-    (2, plan_call, compare_time_in_sql),
+    (2, plan_series, compare_time_in_sql),
     (3, press_first_button, offer_missing_result),
     (4, post_update, cut_typed_text),
     (4, start_vote_as_member, carry_no_deadline),
