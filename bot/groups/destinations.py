@@ -62,7 +62,7 @@ def list_addressed_groups(ctx: Context, text: str) -> list[Group]:
 
 
 def find_channel_group(ctx: Context) -> Group | None:
-    followed = ctx.followed_group()
+    followed = ctx.implied_group()
     return followed if followed and followed.id != ctx.tx.groups.plenary.id else None
 
 

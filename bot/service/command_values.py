@@ -73,7 +73,7 @@ def fill_values(ctx: Context, keywords: Mapping[str, str]) -> Reply | None:
 def _place_words(ctx: Context, keywords: Mapping[str, str]) -> tuple[dict[str, str], str]:
     """The words of each parameter, with those that go without saying, and the words that have no place."""
     names = measure_names(ctx, ctx.command.params)
-    here = ctx.followed_group() if Takes.GROUP in names else None
+    here = ctx.implied_group() if Takes.GROUP in names else None
     raw, unplaced = place_words(
         ctx.command,
         ctx.request.args,

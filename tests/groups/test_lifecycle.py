@@ -12,8 +12,9 @@ from bot.groups.lifecycle import advance_all_groups
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.service.diagnosis import find_problems
+from bot.views import Button
 from tests.groups.steps import founding_again
-from tests.rigs.office import as_card, find_group
+from tests.rigs.office import as_card, as_form, find_group, read_untouched
 from tests.rigs.timely import Timely
 
 TO_THE_END = {"days": 122}
@@ -315,3 +316,14 @@ def test_nobody_is_offered_to_join_a_closed_group_again(started: Timely) -> None
 
     assert "You have left" in answer
     assert "Join again" not in answer
+
+
+def test_a_button_without_a_group_works_in_the_channel_of_a_closed_one(started: Timely) -> None:
+    started.joins("member", Role.REPRESENTATIVE, group="procurement")
+    started.chats("clerk", "follow training in en", "C1")
+    started.do(lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(GroupState.CLOSED, tx.now)))
+
+    form = started.chats_form("member", Button("Write an update", "update"), "C1")
+
+    assert read_untouched(as_form(form))["group"] == "procurement"
+    assert started.chats("member", "update: We met.", "C1").title == "Training is closed"

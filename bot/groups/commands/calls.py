@@ -85,13 +85,9 @@ def plan_call(ctx: Context) -> Reply:
 
 
 def _guess_group(ctx: Context) -> Group | None:
-    """The group of this channel, or the only one that the reader leads. The global meeting has no calls.
-
-    A button opens the form, so it needs no refusal in the channel of somebody else's group.
-    """
-    followed = ctx.followed_group()
-    is_meant = followed and (not ctx.request.args.pressed or ctx.may_run(followed.id))
-    if followed and is_meant and followed.kind is not GroupKind.PLENARY:
+    """The group of this channel, or the only one that the reader leads. The global meeting has no calls."""
+    followed = ctx.implied_group()
+    if followed and followed.kind is not GroupKind.PLENARY:
         return followed
     return ctx.tx.groups.get(*ctx.actor.leads) if len(ctx.actor.leads) == 1 else None
 
