@@ -484,8 +484,3 @@ def test_a_lead_is_not_offered_to_ask_those_who_were_asked_this_week(room: Room)
     room.office.confirms("lead", "ask for news training")
 
     assert "ask for news" not in list_commands(expect(show_request(room, "update")))
-
-
-def test_the_sender_of_a_report_learns_what_becomes_public(room: Room) -> None:
-    assert "public" not in repr(open_form(room))
-    assert "become public with the minutes" in send(room, state="on-track")

@@ -130,7 +130,11 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
     saved = find_saved(ctx.tx, group, meeting)
     attached = _explain_attached(ctx, meeting, values)
-    intro = (*_explain_saved(ctx, saved, has_text="text" in values), *(() if offered else (attached,)))
+    intro = (
+        *_explain_saved(ctx, saved, has_text="text" in values),
+        *(() if offered else (attached,)),
+        ctx.speech.paragraph(*cards.say_who_reads(ctx.speech), style=Style.MUTED),
+    )
     shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
     form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
     menu = ctx.speech.words("Choose updates")
