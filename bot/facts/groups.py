@@ -19,6 +19,7 @@ from bot.domain.groups.memberships import (
 from bot.domain.meetings.attendance import list_present
 from bot.domain.people.delegations import find_voters, organisation_unit
 from bot.domain.people.people import Member
+from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.rolls import find_top_organisation
 from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
@@ -60,6 +61,11 @@ def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
     own |= {seat.group_id for seat in tx.seats.of_member(member.id)}
     everywhere = member.organisation_id is not None
     return [g for g in tx.groups.all() if g.id in own or (everywhere and g.kind is GroupKind.PLENARY)]
+
+
+def is_in_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
+    """Whether somebody has asked a poll, or belongs to the group that it asks."""
+    return poll.asker_id == member.id or poll.group_id in {group.id for group in list_groups_of(tx, member)}
 
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:

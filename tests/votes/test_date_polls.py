@@ -52,6 +52,16 @@ def test_a_leads_dates_go_once_to_the_people_of_the_group(led: Timely, line: str
     assert [led.told(name).count("[answer 1 2]") for name in ("ana", "ben", "eva")] == [0, 1, 0]
 
 
+def test_somebody_who_has_left_the_group_is_no_longer_offered_its_dates(led: Timely) -> None:
+    led.says("ana", POLL)
+    assert led.shows("ben", "date-asked", 1, led.now)
+
+    led.does("ben", "leave training")
+
+    assert "There is no such poll" in led.says("ben", "answer 1 2")
+    assert led.shows("ben", "date-asked", 1, led.now) is None
+
+
 def test_the_lead_hears_the_result_and_only_a_lead_is_offered_the_call(led: Timely) -> None:
     led.says("ana", POLL)
     led.says("ben", "answer 1 2")

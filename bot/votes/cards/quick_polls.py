@@ -21,6 +21,7 @@ from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
 from bot.domain.votes.drafts import split_link
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
+from bot.facts.groups import is_in_poll
 from bot.facts.people import mention
 from bot.facts.votes import find_shown_figures
 from bot.phrases import Speech
@@ -83,7 +84,9 @@ def render_message(
 ) -> views.Card | None:
     """The poll as a private message, which is in its reader's zone already."""
     poll = tx.quick_polls.get(prompt.subject_id)
-    return replace(render_private(tx, poll, speech, member.id), own=None) if poll else None
+    if poll is None or not is_in_poll(tx, poll, member):
+        return None
+    return replace(render_private(tx, poll, speech, member.id), own=None)
 
 
 def adapt_for_mail(

@@ -8,7 +8,7 @@ from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll, change_answer
-from bot.facts.groups import list_groups_of
+from bot.facts.groups import is_in_poll
 from bot.requests import Reply
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
 from bot.votes.closing import close_poll
@@ -32,9 +32,7 @@ def _may_see(ctx: Context, poll: QuickPoll) -> bool:
         return True
     if poll.group_id is not None and ctx.request.conversation.personal and not ctx.is_allowed(Action.SEE):
         return False
-    if poll.asker_id == ctx.member.id or poll.conversation_id == find_conversation(ctx):
-        return True
-    return poll.group_id in {group.id for group in list_groups_of(ctx.tx, ctx.member)}
+    return poll.conversation_id == find_conversation(ctx) or is_in_poll(ctx.tx, poll, ctx.member)
 
 
 def _find_open(ctx: Context) -> QuickPoll:
