@@ -54,6 +54,15 @@ def list_notes(hall: Website) -> list[str]:
     ]
 
 
+def test_a_confirmation_floats_and_has_no_button_that_would_lose_notes(chair: Browser) -> None:
+    page = chair.press(chair.get(PAGE), NEXT)
+
+    desk, _, toast = page.html.partition('<div class="toast">')
+    assert 'id="answer"' not in desk
+    assert 'id="answer"' in toast
+    assert "<button" not in toast
+
+
 def test_only_those_who_lead_the_meeting_have_the_desk(hall: Website, chair: Browser) -> None:
     page = hall.member(SECRETARY).get(PAGE)
 
