@@ -47,17 +47,14 @@ LARGEST_OF_SECRETARIES = 12 * LONGEST_ON_A_PAGE + forms.LARGEST
 """Bytes of a secretary's form. The longest list fits, even if each character is encoded as twelve."""
 _LINK = "link/"
 """Begins the `at` of a form that a link has opened. Nothing is stored then, so the link is read again."""
-_UPDATE_PAGES = {"read-update": "/updates/{}"}
-"""People can reply there, so it is better than the command's card also after a press on a page."""
 _PAGES = {
-    **_UPDATE_PAGES,
     "agenda": "/meetings/{}#agenda",
     "briefing": "/meetings/{}/briefing",
     "meeting": "/meetings/{}",
-    "replies": "/updates/{}",
-    "vote": "/votes/{}",
+    "read-update": "/updates/{}",
 }
-"""Where the buttons in mails lead."""
+"""Where a button leads, on a page or in a mail."""
+_PAGES_FROM_MAIL = {**_PAGES, "replies": "/updates/{}", "vote": "/votes/{}"}
 
 
 def routes(site: Site) -> list[Route]:
@@ -104,7 +101,7 @@ async def carry_out(
         is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.by_name
         if is_sent and back in ("", "/chat", "/desk"):
             return site.redirect("/desk")  # the desk shows the progress
-        if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _UPDATE_PAGES):
+        if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _PAGES):
             return site.redirect(page)
         if after.session:
             answer = await site.store.read(lambda tx: _build_answer(tx, reply, asked, at, after, typed))
@@ -213,7 +210,7 @@ async def open_link(site: Site, visit: Visit, press: str) -> Response:
         if group and group.state in ACTIVE_STATES:
             return site.redirect(f"/groups/{group.slug}")
     reply = await site.dispatch(asked)
-    if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _PAGES):
+    if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _PAGES_FROM_MAIL):
         return site.redirect(page)
     return await show_answer(site, visit, Answer(reply), f"{_LINK}{press}")
 

@@ -30,6 +30,18 @@ def test_a_button_in_a_mail_leads_to_the_page_of_its_thing(
     assert ana.get(f"/chat?press={quote(json.dumps(press))}").text == ana.get(path).text
 
 
+@pytest.mark.parametrize(
+    ("command", "path"),
+    [("meeting", "/meetings/2"), ("agenda", "/meetings/2"), ("briefing", "/meetings/2/briefing")],
+)
+def test_a_button_on_a_page_leads_to_the_page_of_its_meeting(site: Website, command: str, path: str) -> None:
+    ana = site.member("Ana Reyes")
+    fields = ana.get("/groups/training").form("field-text").fields
+    press = {"token": fields["token"], "once": fields["once"], "press": json.dumps((command, "2"))}
+
+    assert ana.post("/chat", {**press, "back": "/messages"}).text == ana.get(path).text
+
+
 def test_the_link_that_stops_invitations_asks_in_words(site: Website) -> None:
     page = site.member("Ana Reyes").get(f"/chat?press={quote(json.dumps(('calendar-mails', 'off')))}")
 
