@@ -32,7 +32,7 @@ from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Button, plain
-from bot.votes.cards.endorsements import say_subject, write_endorsement_question
+from bot.votes.cards.endorsements import say_with_number, write_endorsement_question
 
 ALL = 10_000
 """More than the number of updates of any group."""
@@ -102,7 +102,7 @@ def _list_candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
     return [
         Candidate(
             subject,
-            plain(say_subject(tx, subject, speech)),
+            plain(say_with_number(tx, subject, speech)),
             frozenset(map(fold_text, (str(subject), *by_subject[subject.unversioned]))),
             latest=subject in names,
             endorsed=subject in endorsed,

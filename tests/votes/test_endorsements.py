@@ -92,6 +92,16 @@ def test_what_is_frozen_is_the_version_of_the_draft(world: Endorsing) -> None:
     )
 
 
+def test_a_vote_names_its_output_without_a_number(world: Endorsing) -> None:
+    number = world.drafted("on 1")
+    world.opens(number)
+
+    details = read_words(world.says("person", f"vote {number}"))
+
+    assert "The first 72 hours, version 1 (Training)" in details
+    assert "1. The first 72 hours" not in details
+
+
 def test_a_motion_to_endorse_says_what_and_offers_what_there_is(world: Endorsing) -> None:
     reply = refused(world, MOTION)
 

@@ -97,7 +97,7 @@ def _render_result(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element
         if isinstance(figures, Contest) and tx.elections.of_vote(vote.id) is None:
             body.append(_render_options(vote, figures, speech))
     if vote.rule.subject:
-        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech, has_number=False)
+        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech)
         body.append(speech.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
     return keep_voters((*body, *render_history(tx, vote, speech)), speech)
