@@ -238,7 +238,7 @@ def unsubscribe(ctx: Context) -> Reply:
     buttons: list[Button | None] = [offer_confirmation(ctx.tx, ctx.member, ctx.speech)]
     if ctx.is_allowed(Action.OWN_SETTINGS):
         buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
-        buttons += [ctx.button("Only what needs me", "fewer"), offer_stopping(ctx)]
+        buttons += [ctx.button("Fewer messages", "fewer"), offer_stopping(ctx)]
     else:
         buttons.append(ctx.button("What is kept", "my data"))
     for group in dict.fromkeys(group for group, _ in groups):

@@ -256,14 +256,14 @@ def test_the_link_for_fewer_mails_needs_no_sign_in(mail_site: Website, host: Mai
             mail_site.wait(mail_site.duties.tick())
     link = find_in(read_text(host.received[1]), r"/chat\?fewer=\S+")
 
-    assert "Only what needs me" in reader.get(link).text
+    assert "Fewer messages" in reader.get(link).text
     assert "Sign in" in reader.post(f"{link}0", {}).text
     assert not mail_site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
     assert "You get fewer messages" in reader.post(link, {"List-Unsubscribe": "One-Click"}).text
     assert mail_site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
 
     mail_site.run(lambda tx: tx.mailboxes.confirm(sol.id, "new@example.org"))
-    assert "Only what needs me" not in reader.get(link).text
+    assert "Fewer messages" not in reader.get(link).text
 
 
 def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
