@@ -161,7 +161,7 @@ class TeamsChat:
             self._dialogs[person] = outcome
             return self._read_card(person, outcome, outcome.card)
         if isinstance(outcome, Answer) and outcome.card:
-            return self._read(person, args[0])
+            return self._read_returned(person, args[0])
         ours = [
             one for one in self._fake.log.all() if one.by == self._fake.app and one.only_for in (None, user)
         ]
@@ -223,6 +223,12 @@ class TeamsChat:
         is_shared = card is message.card and (message in self._sent or bool(channel and not message.only_for))
         answer = partial(self.write, person, channel=channel, under=message)
         return replace(self._read_card(person, message, card), is_shared=is_shared, answer=answer)
+
+    def _read_returned(self, person: Person, message: Message) -> Screen:
+        """Teams shows a returned card to one person, also if it is the channel's new card for everybody."""
+        screen = self._read(person, message)
+        reply = self._world.exchanges[-1].reply
+        return replace(screen, is_shared=screen.is_shared or (reply.public and reply.replaces))
 
     def _read_card(self, person: Person, shown: Message | Dialog, card: Json) -> Screen:
         text, title = text_of(card), card["fallbackText"].partition("\n")[0]
