@@ -6,13 +6,14 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.commands.command import Command
+from bot.domain.policy import Actor
 from bot.people.identities import meet_sender
 from bot.ports import CommitUnknown, Transaction, WouldWrite
 from bot.requests import Args, Reply, Request
 from bot.service.handling import Unchanged, run_reading
 from bot.service.refusals import drop_refused
 from bot.service.serving import NotForUs, Service, unpack_typed_line
-from bot.views import Button
+from bot.views import Button, Card
 
 
 async def try_out(service: Service, request: Request, command: Command) -> Reply | None:
@@ -60,3 +61,17 @@ async def drop_refused_buttons(service: Service, reply: Reply, request: Request,
     others = (button for button in view.buttons if button.command not in (own, "result"))
     refusals = {one: found for one in others if (found := await find_refusal(service, one, request))}
     return replace(reply, view=drop_refused(view, refusals, service.speeches(view.language)))
+
+
+def drop_forbidden_buttons(service: Service, reply: Reply, reader: Actor) -> Reply:
+    """A private answer offers nothing for which its reader has no right at all. This needs no trial."""
+
+    def is_forbidden(button: Button) -> bool:
+        command, _ = service.registry.resolve(button.command, Args.from_button(*button.args))
+        return command is not None and not command.is_open_to(reader)
+
+    card = reply.view
+    if not isinstance(card, Card) or reply.public or reply.posted:
+        return reply
+    forbidden = [button for button in card.buttons if is_forbidden(button)]
+    return replace(reply, view=card.drop_buttons(forbidden)) if forbidden else reply

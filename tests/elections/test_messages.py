@@ -11,7 +11,7 @@ from bot.views import plain
 from bot.votes.cards.rule_words import say_rule
 from tests.elections.electing import Founded, Harbour, read_edits, send_editable
 from tests.meetings.noting import read
-from tests.rigs.office import WORDS, as_card
+from tests.rigs.office import WORDS, add_person, as_card
 
 pytestmark = pytest.mark.slow
 
@@ -32,6 +32,15 @@ def test_the_private_announcement_says_nothing_that_an_answer_changes(harbour: H
 
     assert "[nominate 1]" in announcement
     assert "has not answered" not in announcement
+
+
+def test_an_answer_has_no_button_for_which_its_reader_has_no_right(harbour: Harbour) -> None:
+    harbour.do(lambda tx: tx.people.grant(add_person(tx, "chair", None).id, "chair"))
+
+    for name, commands in (("c", ["nominate"]), ("chair", [])):
+        answer = as_card(harbour.asks(name, *split_command("election 1")).view)
+        assert answer.title.startswith("Election 1")
+        assert [button.command for button in answer.buttons] == commands
 
 
 @pytest.mark.parametrize("is_cancelled", [False, True])
