@@ -97,7 +97,7 @@ def _find_minutes(
 ) -> MinutesPage | _Unsent | None:
     """The chair and the secretariat have a draft from the start. Visitors only get what is published."""
     meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
-    if meeting is None or (minutes is None and tx.now < meeting.starts_at):
+    if meeting is None or (minutes is None and not meeting.has_begun(tx.now)):
         return None
     minutes = minutes or Minutes(meeting_id, ())
     state = read_minutes_state(tx, minutes)

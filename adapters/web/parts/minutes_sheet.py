@@ -103,7 +103,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     )
     is_preview = visit.sees and edition is Edition.PUBLIC
     runs = visit.runs and is_present and not is_preview
-    edits = runs and can_be_corrected(tx, minutes)
+    edits = runs and wanted.meeting.has_begun(tx.now) and can_be_corrected(tx, minutes)
     editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, speech) if edits else []
     printed = {section.item for section in sections}
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED

@@ -43,6 +43,10 @@ class Meeting:
         """Whether it is not over yet, and not cancelled."""
         return self.dropped_at is None and self.ends_at > now
 
+    def has_begun(self, now: datetime) -> bool:
+        """Whether it is under way or over, and not cancelled."""
+        return self.dropped_at is None and self.starts_at <= now
+
     def move_to(self, starts_at: datetime) -> Meeting:
         """The meeting at another time. The month at the end of a title from the calendar rule changes too."""
         was, becomes = (f"{to_local(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))

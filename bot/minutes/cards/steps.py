@@ -42,7 +42,7 @@ class NextStep:
 def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
     """None before the meeting, and once its minutes are published."""
     minutes = tx.minutes.get(meeting.id)
-    if tx.now < meeting.starts_at or meeting.dropped_at or (minutes and minutes.number):
+    if not meeting.has_begun(tx.now) or (minutes and minutes.number):
         return None
     if minutes is None:
         return _build_drafting_step(tx, meeting, speech)

@@ -35,6 +35,25 @@ def draft(site: Website, chair: str = "") -> int:
     return site.run(run)
 
 
+def test_a_cancelled_meeting_gets_no_draft_when_its_day_has_come(site: Website) -> None:
+    def cancel(tx: Transaction) -> int:
+        meeting = tx.meetings.add("Dakar", tx.now - timedelta(days=2), tx.now, "Africa/Dakar", "dakar")
+        tx.meetings.drop(meeting.id)
+        return meeting.id
+
+    assert site.member(SECRETARY).get(f"/notes/{site.run(cancel)}").status == 404
+
+
+def test_minutes_that_were_begun_before_a_cancellation_have_no_editor(site: Website) -> None:
+    number = draft(site)
+    site.run(lambda tx: tx.meetings.drop(number))
+
+    page = site.member(SECRETARY).get(f"/notes/{number}")
+
+    assert page.status == 200
+    assert "edit-minutes" not in page.html
+
+
 def test_a_discussion_keeps_its_list_and_its_bold_words(site: Website) -> None:
     address = f"/notes/{draft(site)}"
     ingrid = site.member(SECRETARY)
