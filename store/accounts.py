@@ -168,7 +168,8 @@ class Accounts(Subject):
 
     def lock(self, key: IdentityKey) -> Identity | None:
         """The same, and nobody else can change it during this transaction."""
-        return self._first(_read_account, select(identities).where(_has_key(key)).with_for_update())
+        row = self._sql.lock_rows(select(identities).where(_has_key(key))).first()
+        return None if row is None else _read_account(row)
 
     def close(self, key: IdentityKey) -> None:
         closed = {"unreachable": Unreachable.CLOSED.value, "closure": Closure.ASKED.value}

@@ -40,4 +40,5 @@ class MeetingChanges(Subject):
     def _lock_waiting(self, meeting_id: int) -> Change | None:
         row = meeting_changes.c
         waiting = select(meeting_changes).where(row.meeting_id == meeting_id, row.shown_at.is_(None))
-        return self._first(_read_change, waiting.order_by(row.id).with_for_update())
+        found = self._sql.lock_rows(waiting.order_by(row.id)).first()
+        return None if found is None else _read_change(found)

@@ -52,7 +52,7 @@ class MinuteBook(Subject):
     def add(self, meeting_id: int, content: str, member_id: int | None) -> Minutes:
         """Adds a version of the minutes, or the first, and locks them until the transaction ends."""
         self._sql.insert_if_new(notes, meeting_id=meeting_id)
-        self._sql.execute(select(notes).where(notes.c.meeting_id == meeting_id).with_for_update())
+        self._sql.lock_rows(select(notes).where(notes.c.meeting_id == meeting_id))
         number = len(self._require(meeting_id).versions) + 1
         new = {"version": number, "content": content, "member_id": member_id, "at": self._sql.now}
         self._sql.insert(note_versions, meeting_id=meeting_id, **new)
@@ -68,7 +68,7 @@ class MinuteBook(Subject):
 
     def publish(self, meeting_id: int, year: int) -> Minutes:
         """Publishes the minutes with the next number of the year. A lock keeps numbers unique."""
-        self._sql.execute(select(community.c.id).with_for_update())
+        self._sql.lock_rows(select(community.c.id))
         last = self._sql.execute(select(func.max(notes.c.place)).where(notes.c.year == year)).scalar()
         self._sql.execute(
             update(notes)
