@@ -45,7 +45,7 @@ from bot.service.refusals import (
     answer_unsure,
 )
 from bot.service.serving import NotForUs, Service, unpack_typed_line
-from bot.service.trying import drop_forbidden_buttons, drop_refused_buttons, find_refusal, try_out
+from bot.service.trying import drop_refused_buttons, find_refusal, try_out
 from bot.service.typed_lines import read_line
 from bot.service.unsaved_texts import quote_request, read_as_refused
 from bot.views import Button
@@ -217,11 +217,10 @@ class Dispatcher(Service):
                 ]
                 return note_left_out(ctx, answer_unknown(request, nearest, ctx.speech))
             reply = run_reading(ctx, self.registry.keywords)
-            if isinstance(reply, MustWrite):
-                return reply
-            reply = drop_forbidden_buttons(self, reply, ctx.actor)
             is_read_here = ctx.in_chat and (not ctx.has_pages or command.is_never_cut)
-            return show_in_parts(ctx, reply) if command.reads and is_read_here else reply
+            if isinstance(reply, Reply) and command.reads and is_read_here:
+                return show_in_parts(ctx, reply)
+            return reply
 
         try:
             return await self.read(work)

@@ -6,34 +6,36 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.commands.command import Command
-from bot.domain.policy import Actor
 from bot.people.identities import meet_sender
 from bot.ports import CommitUnknown, Transaction, WouldWrite
 from bot.requests import Args, Reply, Request
 from bot.service.handling import Unchanged, run_reading
 from bot.service.refusals import drop_refused
 from bot.service.serving import NotForUs, Service, unpack_typed_line
-from bot.views import Button, Card
+from bot.views import Button
 
 
 async def try_out(service: Service, request: Request, command: Command) -> Reply | None:
     """Runs a command up to its first change. Returns its answer if it comes to none."""
 
     def attempt(tx: Transaction) -> None:
-        if not tx.is_snapshot:
+        if not _reads_first(command):
             meet_sender(tx, request)  # their conversation may be new. This is rolled back
         tx.forbid_writing()
         reply = run_reading(service.build_context(tx, request, command), service.registry.keywords)
         if isinstance(reply, Reply):
             raise Unchanged(reply)
 
-    may_lock = not (command.reads or command.writes_if)
     try:
         with suppress(WouldWrite, CommitUnknown):
-            await (service.write if may_lock else service.read)(attempt)
+            await service.read_or_introduce(attempt)
     except Unchanged as unchanged:
         return unchanged.reply
     return None
+
+
+def _reads_first(command: Command) -> bool:
+    return command.reads or command.writes_if is not None
 
 
 async def find_refusal(service: Service, button: Button, request: Request) -> Reply | None:
@@ -51,27 +53,34 @@ async def find_refusal(service: Service, button: Button, request: Request) -> Re
 
 
 async def drop_refused_buttons(service: Service, reply: Reply, request: Request, own: str = "") -> Reply:
-    """Neither a refusal nor the help offers what would be refused.
+    """An answer that has changed nothing offers nothing that would be refused.
 
     Buttons for the `own` command stay. So does the result for a late voter, which comes within a second.
     """
-    if not (reply.refused or own == "help"):
-        return reply
+    if reply.refused or own == "help":
+        others = [button for button in reply.view.buttons if button.command not in (own, "result")]
+    else:
+        others = _list_acts(service, reply, request, own)
     view = reply.view
-    others = (button for button in view.buttons if button.command not in (own, "result"))
     refusals = {one: found for one in others if (found := await find_refusal(service, one, request))}
     return replace(reply, view=drop_refused(view, refusals, service.speeches(view.language)))
 
 
-def drop_forbidden_buttons(service: Service, reply: Reply, reader: Actor) -> Reply:
-    """A private answer offers nothing for which its reader has no right at all. This needs no trial."""
+def _list_acts(service: Service, reply: Reply, request: Request, own: str) -> list[Button]:
+    """The buttons of a private answer that change something, without those of ballots.
 
-    def is_forbidden(button: Button) -> bool:
-        command, _ = service.registry.resolve(button.command, Args.from_button(*button.args))
-        return command is not None and not command.is_open_to(reader)
+    A command that reads would have to run to its end, and a whole hall asks for its ballots at once.
+    """
+    commands = service.registry.commands
+    is_ballot = own in commands and _is_for_ballot(commands[own])
+    if reply.public or reply.posted or reply.is_question or request.unasked or is_ballot:
+        return []
+    known = {button: commands[button.command] for button in reply.view.buttons if button.command in commands}
+    acts = (
+        button for button, command in known.items() if not (_reads_first(command) or _is_for_ballot(command))
+    )
+    return [button for button in acts if button.command != own]
 
-    card = reply.view
-    if not isinstance(card, Card) or reply.public or reply.posted:
-        return reply
-    forbidden = [button for button in card.buttons if is_forbidden(button)]
-    return replace(reply, view=card.drop_buttons(forbidden)) if forbidden else reply
+
+def _is_for_ballot(command: Command) -> bool:
+    return command.casts or command.is_part_of_ballot

@@ -431,3 +431,13 @@ def test_checking_in_keeps_the_button_to_join(timely: Timely) -> None:
 
     assert card.title == "Training’s call begins at 15:00 UTC"
     assert [(button.label, button.url) for button in card.buttons] == [("Join the call", LINK)]
+
+
+def test_a_call_under_way_offers_only_its_group_to_say_that_they_are_here(timely: Timely) -> None:
+    timely.member("outsider")
+    timely.says("ana", PLAN)
+    timely.now = expect(get_call(timely)).starts_at
+
+    for name, is_offered in (("ben", True), ("outsider", False)):
+        card = as_card(timely.asks(name, "calls", Args.from_button("training")).view)
+        assert ("in call" in [button.command for button in card.buttons]) is is_offered
