@@ -12,7 +12,7 @@ from bot.requests import Args, Reply, Request
 from bot.service.handling import Unchanged, run_reading
 from bot.service.refusals import drop_refused
 from bot.service.serving import NotForUs, Service, unpack_typed_line
-from bot.views import Button
+from bot.views import Button, Card
 
 
 async def try_out(service: Service, request: Request, command: Command) -> Reply | None:
@@ -57,13 +57,16 @@ async def drop_refused_buttons(service: Service, reply: Reply, request: Request,
 
     Buttons for the `own` command stay. So does the result for a late voter, which comes within a second.
     """
-    if reply.refused or own == "help":
-        others = [button for button in reply.view.buttons if button.command not in (own, "result")]
-    else:
-        others = _list_acts(service, reply, request, own)
     view = reply.view
-    refusals = {one: found for one in others if (found := await find_refusal(service, one, request))}
-    return replace(reply, view=drop_refused(view, refusals, service.speeches(view.language)))
+    if reply.refused or own == "help":
+        others = (button for button in view.buttons if button.command not in (own, "result"))
+        refusals = {one: found for one in others if (found := await find_refusal(service, one, request))}
+        return replace(reply, view=drop_refused(view, refusals, service.speeches(view.language)))
+    if not isinstance(view, Card):
+        return reply
+    acts = _list_acts(service, reply, request, own)
+    refused = [button for button in acts if await find_refusal(service, button, request)]
+    return replace(reply, view=view.drop_buttons(refused)) if refused else reply
 
 
 def _list_acts(service: Service, reply: Reply, request: Request, own: str) -> list[Button]:

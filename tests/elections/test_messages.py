@@ -40,6 +40,7 @@ def test_an_answer_has_no_button_for_which_its_reader_has_no_right(harbour: Harb
     for name, commands in (("c", ["nominate"]), ("chair", [])):
         answer = as_card(harbour.asks(name, *split_command("election 1")).view)
         assert answer.title.startswith("Election 1")
+        assert "who you work for" not in read(answer)
         assert [button.command for button in answer.buttons] == commands
 
 

@@ -152,8 +152,9 @@ def _noted() -> Iterator[list[str]]:
 
     def noting(write: Callable[..., T]) -> Callable[..., T]:
         def written(*args: object, **values: object) -> T:
+            result = write(*args, **values)  # the trial of a button ends here
             changes.append(f"{write.__name__} {args[1:]} {values}")
-            return write(*args, **values)
+            return result
 
         return written
 

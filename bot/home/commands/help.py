@@ -232,7 +232,7 @@ def _show_command(ctx: Context, about: str) -> Reply:
         ctx.speech.text(command.summary),
         ctx.speech.fields(fields),
         *needs,
-        ctx.button("Try it", command.name),
+        ctx.button("Try it", command.name) if command.is_open_to(ctx.actor) else None,
     )
 
 
