@@ -101,7 +101,8 @@ async def carry_out(
         is_sent = not reply.refused and asked.command in OF_DESK and SURE in asked.args.by_name
         if is_sent and back in ("", "/chat", "/desk"):
             return site.redirect("/desk")  # the desk shows the progress
-        if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, _PAGES):
+        pages = {} if typed else _PAGES
+        if page := _find_report_page(asked, reply) or _find_page(asked, reply, visit, pages):
             return site.redirect(page)
         if after.session:
             answer = await site.store.read(lambda tx: _build_answer(tx, reply, asked, at, after, typed))
