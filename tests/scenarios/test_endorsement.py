@@ -104,9 +104,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert "can be challenged until" in stage.secretary.says(f"certify {number}")
     _certified(stage, number)
 
-    badge = (
-        rf"1\. {TITLE}, version 1 \(Training\)\. Endorsed by the global meeting: vote {number} of [\w ]+\."
-    )
+    badge = rf"{TITLE}, version 1 \(Training\)\. Endorsed by the global meeting: vote {number} of [\w ]+\."
     for answer in (
         lead.says("outputs"),
         slack.says("show training everything"),
