@@ -105,6 +105,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     _certified(stage, number)
 
     badge = rf"{TITLE}, version 1 \(Training\)\. Endorsed by the global meeting: vote {number} of [\w ]+\."
+    assert re.search(rf"1\. {badge}", lead.says("outputs"))
     for answer in (
         lead.says("outputs"),
         slack.says("show training everything"),
