@@ -106,16 +106,17 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
 
     badge = rf"{TITLE}, version 1 \(Training\)\. Endorsed by the global meeting: vote {number} of [\w ]+\."
     assert re.search(rf"1\. {badge}", lead.says("outputs"))
-    for answer in (
-        lead.says("outputs"),
-        slack.says("show training everything"),
-        slack.says(f"result {number}"),
-    ):
-        assert re.search(badge, answer), answer
+    assert re.search(badge, slack.says("show training everything"))
+    assert re.search(badge, slack.says(f"result {number}"))
     assert f"Approuvé par la réunion mondiale : vote {number} du" in french.says("livrables formation")
     assert f'/votes/{number}"' in french.front.html
     until(lambda: re.search(badge, _channel(stage)))
     assert f"Approuvé par la réunion mondiale : vote {number} du" in _channel(stage)
+    _check_next_version(lead, badge)
+
+
+def _check_next_version(lead: Person, badge: str) -> None:
+    """A new version is only shared, and the old one keeps its `badge`."""
     assert "version 2” is published" in lead.says(f"output training “{TITLE}” https://example.org/72-2")
     renewed = lead.says("outputs training")
     assert f"1. {TITLE}, version 2 (Training). {SHARED}" in renewed
