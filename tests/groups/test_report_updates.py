@@ -67,7 +67,7 @@ def test_only_the_updates_since_the_last_meeting_are_offered(room: Room) -> None
     form = lines(open_form(room.office, "lead", "report training"))
 
     assert "1 update since" in form
-    assert "updates never do" in form
+    assert "What you write becomes public with the minutes." in form
     assert "autumn" in repr(open_form(room.office, "lead", "report training"))
     assert "spring" not in repr(open_form(room.office, "lead", "report training"))
 

@@ -126,7 +126,10 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     return page | {
         "since": cards.name_period(tx, facts, speech),
         "facts": list(cards.describe_facts(tx, facts, speech, HERE)),
-        "readers": cards.say_who_reads(speech),
+        "readers": speech.say(
+            "Members read it in the briefing. The state, “In short”, your request and links become public "
+            "with the minutes; updates never do."
+        ),
         "has_draft": draft is not None,
         "updates": {str(update.id): _describe_update(tx, update, draft, speech) for update in updates},
         "silent": count_silent(len(audience.silent), speech),

@@ -164,13 +164,6 @@ def render_copy_warning(copied: Sequence[Update], speech: Speech) -> list[Text]:
     return [warning] if copied else []
 
 
-def say_who_reads(speech: Speech) -> Spans:
-    return speech.say(
-        "Members read it in the briefing. The state, “In short”, your request and links become public with "
-        "the minutes; updates never do."
-    )
-
-
 def render_request(report: Update | ReportContent, speech: Speech) -> list[Text]:
     label = Strong(speech.words("Asks the meeting for:"))
     return [speech.paragraph(label, f" {report.request}")] if report.request else []

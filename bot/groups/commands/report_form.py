@@ -133,7 +133,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     intro = (
         *_explain_saved(ctx, saved, has_text="text" in values),
         *(() if offered else (attached,)),
-        ctx.speech.paragraph(*cards.say_who_reads(ctx.speech), style=Style.MUTED),
+        ctx.muted("What you write becomes public with the minutes."),
     )
     shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
     form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
