@@ -42,6 +42,12 @@ def run(*command: object, **how: Any) -> None:
     subprocess.run([*map(str, command)], check=True, **how)
 
 
+def _find_python() -> Path:
+    """The program that the Dockerfile calls `python`. It need not be the one that runs the tests."""
+    asked = ["python", "-c", "import sys; print(sys.executable)"]
+    return Path(subprocess.check_output(asked, text=True).strip()).resolve()
+
+
 @dataclass
 class Stage:
     """A stage of the Dockerfile: its files, and how its containers start."""
@@ -65,7 +71,7 @@ class Stage:
             if not node.exists():
                 os.mknod(node, stat.S_IFCHR, os.makedev(1, number))
             node.chmod(0o666)
-        for folder in Path(sys.executable).resolve().parents[:-1]:  # it may be in somebody's home folder
+        for folder in _find_python().parents[:-1]:  # it may be in somebody's home folder
             self.inside(str(folder)).chmod(0o755)
 
     def inside(self, path: str) -> Path:
