@@ -104,7 +104,7 @@ FULL = "the disk is full"
 TROUBLES: dict[str, Trouble] = {
     FULL: full,
     "the kernel says that the disk is full": partial(injected, "pwrite64", "ENOSPC"),
-    "syncs fail": partial(injected, "fdatasync", "EIO"),
+    "syncs fail": partial(injected, "fdatasync,fsync", "EIO"),  # it depends on how SQLite was built
     "writes fail": partial(injected, "pwrite64", "EIO"),
 }
 
