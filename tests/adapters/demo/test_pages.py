@@ -215,7 +215,7 @@ def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Web
     assert "4 of 4 voted" in browser.get("/votes/4").text
     assert weight(browser, step(browser, "meeting")) <= LARGEST
     page = browser.get("/votes/3")
-    assert "2. The first 72 hours , version 1 (Training). Shared, not endorsed." in page.text
+    assert "The first 72 hours , version 1 (Training). Shared, not endorsed." in page.text
     assert "If this passes and the result is final, the global meeting endorses this version." in page.text
 
     def list_days(member: int, *kinds: str) -> list[str]:
