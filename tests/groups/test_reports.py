@@ -8,9 +8,10 @@ from collections.abc import Mapping
 import pytest
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Role
+from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.facts.agenda import list_agenda_items
+from bot.facts.groups import list_reporting_groups
 from bot.facts.missing import find_missing
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
@@ -484,3 +485,13 @@ def test_a_lead_is_not_offered_to_ask_those_who_were_asked_this_week(room: Room)
     room.office.confirms("lead", "ask for news training")
 
     assert "ask for news" not in list_commands(expect(show_request(room, "update")))
+
+
+def test_nobody_is_asked_for_a_group_when_all_are_closed(room: Room) -> None:
+    def close_all(tx: Transaction) -> None:
+        for group in list_reporting_groups(tx):
+            tx.groups.add_step(group.id, GroupStep(GroupState.CLOSED, tx.now))
+
+    room.office.do(close_all)
+
+    assert "No group has a report to write" in room.office.says("ana", "report")

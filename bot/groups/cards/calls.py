@@ -217,7 +217,7 @@ def render_start(tx: Transaction, call: Call, reader: Member | None, speech: Spe
     return speech.card(
         announce_start(tx, call, reader, speech),
         speech.paragraph(call.topic) if call.topic else None,
-        Actions(buttons) if buttons else None,
+        Actions(buttons),
         speech.text("You are marked as there.", Style.MUTED) if is_there else None,
     )
 

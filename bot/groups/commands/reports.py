@@ -125,6 +125,8 @@ def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
         raise Refusal("I find no group called “{words}”.", words=text.split(maxsplit=1)[0]).offer(
             "See groups", "groups"
         )
+    if not groups:
+        raise Refusal("No group has a report to write.").offer("See groups", "groups")
     buttons = (Button(g.name_in(ctx.language), "report", (g.slug, *filter(None, [text]))) for g in groups)
     return ctx.done("The report of which group?", Actions(tuple(buttons), ctx.speech.words("Choose a group")))
 

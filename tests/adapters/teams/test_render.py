@@ -184,6 +184,11 @@ def test_buttons_that_few_need_share_one_menu() -> None:
     assert [[one["title"] for one in menu["actions"] if "mode" in one] for menu in menus] == [list(hidden)]
 
 
+def test_a_menu_without_choices_is_left_out() -> None:
+    card = speeches("en").card("Groups", Actions((), "See a group"))
+    assert "See a group" not in repr(render_view(card, NAIROBI, speeches))
+
+
 def test_a_menu_has_above_it_what_it_hides() -> None:
     groups = tuple(Button(name, "show", (name,)) for name in ("Training", "Fuel"))
     menu = Actions(groups, "See a group", "Training · Fuel")
