@@ -212,14 +212,10 @@ class Speech:
         return views.Button(self.words(label, **values), command, args, style, form)
 
     def card(self, title: str, *body: views.Element | views.Button | None) -> views.Card:
-        """A card whose title is already translated. Buttons are put at the end.
-
-        None is left out, and so is a row or a menu without buttons, which no platform takes.
-        """
+        """A card whose title is already translated. Buttons are put at the end, and None is left out."""
         elements = (part for part in body if part is not None and not isinstance(part, views.Button))
         row = views.Actions(tuple(part for part in body if isinstance(part, views.Button)))
-        shown = (part for part in (*elements, row) if not isinstance(part, views.Actions) or part.buttons)
-        return views.Card(title, tuple(shown), self.language)
+        return views.Card(title, (*elements, row), self.language)
 
     def _fill(self, pieces: tuple[str, ...], values: Mapping[str, Value]) -> views.Spans:
         if len(pieces) == 1:

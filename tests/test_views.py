@@ -152,6 +152,14 @@ def test_an_excerpt_keeps_the_number_with_which_a_line_begins() -> None:
     )
 
 
+def test_a_card_has_no_row_or_menu_without_buttons_however_it_is_built() -> None:
+    text = Text(("Two groups are closed.",))
+    card = Card("Groups", (Actions(()), text), "en")
+
+    assert card.body == (text,)
+    assert replace(card, body=(text, Actions((), "See a group"))).body == (text,)
+
+
 def test_a_menu_stays_a_menu_in_two_languages() -> None:
     options = tuple(Button(name, "answer", (name,)) for name in ("Dakar", "Lima"))
     english = Card("Where?", (Actions(options, "Choose", "Dakar · Lima"),), "en")

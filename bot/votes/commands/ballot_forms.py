@@ -132,7 +132,7 @@ def _render_refusal(ctx: Context, number: int, refusal: Refusal) -> list[Element
     return [
         ctx.speech.text("Vote {number}", Style.HEADING, number=number),
         *(ctx.speech.paragraph(*ctx.speech.phrase(line), style=Style.NOTICE) for line in lines),
-        *((Actions(buttons),) if buttons else ()),
+        Actions(buttons),
     ]
 
 
