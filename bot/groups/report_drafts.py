@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.groups.groups import Group
@@ -10,6 +11,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
+from bot.domain.text_limits import Wording
 from bot.facts.meetings import find_coming_meeting
 from bot.ports import Transaction
 
@@ -46,6 +48,13 @@ def list_copied(tx: Transaction, group_id: int, saved: SavedReport) -> list[Upda
 def _list_wordings(tx: Transaction, update: Update) -> list[str]:
     earlier = tx.updates.earlier_wordings(update.id) if update.version > 1 else ()
     return [update.text, *(wording.text for wording in earlier)]
+
+
+def repeats_gone_update(tx: Transaction, report: Update, wording: Wording) -> bool:
+    """Whether an earlier version of a report repeats an update that is hidden or withdrawn."""
+    content = replace(report.content, text=wording.text)
+    saved = SavedReport(content, 0, wording.until, is_draft=False)  # by nobody, so that own updates count too
+    return any(update.withdrawn_at for update in list_copied(tx, report.group_id, saved))
 
 
 def list_copying_reports(tx: Transaction, update: Update) -> list[Update]:

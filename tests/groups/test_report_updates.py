@@ -221,6 +221,21 @@ def test_the_lead_hears_of_a_copy_of_an_update_that_is_gone(
     assert room.office.shows("lead", "update-copied", 1, room.office.now) is None
 
 
+def test_a_copy_that_was_taken_out_is_not_among_the_earlier_versions(room: Room) -> None:
+    room.says("ana", f"update training {GUARD}")
+    send(room, state="on-track", text=COPY)
+    send(room, text="We have a guard.")
+    send(room, text="All is well.")
+    assert "555" in room.says("bob", "history 2")
+
+    room.office.confirms("clerk", "hide update 1 It is private.")
+
+    history = room.says("bob", "history 2")
+    assert "555" not in history
+    assert "It repeats an update that is hidden or withdrawn." in history
+    assert "We have a guard." in history
+
+
 def test_a_draft_that_repeats_a_hidden_update_cannot_be_sent(room: Room) -> None:
     room.says("ana", f"update training {GUARD}")
     send(room, state="on-track", text=COPY, keep="yes")
