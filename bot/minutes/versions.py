@@ -33,6 +33,7 @@ from bot.minutes.search import index_minutes
 from bot.minutes.typed_names import note_typed_names
 from bot.phrases import Speeches
 from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
 from bot.votes.officers import list_certifiers
 
@@ -139,10 +140,8 @@ def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
         and not needs_new_version(tx, minutes)
     ):
         return
-    tell(
-        tx,
-        Key.MINUTES.of(meeting_id, occasion),
-        MINUTES_STEP,
-        meeting_id,
-        (m.id for m in list_certifiers(tx)),
-    )
+    planned = tx.deliveries.list_about(MINUTES_STEP.names, meeting_id)
+    # A message that is still to be sent will show this step too.
+    waiting = {one.prompt.member_id for one in planned if one.fate is PromptState.NEW}
+    readers = (member.id for member in list_certifiers(tx) if member.id not in waiting)
+    tell(tx, Key.MINUTES.of(meeting_id, occasion), MINUTES_STEP, meeting_id, readers)

@@ -403,6 +403,15 @@ def test_the_secretary_is_asked_to_send_the_minutes_round_once_a_result_is_final
     assert "Send it round" in repr(closed.messages(MINUTES_STEP.name)["clerk"])
 
 
+def test_a_secretary_who_has_not_got_the_draft_yet_is_not_told_twice(closed: HeldMeeting) -> None:
+    closed.passes(days=2)
+    closed.office.confirms("clerk", "certify 1")
+
+    told = [name for kind, name, _ in closed.office.do(deliver) if kind == MINUTES_STEP.name]
+
+    assert told == ["clerk"]
+
+
 def test_a_proposed_endorsement_is_one_task(running: HeldMeeting) -> None:
     prepare(running, "“Endorse it?” as endorsement on training", is_accepted=False)
 
