@@ -495,3 +495,11 @@ def test_nobody_is_asked_for_a_group_when_all_are_closed(room: Room) -> None:
     room.office.do(close_all)
 
     assert "No group has a report to write" in room.office.says("ana", "report")
+
+
+def test_a_guess_of_no_news_asks_also_if_there_is_nothing_to_note(room: Room) -> None:
+    room.says("ana", "update training We met.")
+
+    asked = room.office.chats("ana", "no, actually I abstain")
+
+    assert asked.title == "Answer that you have no news?"

@@ -222,7 +222,8 @@ def note_no_news(ctx: Context) -> Reply:
         require_group(ctx, group)
     elif not list_postable(ctx):
         raise Refusal("You are in no group yet.", remedy="Join one first.").offer("See groups", "groups")
-    ctx.propose(ctx.speech.words("Answer that you have no news?"), yes=ctx.speech.words("No news"))
+    if ctx.request.is_guess:  # also if nothing will change, because the answer would still say “Noted”
+        ctx.confirm(ctx.speech.words("Answer that you have no news?"), yes=ctx.speech.words("No news"))
     groups = (
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )
