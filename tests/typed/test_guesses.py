@@ -388,3 +388,9 @@ def test_a_form_that_follows_a_sentence_has_its_person_and_link(
     first = prepared.chats("secretary", line).buttons[0]
 
     assert read_untouched(as_form(prepared.chats_form("secretary", first)))[name] == value
+
+
+def test_no_choice_is_proposed_if_the_clauses_of_a_line_disagree(stage: Stage) -> None:
+    charter = "No: Adopt the new charter?"
+
+    assert charter not in [button.label for button in ask(stage, "non, finalement je m’abstiens").buttons]

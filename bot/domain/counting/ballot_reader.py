@@ -96,10 +96,10 @@ class BallotReader:
         )
 
     def guess(self, line: str) -> str:
-        """The choice in the first clause that has one: “no, it is too dear”, “the second option”."""
+        """The choice in “no, it is too dear” or “the second option”; none if its clauses disagree."""
         clauses = [line] if self._form is not BallotForm.ONE else _CLAUSE.split(line)
-        choices = (self._guess_clause(split_texts(clause)) for clause in clauses)
-        return next(filter(None, choices), "")
+        choices = {self._guess_clause(split_texts(clause)) for clause in clauses} - {""}
+        return choices.pop() if len(choices) == 1 else ""
 
     def _guess_clause(self, words: Sequence[str]) -> str:
         vocabulary = self._vocabulary
