@@ -118,11 +118,14 @@ def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
         return
     message = judge.world.messages.get(act.source.reference)
     if message and witnesses.draw_again(judge.world, message) == message.card:
-        kind = witnesses.name_kind(judge.world, message)
-        yield f"offered by message {kind}, then refused: {act.command}", act.screen.text[:300]
+        source = f"message {witnesses.name_kind(judge.world, message)}"
     elif not act.source.is_shared:
-        source = witnesses.name_source(judge.world, act)
-        yield f"offered by {source}, then refused: {act.command}", act.screen.text[:300]
+        source = witnesses.name_source(act)
+    else:
+        return
+    if witnesses.lacks_key(judge.world, act):
+        source = "a vote that lacks its key"
+    yield f"offered by {source}, then refused: {act.command}", act.screen.text[:300]
 
 
 @law(3, ON_ACT)

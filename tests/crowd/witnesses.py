@@ -48,10 +48,8 @@ def is_title(world: World, label: str) -> bool:
 # Buttons
 
 
-def name_source(world: World, act: Act) -> str:
+def name_source(act: Act) -> str:
     """What has offered the button that somebody has pressed."""
-    if _lacks_key(world, act):
-        return "a vote that lacks its key"
     return "a choice" if _repeats_request(act) else act.cause.place
 
 
@@ -64,7 +62,7 @@ def _repeats_request(act: Act) -> bool:
     return cause.is_refused and asked == act.command
 
 
-def _lacks_key(world: World, act: Act) -> bool:
+def lacks_key(world: World, act: Act) -> bool:
     live = world.read(lambda tx: tx.votes.list_in_state(states=(VoteState.OPEN, VoteState.SUSPENDED)))
     lost = {vote.id for vote in live if vote.rule.secrecy is Secrecy.SEALED} - {*world.seals.list_votes()}
     named = (word for one in act.exchanges for word in one.request.args.tokens[:1])
