@@ -163,6 +163,8 @@ class Errands:
             errand.cast[who] = dice.pick(
                 (one.name, 0.001 if one in errand.cast.values() else 1, one) for one in fitting
             )
+        if errand.cast[who].is_gone:
+            raise NoChoice
         return [errand.cast[who]]
 
     def _votes_in(self, errand: Errand, person: Person) -> bool:
