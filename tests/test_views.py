@@ -153,7 +153,7 @@ def test_an_excerpt_keeps_the_number_with_which_a_line_begins() -> None:
 
 
 def test_a_card_has_no_row_or_menu_without_buttons_however_it_is_built() -> None:
-    text = Text(("Two groups are closed.",))
+    text = Text(("Two groups are closed.",), "en")
     card = Card("Groups", (Actions(()), text), "en")
 
     assert card.body == (text,)
