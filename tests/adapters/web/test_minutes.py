@@ -173,6 +173,21 @@ def test_where_the_board_is_not_public_a_published_note_is_not_either(story: Pat
         assert "NFR 2026/1" in site.member(AUTHOR).get(address(site)).text
 
 
+@pytest.mark.parametrize("board", ["members", "public"])
+@pytest.mark.parametrize("path", ["/decisions", "/meetings/{number}"])
+def test_somebody_who_is_not_confirmed_gets_a_link_only_to_minutes_that_they_can_read(
+    story: Path, board: str, path: str
+) -> None:
+    with website(story, board=board) as site:
+        noted(site, publish=True)
+        site.member("Wei Lin Tan").says("left me yes")
+
+        page = site.member("Wei Lin Tan").get(path.format(number=address(site).rpartition("/")[2]))
+
+        assert page.status == 200
+        assert (address(site) in {link["href"] for link in page.elements.of("a")}) is (board == "public")
+
+
 @pytest.mark.parametrize("name", ["/9", "/1/members.xx.pdf", "/1/members.en.exe", "/1/x", "/1/..%2f1"])
 def test_what_there_is_none_of_is_not_found(site: Website, name: str) -> None:
     noted(site)
