@@ -236,6 +236,17 @@ def test_a_copy_that_was_taken_out_is_not_among_the_earlier_versions(room: Room)
     assert "We have a guard." in history
 
 
+def test_a_leads_own_withdrawn_update_is_not_among_the_earlier_versions(room: Room) -> None:
+    room.says("lead", f"update training {GUARD}")
+    send(room, state="on-track", text=GUARD)
+    send(room, text="All is well.")
+    assert "555" in room.says("bob", "history 2")
+
+    room.office.does("lead", "withdraw 1 yes")
+
+    assert "555" not in room.says("bob", "history 2")
+
+
 def test_a_draft_that_repeats_a_hidden_update_cannot_be_sent(room: Room) -> None:
     room.says("ana", f"update training {GUARD}")
     send(room, state="on-track", text=COPY, keep="yes")
