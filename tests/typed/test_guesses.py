@@ -390,7 +390,7 @@ def test_a_form_that_follows_a_sentence_has_its_person_and_link(
     assert read_untouched(as_form(prepared.chats_form("secretary", first)))[name] == value
 
 
-def test_no_choice_is_proposed_if_the_clauses_of_a_line_disagree(stage: Stage) -> None:
-    charter = "No: Adopt the new charter?"
+def test_a_no_before_an_abstention_is_not_proposed_as_a_choice(stage: Stage) -> None:
+    buttons = ask(stage, "non, finalement je m’abstiens").buttons
 
-    assert charter not in [button.label for button in ask(stage, "non, finalement je m’abstiens").buttons]
+    assert {button.label.partition(":")[0] for button in buttons if button.command == "vote"} == {"Abstain"}
