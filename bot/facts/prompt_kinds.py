@@ -81,8 +81,8 @@ class PromptKind:
     """lists the events that it is about. Its mail takes the invitation to one along, if that is due"""
     by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
     """adapts its card for a mail, which has a subject and more room"""
-    is_urgent: bool = False
-    """whether it is sent before the other messages that have waited"""
+    asks_voter: bool = False
+    """whether it is sent before others that have waited, and planned again after it was left out"""
     comes_first: bool = False
     """whether its card begins a message that has several, and so becomes the subject of a mail"""
     comes_last: bool = False

@@ -18,7 +18,7 @@ from bot.facts.prompts import REWRITTEN
 from bot.ports import Store, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
 from bot.ports.outgoing import Delivery, Slot
-from bot.prompts.kinds import KINDS, REMINDERS, URGENT, WAITING, WITH_SECRET
+from bot.prompts.kinds import KINDS, REMINDERS, TO_VOTERS, WAITING, WITH_SECRET
 from bot.prompts.planning import TOGETHER
 from bot.sending import BEGINS, LEASE, Job, PatientStore, Sender
 from bot.sending.courier import CONCURRENT
@@ -37,7 +37,7 @@ SOON = timedelta(seconds=2)
 """How long to wait before a reply looks again for the message that it answers."""
 
 _COLLECTING = frozenset(kind.name for kind in KINDS.values() if kind.collects)
-_PATIENT = (WAITING - URGENT) & REMINDERS.keys()
+_PATIENT = (WAITING - TO_VOTERS) & REMINDERS.keys()
 
 Route = tuple[int, Connection, int]
 """The id of a prompt, the connection it goes through, and how urgent it is."""

@@ -239,14 +239,14 @@ class MessageBuilder:
 def find_urgency(prompt: Prompt) -> int:
     """0 if its reader is waiting for it, 1 if it reports what somebody did.
 
-    Urgent kinds such as requests to vote come next, the earliest deadline first, and then everything else.
+    Requests to vote come next, the earliest deadline first, and then everything else.
     """
     if prompt.kind in kinds.AWAITED:
         return 0
     if prompt.kind not in kinds.WAITING:
         return 1
     hours = min(max(int(prompt.deadline.timestamp() // 3600), 2), LATEST_HOUR)
-    return hours if prompt.kind in kinds.URGENT else LATEST_HOUR + hours
+    return hours if prompt.kind in kinds.TO_VOTERS else LATEST_HOUR + hours
 
 
 def _list_overflow(message: Sequence[Delivery]) -> list[Delivery]:
@@ -262,9 +262,15 @@ def _find_reader(tx: Transaction, prompt: Prompt) -> Member | None:
 
 
 def _settle(delivery: Delivery, now: datetime) -> Write:
-    """Settles a delivery without a question. One that is not due yet came along early and is postponed."""
-    due = delivery.prompt.due_at
-    return _put_off(delivery, due) if due > now else _skip([delivery], "nothing left to ask")
+    """Settles a delivery without a question. One that is not due yet came along early and is postponed.
+
+    A request to vote leaves no trace, because its reader may be a voter again before the vote closes.
+    """
+    if delivery.prompt.due_at > now:
+        return _put_off(delivery, delivery.prompt.due_at)
+    if delivery.prompt.kind in kinds.TO_VOTERS:
+        return lambda tx: tx.deliveries.drop(delivery)
+    return _skip([delivery], "nothing left to ask")
 
 
 def _find_later_time(tx: Transaction, delivery: Delivery, member: Member) -> datetime | None:

@@ -73,7 +73,7 @@ OPENING = PromptKind(
     awake=_list_in_session,
     by_mail=mails.adapt_request,
     why=mails.explain_request,
-    is_urgent=True,
+    asks_voter=True,
 )
 
 
@@ -100,7 +100,7 @@ VOTE = Reminder(
     awake=_list_in_session,
     by_mail=mails.adapt_request,
     can_nudge=_can_always_nudge,
-    is_urgent=True,
+    asks_voter=True,
     is_to_do=False,  # the list finds open votes without their messages
 )
 
@@ -175,6 +175,7 @@ CALLED = PromptKind(
     topic=_name_topic,
     waits=True,
     awake=_list_in_session,
+    asks_voter=True,
 )
 OBJECTED = PromptKind(
     "objected", consensus.render_objection, afterwards=notices.render_vote_over, topic=_name_topic, waits=True

@@ -1,4 +1,4 @@
-"""A club's secretary gets few messages about a meeting and its minutes."""
+"""A club's secretary gets few messages, and its members get those that they need."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.people.enrolment import enrol
 from tests.people.club_life import MEMBER, SECRETARY
 from tests.people.new_club import NewClub
 
@@ -65,3 +66,19 @@ def test_the_secretary_gets_one_message_when_somebody_with_several_actions_leave
     (news,) = (sent.text for sent in club.platform.sent if "has no owner" in sent.text)
     assert "Oil the lathe" in news
     assert "Buy glue" in news
+
+
+@pytest.mark.parametrize("kind", ["", "as record-call"])
+def test_somebody_who_was_out_when_their_request_was_due_is_asked_once_they_are_back(
+    club: NewClub, kind: str
+) -> None:
+    club.now = club.now.replace(hour=23)
+    club.acts(SECRETARY, f"motion plenary “Buy a lathe?” closes in 10d {kind}")
+    club.acts(SECRETARY, "open 1")
+    club.acts(MEMBER, "I am leaving the club")
+    club.waits(0.5)
+
+    club.do(lambda tx: enrol(tx, tx.people.find_by_name(MEMBER)[0]))
+    club.waits(0.01)
+
+    assert len([one for one in club.platform.sent if one.user == MEMBER and "Buy a lathe?" in one.text]) == 1
