@@ -89,7 +89,7 @@ def _is_asked(reading: Reading, line: Line) -> bool:
 
 
 def _offer_to_post(understood: Understood, line: Line, guess: Guess) -> Understood:
-    """Whatever else the words may mean, they can be posted, unless they only ask about Plenary."""
+    """Whatever else the words may mean, they can be posted or found, unless they only ask about Plenary."""
     if line.ctx.request.unasked or line.ctx.request.is_edit or _may_reveal_choice(understood, line):
         return understood
     if not isinstance(understood, Reading):
@@ -99,7 +99,8 @@ def _offer_to_post(understood: Understood, line: Line, guess: Guess) -> Understo
     if understood.command in _POSTING or (is_answered and not guess.has_topic):
         return understood
     others = understood.others or (guess.offer_instead_of(command) if command else ())
-    return replace(understood, others=(*others, *guess.offer_as_news()))
+    search = guess.offer_search() if command and command.reads and not command.searches else ()
+    return replace(understood, others=(*others, *guess.offer_as_news(), *search))
 
 
 def _may_reveal_choice(understood: Understood, line: Line) -> bool:

@@ -394,3 +394,11 @@ def test_a_no_before_an_abstention_is_not_proposed_as_a_choice(stage: Stage) -> 
     buttons = ask(stage, "non, finalement je m’abstiens").buttons
 
     assert {button.label.partition(":")[0] for button in buttons if button.command == "vote"} == {"Abstain"}
+
+
+@pytest.mark.parametrize("line", ["Bilasawick depot", "Briefings Bilasawick"])
+def test_unknown_words_that_get_a_guessed_answer_can_be_searched_for(stage: Stage, line: str) -> None:
+    card = ask(stage, line)
+
+    assert card.title.startswith("Briefing")
+    assert ("find", (line,)) in [(button.command, button.args) for button in card.buttons]

@@ -135,18 +135,23 @@ class Guess:
     def certain(self) -> str:
         return self._find_first(_CERTAIN)
 
+    @property
+    def _odd_words(self) -> list[str]:
+        """Those that Plenary does not know."""
+        words = self._sentence.pattern.split()
+        is_word = self._line.vocabulary.is_word
+        return [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
+
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than its first word does."""
         words = self._sentence.pattern.split()
-        is_word = self._line.vocabulary.is_word
-        odd = [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
         is_capital = "".join(self._line.text.split()[1:2]).istitle()
         # “contact Who can help me?”
         begins_question = self._line.text[:1].islower() and self._line.is_unclear
         is_named = is_capital and (begins_question or not self._line.has("personal"))
         is_formal = is_named or "{number}" in words or self._line.has_quotes
         is_weak = (self.certain if fits else self.sure) in ("", "other")
-        if is_formal or is_weak or len(odd) > max(1, len(words) // 3):
+        if is_formal or is_weak or len(self._odd_words) > max(1, len(words) // 3):
             return False
         if self.sure != command or command in ASKING_TO_WRITE:
             return True
@@ -215,9 +220,8 @@ class Guess:
         """A question that is not about Plenary is for colleagues, unless it asks for a search."""
         secretariat = offer_secretariat(self._typed, self._ctx.speech)
         if self.can_post and self._find_first(_LIKELY) not in SEARCHES:
-            search = self._ctx.button("Search instead", "find", self._typed)
             other = (secretariat,) if self.sure == "contact" else self._list_others(OFFERS["find"])
-            return replace(self.read_as_news(), others=(search, *other))
+            return replace(self.read_as_news(), others=(self._search, *other))
         if self._ctx.is_allowed(Action.SEE):
             guesses = self._build_buttons(self._list_offers(_POSSIBLE))[:_MOST_OTHERS]
             return Reading("find", Args.from_button(self._typed), others=(*guesses, secretariat))
@@ -306,6 +310,14 @@ class Guess:
     def offer_as_news(self) -> tuple[Button, ...]:
         """The button that proposes the whole line as an update."""
         return self._offer_posting() if self.can_post else ()
+
+    def offer_search(self) -> tuple[Button, ...]:
+        """The button that searches for a line which has unknown words and cannot be posted."""
+        return (self._search,) if self._texts and self._odd_words and not self.can_post else ()
+
+    @property
+    def _search(self) -> Button:
+        return self._ctx.button("Search instead", "find", self._typed)
 
     def _offer_posting(self) -> tuple[Button, ...]:
         """The same for somebody in no group. Its answer asks which one to join."""
