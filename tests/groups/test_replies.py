@@ -234,6 +234,14 @@ def test_the_reason_for_hiding_a_reply_goes_when_its_author_takes_it_back(chat: 
     assert not chat.shows("It names Tom.")
 
 
+def test_the_question_before_hiding_a_reply_again_does_not_quote_it(chat: Chat) -> None:
+    chat.talks("eva", "Call Tom at home")
+    assert "Call Tom" in read(chat.office.chats("ana", "hide 1 Private."))
+    chat.does("ana", "hide 1 Private.")
+
+    assert "Call Tom" not in read(chat.office.chats("ana", "hide 1 It names somebody."))
+
+
 def test_a_hidden_reply_comes_back_only_with_other_words(chat: Chat) -> None:
     chat.talks("eva", "Call Tom at home")
     assert "Only the lead" in read(chat.office.chats("dan", "hide 1 Private."))

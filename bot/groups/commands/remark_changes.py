@@ -119,12 +119,12 @@ def hide(ctx: Context) -> Reply:
     remark = _find_remark(ctx)
     update = _find_update(ctx, remark)
     ctx.authorise(*find_right_to_hide(update.group_id if update else None))
+    is_gone = not remark.stands or (update and update.withdrawn_at)
     remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
     subject_id = update.id if update else expect(remark.vote_id)
     author = {remark.member_id} - {ctx.member.id}
     tell(ctx.tx, key, REPLY_HIDDEN if update else HIDDEN, subject_id, author, str(remark.id))
-    is_gone = remark.withdrawn_at or (update and update.withdrawn_at)
     ctx.confirm(
         ctx.speech.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
         None if is_gone else ctx.speech.prose(remark.markdown),
