@@ -363,10 +363,12 @@ def is_typed(ctx: Context) -> bool:
     return bool(ctx.request.args.line) or ctx.request.is_guess
 
 
-def find_item_at_hand(ctx: Context, meeting_id: int | None) -> rules.Item | None:
-    """The item that the room is at. A proposal keeps it, because the chair may go on before the press."""
+def find_item_at_hand(
+    ctx: Context, meeting_id: int | None, named: rules.Item | None = None
+) -> rules.Item | None:
+    """The `named` item, or the one that the room is at. A proposal keeps it, because the chair may go on."""
     proposed = ctx.request.args.by_name.get(_AT_ITEM)
-    item = ctx.tx.agenda.get(read_number(proposed)) if proposed else None
+    item = ctx.tx.agenda.get(read_number(proposed)) if proposed else named
     if item is None or item.meeting_id != meeting_id:
         item = find_current_item(ctx.tx, meeting_id)
     if item:
