@@ -43,6 +43,16 @@ def test_prompts_are_due_from_their_instant_on_the_oldest_first(database: Databa
     assert [d.prompt.key for d in claim_prompts(database)] == ["b", "a"]
 
 
+def test_a_dropped_prompt_can_be_planned_again(database: Database) -> None:
+    database.run(lambda tx: tx.deliveries.plan([prompt()]))
+    (delivery,) = claim_prompts(database)
+
+    database.run(lambda tx: tx.deliveries.drop(delivery))
+
+    assert database.run(lambda tx: tx.deliveries.plan([prompt()]))
+    assert [d.attempts for d in claim_prompts(database)] == [1]
+
+
 def test_a_lost_sender_leaves_a_second_attempt(database: Database) -> None:
     database.run(lambda tx: tx.deliveries.plan([prompt()]))
     assert [d.attempts for d in claim_prompts(database)] == [1]
@@ -135,6 +145,7 @@ def test_only_who_still_holds_a_prompt_says_what_came_of_it(database: Database, 
     (quick,) = claim_prompts(database)
     for late in (
         lambda tx: tx.deliveries.skip(slow, "nothing left"),
+        lambda tx: tx.deliveries.drop(slow),
         lambda tx: tx.deliveries.park(slow, "blocked"),
         lambda tx: tx.deliveries.mark_sent(slow, ann.id, "slow's"),
         lambda tx: tx.deliveries.retry(slow, START),
