@@ -12,12 +12,13 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.prompts.cards.reminders import MOST_PARTS
+from bot.service.message_builder import find_urgency
 from bot.views import write_words
 from bot.votes.cards.channel_message import render_announcement, render_notice
 from bot.votes.cards.mails import render_result
-from bot.votes.prompts import RESULT, VOTE
+from bot.votes.prompts import CALLED, RESULT, VOTE
 from tests.prompts.prompted import Coming, Prompted
-from tests.rigs.office import WORDS
+from tests.rigs.office import NOW, WORDS
 from tests.rigs.recorder import Sent
 
 pytestmark = pytest.mark.slow
@@ -143,6 +144,12 @@ def test_a_consensus_call_reaches_a_later_voter_once(called: Prompted, *, object
 
     (call,) = [one for one in called.platform.sent if one.user == "new" and "Buy tents?" in one.text]
     assert [button.label for button in call.buttons] == ["Object"]
+
+
+def test_a_consensus_call_is_as_urgent_as_a_request_to_vote() -> None:
+    call, request, result = (Prompt("key", kind.name, 1, NOW, NOW) for kind in (CALLED, VOTE, RESULT))
+
+    assert find_urgency(call) == find_urgency(request) < find_urgency(result)
 
 
 def test_an_objection_edits_no_message_about_an_earlier_one(called: Prompted) -> None:
