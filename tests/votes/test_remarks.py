@@ -90,6 +90,21 @@ def test_a_reason_can_be_added_changed_and_taken_back_by_who_voted(debate: Timel
     assert "It helps a lot" in debate.reads("cleo", "comments 1")
 
 
+@pytest.mark.parametrize(("who", "line"), [("ana", "unsay 1"), ("sol", "hide 1 It names somebody")])
+def test_a_removed_reason_returns_to_its_author_s_form_and_not_to_a_successor_s(
+    debate: Timely, who: str, line: str
+) -> None:
+    debate.member("sol", "secretary")
+    debate.says("ana", "vote 1 yes because Omar has the trucks")
+    debate.confirms(who, line)
+    assert "Omar" in debate.reads("ana", "reason 1")
+
+    debate.appoints("dan")
+    debate.says("dan", "vote 1 yes")
+
+    assert "value=''" in debate.reads("dan", "reason 1")
+
+
 def test_a_secret_vote_takes_no_reason_and_counts_nothing_that_comes_with_one(debate: Timely) -> None:
     debate.do(_secret)
 

@@ -156,11 +156,14 @@ def _find_ballot(ctx: Context, vote: Vote) -> Ballot:
 
 
 def _read_reason(ctx: Context) -> Saved:
-    """A reason that is not shown, or was given for another choice, counts again if it is sent untouched."""
+    """A reason that is not shown, or was given for another choice, counts again if it is sent untouched.
+
+    Only its author gets back one that was withdrawn or hidden.
+    """
     vote = find_vote(ctx)
     ballot = _find_ballot(ctx, vote)
     before = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
-    if before is None:
+    if before is None or not (before.stands or before.member_id == ctx.member.id):
         return Saved({"text": ""})
     is_current = before.stands and expect(before.given).choice == ballot.choice
     return describe_saved(ctx, before, is_draft=not is_current)
