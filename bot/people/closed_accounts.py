@@ -35,7 +35,7 @@ def close_browser_accounts(tx: Transaction, member_id: int) -> None:
 
 def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
     tx.accounts.close(key)
-    _end_sign_ins(tx, member_id)
+    end_sign_ins(tx, member_id)
     if not has_way_in(tx, member_id):
         close_browser_accounts(tx, member_id)
         tx.feeds.delete(member_id)
@@ -47,7 +47,7 @@ def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
     replan_prompts(tx)  # so that their alternate is asked at once
 
 
-def _end_sign_ins(tx: Transaction, member_id: int) -> None:
+def end_sign_ins(tx: Transaction, member_id: int) -> None:
     """Ends all of a person's sessions and codes, because each session can make links for further ones."""
     keys = (account.key for account in tx.accounts.of_member(member_id))
     own = {(key.platform.value, key.tenant, key.user) for key in keys}

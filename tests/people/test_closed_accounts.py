@@ -160,6 +160,21 @@ def test_sessions_links_codes_and_the_calendar_end(scene: Scene) -> None:
     assert scene.mail.sent == []
 
 
+def test_an_unlinked_account_keeps_no_browser_and_no_link(scene: Scene) -> None:
+    office = scene.office
+    own, other = (scene.sign_in(repr(office.chats(name, "web"))) for name in ("Ivy", "Sam"))
+    unused = repr(office.chats("Ivy", "web"))
+    question = office.chats("Ivy", "unlink")
+    assert "signed out" in str(question)
+    assert scene.is_signed_in(own)
+
+    office.presses("Ivy", question, "Unlink it")
+
+    assert not scene.is_signed_in(own)
+    assert scene.is_signed_in(other)
+    assert not scene.sign_in(unused)
+
+
 def test_only_new_votes_leave_the_person_out(scene: Scene) -> None:
     earlier = scene.open_vote()
 
