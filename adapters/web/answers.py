@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from bot.requests import Reply
-from bot.views import Actions, Card, Form
+from bot.views import Actions, Card, Element, Form
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,3 +42,9 @@ class Answer:
             for part in card.body
         )
         return replace(card, body=tuple(body))
+
+    @property
+    def reasons(self) -> list[Element]:
+        """Why the request was refused, without buttons."""
+        body = self.news.body if self.news and self.reply.refused else ()
+        return [part for part in body if not isinstance(part, Actions)]

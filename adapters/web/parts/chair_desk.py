@@ -103,7 +103,6 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "own_buttons": [
             button for part in taking_part if isinstance(part, Actions) for button in part.buttons
         ],
-        "answer": _list_answer_texts(visit),
     }
 
 
@@ -115,12 +114,6 @@ def _describe_previous(
     if progress.now:
         item = dict(zip(items[1:], items, strict=False)).get(progress.now)
     return (item.id, name_arrival(tx, item, visit.speech)) if item else None
-
-
-def _list_answer_texts(visit: Visit) -> list[Element]:
-    """Why a button was refused. The answer's own buttons are left out, because they would not save notes."""
-    news = visit.answer.news if visit.answer and visit.answer.reply.refused else None
-    return [part for part in news.body if not isinstance(part, Actions)] if news else []
 
 
 def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:

@@ -63,6 +63,18 @@ def test_a_confirmation_floats_and_has_no_button_that_would_lose_notes(chair: Br
     assert "<button" not in toast
 
 
+def test_a_refusal_gives_back_the_words_of_a_form_that_has_expired(chair: Browser) -> None:
+    form = chair.press(chair.get(PAGE), "Give an action").form("field-text")
+    typed = {"field-text": "Count the trucks", "field-person": "Omar Haddad", "field-due": "2020-01-01"}
+
+    page = chair.post(form.action, {**form.fields, **typed, "at": "answers/expired"})
+
+    notice = page.html.partition('id="answer"')[2].partition("</section>")[0]
+    assert "Notes for the minutes" in page.text
+    assert "Count the trucks" in notice
+    assert "<button" not in notice
+
+
 def test_only_those_who_lead_the_meeting_have_the_desk(hall: Website, chair: Browser) -> None:
     page = hall.member(SECRETARY).get(PAGE)
 
