@@ -71,7 +71,7 @@ def test_a_refusal_gives_back_the_words_of_a_form_that_has_expired(chair: Browse
 
     notice = page.html.partition('id="answer"')[2].partition("</section>")[0]
     assert "Notes for the minutes" in page.text
-    assert "Count the trucks" in notice
+    assert "You wrote: Count the trucks" in page.text
     assert "<button" not in notice
 
 
