@@ -85,3 +85,13 @@ def test_an_invitation_makes_one_member(club: Club, is_listed: bool, is_guest: b
     assert "your invitation worked" in answer
     (own,) = club.do(lambda tx: tx.organisations.all())
     assert (find_member(club, "U1").organisation_id, own.name) == (own.id, "Ana Reyes")
+
+
+def test_an_invitation_brings_back_a_member_whom_unlinking_has_signed_out(club: Club) -> None:
+    ana = link(club)
+    club.presses("U1", club.chats("U1", "unlink"), "Unlink it")
+    club.member("sol", "secretary")
+
+    club.writes("U2", f"link {code_in(club.says('sol', f'invite #{ana.id}'))}", name="Ana")
+
+    assert find_member(club, "U2").id == ana.id
