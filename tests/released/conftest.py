@@ -35,8 +35,9 @@ def version(request: pytest.FixtureRequest) -> Path:
 
 @pytest.fixture
 def community(version: Path, tmp_path: Path, serve: Serve) -> Iterator[Opened]:
-    """The community in the state in which that version left it."""
+    """The community as that version left it, once the server has sent what was due."""
     with opened(version, tmp_path, serve) as made:
+        made.settle(is_drawn=False)
         yield made
 
 

@@ -21,6 +21,7 @@ from tests.rigs.waiting import until
 from tests.scenarios import town
 from tests.scenarios.people import Person
 from tests.scenarios.teams_person import TeamsPerson
+from tests.scenarios.waiting import until_done
 from tests.standins.mail import MailHost, MailServerHere
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
@@ -50,6 +51,11 @@ class Opened:
 
     def __post_init__(self) -> None:
         self.stage = Stage(self.people, partial(clock, self.server.folder))
+
+    def settle(self, *, is_drawn: bool = True) -> None:
+        """Waits until the server has done all that is due by its own clock."""
+        ahead = timedelta(seconds=float((self.server.folder / "clock").read_text()))
+        until_done(self.server.database_url, lambda: datetime.now(UTC) + ahead, is_drawn=is_drawn)
 
     def assert_nothing_went_wrong(self) -> None:
         """The log has no errors and no platform complains."""

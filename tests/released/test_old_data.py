@@ -6,14 +6,12 @@ import hashlib
 import json
 import sqlite3
 from contextlib import closing
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from tests.released.mailed import Mailed, words_of
 from tests.released.opening import DATABASE, MINUTES, Opened
 from tests.rigs.waiting import until
 from tests.scenarios.town import CHANNEL, TEAM
-from tests.scenarios.waiting import until_done
 from tests.standins.teams import text_of
 
 _PRINTED_UPDATES = frozenset({"c150c18", "5c10c10", "846aba2", "dc8d765"})
@@ -39,10 +37,7 @@ def test_everybody_is_still_reached_where_they_were(upgraded: Opened) -> None:
 
 
 def test_the_upgrade_edits_no_message(community: Opened) -> None:
-    clock = community.server.folder / "clock"
-    until_done(
-        community.server.database_url, lambda: datetime.now(UTC) + timedelta(seconds=float(clock.read_text()))
-    )
+    community.settle()
 
     with closing(sqlite3.connect(community.server.folder / DATABASE)) as database:
         (known,) = database.execute("SELECT count(*) FROM drawings WHERE digest != ''").fetchone()

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
-from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -19,7 +18,6 @@ from tests.released.redesigned import find_redesign
 from tests.released.reworded import shows
 from tests.scenarios.people import Person, sure
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.waiting import until_done
 
 
 def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:
@@ -67,10 +65,6 @@ def lacks(answer: str, says: list[str]) -> list[str]:
 def test_every_old_link_leads_to_its_page(community: Opened, version: Path) -> None:
     reader = community.people["Rosa"]
     assert isinstance(reader, Mailed)
-    at = datetime.fromisoformat(json.loads((version / "scene.json").read_text("utf-8"))["at"])
-    until_done(
-        community.server.database_url, lambda: at, is_drawn=False
-    )  # its first duties change the to-do list
     for row in rows(version, "links"):
         assert shows(reader.opens(row["link"]).html, row["says"], f"{version.name} Rosa"), row
 
