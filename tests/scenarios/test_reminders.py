@@ -143,7 +143,7 @@ def _on_their_way(said: str) -> int:
 
 def _unreached(said: str) -> int:
     in_trouble = _count(said, r"(\d+) pe\w+ with a role cannot be reached")
-    return in_trouble + _count(said, r"(\d+) pe\w+ (?:is|are) not here yet")
+    return in_trouble + _count(said, r"(\d+) pe\w+ with a vote or role (?:is|are) not here yet")
 
 
 def _listed(dozen: Dozen) -> None:

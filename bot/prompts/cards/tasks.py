@@ -179,7 +179,9 @@ def _list_unreached(
 
 def _build_inviting_task(tx: Transaction, absent: Sequence[Member], speech: Speech, *, mails: bool) -> Task:
     line = speech.count_words(
-        "{count} person is not here yet", "{count} people are not here yet", len(absent)
+        "{count} person with a vote or role is not here yet",
+        "{count} people with a vote or role are not here yet",
+        len(absent),
     )
     names = join_names([describe_member(tx, member) for member in absent], speech)
     if mails:
