@@ -98,7 +98,7 @@ def _ballots_of() -> Select[Any]:
     return select(ballots).where(ballots.c.vote_id == bindparam("vote"), ballots.c.unit == bindparam("unit"))
 
 
-def _choices() -> Select[Any]:
+def _choices() -> Select[*tuple[Any, ...]]:
     first = ballots.alias("delegates")
     is_outranked = exists().where(
         first.c.vote_id == ballots.c.vote_id,

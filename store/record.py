@@ -82,7 +82,7 @@ class Record(Subject):
         rows = self._sql.execute(select(quotes).where(quotes.c.digest.in_(list(digests))))
         return {row.digest: Quote(row.words, row.salt) for row in rows}
 
-    def _list_entries(self, query: Select[Any]) -> list[Entry]:
+    def _list_entries(self, query: Select[*tuple[Any, ...]]) -> list[Entry]:
         rows = self._sql.execute(query)
         return sorted((Entry(**row) for row in rows.mappings()), key=lambda entry: entry.number)
 

@@ -142,7 +142,7 @@ def _read_remark(row: Any) -> Remark:  # noqa: ANN401 - a row
     )
 
 
-def _reply_counts() -> Select[Any]:
+def _reply_counts() -> Select[*tuple[Any, ...]]:
     shown = among(remarks.c.update_id, "ids"), _IS_LISTED, remarks.c.hidden == ""
     return (
         select(remarks.c.update_id, func.count().label("replies")).where(*shown).group_by(remarks.c.update_id)

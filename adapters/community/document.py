@@ -131,9 +131,9 @@ class _Loader(yaml.SafeLoader):
 
     depth = values = 0
 
-    def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node | None:
+    def compose_node(self, parent: yaml.Node | None, index: yaml.Node | int | None) -> yaml.Node:
         self.depth += 1
-        self.values += 0 if index is None else 1  # type: ignore[redundant-expr]  # a key has no index
+        self.values += 0 if index is None else 1  # a key has no index
         if self.depth > DEEPEST or self.values > MOST:
             what = "nested too deeply" if self.depth > DEEPEST else f"more than {MOST:,} values"
             raise yaml.composer.ComposerError(None, None, what, parent.start_mark if parent else None)

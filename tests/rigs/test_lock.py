@@ -7,6 +7,7 @@ import tomllib
 from pathlib import Path
 
 import pytest
+from packaging.requirements import Requirement
 
 ROOT = Path(__file__).parents[2]
 LOCKS = ("uv", "runtime", "development")
@@ -31,6 +32,19 @@ def required(*extras: str) -> set[str]:
 def test_every_requirement_is_pinned() -> None:
     assert required() - pins("runtime").keys() == set()
     assert required("dev") - pins("development").keys() == set()
+
+
+def test_every_runtime_dependency_has_an_upper_bound() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
+    requirements = [Requirement(line) for line in project["dependencies"]]
+
+    unbounded = {
+        requirement.name
+        for requirement in requirements
+        if not any(bound.operator in ("<", "==") for bound in requirement.specifier)
+    }
+
+    assert unbounded == {"cryptography", "tzdata"}  # their fixes come as major versions
 
 
 def test_both_locks_agree() -> None:

@@ -44,7 +44,7 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     if not group.entry.purpose:
         objectives = objectives[1:]  # the first is shown as the purpose
     subject = Subject.of_mandate(group, mandate.version) if mandate else None
-    page = describe_group(tx, group, visit) | {
+    page: Content = describe_group(tx, group, visit) | {
         "objectives": [plain(choose_text(objective.texts, speech)) for objective in objectives],
         "mandate": _measure_mandate(tx, mandate, speech) if mandate else (),
         "about": [endorsements.render_endorsement(tx, subject, speech, HERE)] if subject else [],
