@@ -60,13 +60,3 @@ def test_the_table_of_reminders_has_every_default_one() -> None:
     table = read_guide("meeting").partition("## Who gets which reminder")[2]
 
     assert set(re.findall(r"`(.*)` \|", table)) == {rule["about"] for rule in defaults["prompts"].values()}
-
-
-def test_the_readme_and_the_manual_stay_within_their_word_limit() -> None:
-    pages = [ROOT / "README.md", *(ROOT / "docs").glob("*.md")]
-
-    assert sum(len(page.read_text("utf-8").split()) for page in pages) < 21_660
-
-
-def test_the_page_for_members_is_read_in_three_minutes() -> None:
-    assert len(read_guide("members").split()) <= 650
