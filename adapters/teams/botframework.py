@@ -8,6 +8,7 @@ on it.
 from __future__ import annotations
 
 import logging
+from collections.abc import Mapping
 
 from botbuilder.core import ActivityHandler, BotAdapter, TurnContext
 from botbuilder.schema import Activity, ActivityTypes, ConversationReference, ResourceResponse
@@ -60,6 +61,10 @@ def _make_sdk_activity(arrival: Arrival) -> Activity:
         "recipient": {"id": thread.bot},
         "conversation": {"id": thread.conversation, "conversationType": thread.kind},
     }
+    return parse_activity(fields)
+
+
+def parse_activity(fields: Mapping[str, object]) -> Activity:
     return Activity().deserialize(fields)
 
 

@@ -75,7 +75,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "earlier": [_build_result(tx, other, visit) for other in fresh[:MOST_EARLIER]],
         "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
         "address": address.partition("://")[2],
-        "code": _draw_code(address),
+        "code": draw_qr_code(address),
     }
 
 
@@ -111,7 +111,7 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 
 
 @lru_cache(maxsize=8)
-def _draw_code(address: str) -> str:
+def draw_qr_code(address: str) -> str:
     """A QR code as SVG."""
     import segno  # noqa: PLC0415 - most processes never need it
 

@@ -1,0 +1,79 @@
+"""The check of `plenary doctor` for libraries that Plenary imports only when it first needs them.
+
+A broken one does not stop the start, so a member would be the first to notice it.
+"""
+
+# ruff: noqa: PLC0415 - each import is part of its probe
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import partial
+
+from adapters.documents import Document, write_document
+from adapters.text.prose import find_addresses, parse_runs
+from adapters.web.pages.screen import draw_qr_code
+from bot.domain.calendar_events import Event
+from bot.service.diagnosis import Problem
+from bot.views import Card, Text
+from store.engine.probes import load_postgres_driver, run_first_migration, switch_greenlet
+
+_URL = "https://example.org/guide"
+_TIME = datetime(2027, 1, 1, tzinfo=UTC)
+
+
+@dataclass(frozen=True, slots=True)
+class Library:
+    name: str
+    """as pip knows it"""
+    needed_for: str
+    probe: Callable[[], object]
+
+
+def check_libraries() -> Problem | None:
+    """Uses each library once. Reports only the first that fails, because later ones may depend on it."""
+    for library in LAZY_LIBRARIES:
+        try:
+            library.probe()
+        except Exception as error:  # noqa: BLE001 - a broken library can raise anything
+            return Problem(
+                "library",
+                library.name,
+                f"The library {library.name} does not work ({type(error).__name__}: {error}). "
+                f"Plenary needs it for {library.needed_for}.",
+                "Install Plenary again, for example with “pipx reinstall plenary-bot”. "
+                "Then run “plenary doctor” for the other checks.",
+            )
+    return None
+
+
+def _write_document(ending: str) -> None:
+    card = Card("Minutes", (Text(("We met.",), "en"),), "en")
+    write_document(Document(card, "UTC", _TIME, author="Plenary", footer="Plenary"), ending)
+
+
+def _write_calendar() -> None:
+    from adapters.calendar_files import write_calendar
+
+    write_calendar("Meetings", [Event("1", 0, _TIME, "Meeting", _TIME)])
+
+
+def _parse_activity() -> None:
+    from adapters.teams.botframework import parse_activity
+
+    parse_activity({"type": "message", "from": {"id": "1"}})
+
+
+LAZY_LIBRARIES = (
+    Library("linkify-it-py", "texts with links or emphasis", lambda: list(find_addresses(_URL))),
+    Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_URL}")),
+    Library("typst", "PDF files", partial(_write_document, "pdf")),
+    Library("python-docx", "Word files", partial(_write_document, "docx")),
+    Library("icalendar", "calendar files", _write_calendar),
+    Library("segno", "the QR code on the room's screen", partial(draw_qr_code, _URL)),
+    Library("botbuilder-core", "messages from Teams", _parse_activity),
+    Library("alembic", "upgrades of the database", run_first_migration),
+    Library("psycopg", "PostgreSQL", load_postgres_driver),
+    Library("greenlet", "PostgreSQL", switch_greenlet),
+)
