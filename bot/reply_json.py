@@ -35,6 +35,7 @@ _HOW_SHOWN = frozenset(
         "has_pages",
         "is_headed",
         "is_quote",
+        "is_saved",
         "is_step",
         "keeps",
         "lasts",
@@ -47,6 +48,7 @@ _HOW_SHOWN = frozenset(
         "settles",
         "shaped",
         "slot",
+        "unsaved_texts",
     }
 )
 """Fields without content. Leaving them out keeps the hashes of minutes, and older versions can read each

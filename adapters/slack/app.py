@@ -11,6 +11,7 @@ from adapters.chat.asgi import ACKNOWLEDGED, Answer, Refused
 from adapters.chat.changes import Changes
 from adapters.chat.installing import Installer
 from adapters.chat.rate_limits import Limits
+from adapters.chat.render_check import check_rendering
 from adapters.microsoft import Login
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.api import make_client
@@ -18,11 +19,15 @@ from adapters.slack.gate import OTHER_WORKSPACE, Gate, Payload, SlackConnections
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.messenger import SlackMessenger
+from adapters.slack.modals import render_modal
 from adapters.slack.payloads import find_connection
+from adapters.slack.render import render_message
 from adapters.slack.socket_mode import SocketMode
+from adapters.slack.spans import Json, Place
 from adapters.slack.workspace import Workspace
 from bot.phrases import Speeches
 from bot.service.dispatch import Dispatch
+from bot.views import Form, View
 
 DRAIN_SECONDS = 5.0
 
@@ -53,7 +58,7 @@ class SlackApp:
         self._speeches = speeches
         self._clock = clock or now
         self._changes = changes
-        self.handlers = Handlers(dispatch, changes)
+        self.handlers = Handlers(check_rendering(dispatch, self._render_view, speeches), changes)
         self._listeners = Listeners(self.handlers, limits)
         self.asgi = Gate((), now, self.route)
         if client:  # its signature is valid before anybody has installed it
@@ -69,6 +74,10 @@ class SlackApp:
             if app and app.app_token
         }
         self._sockets: list[SocketMode] = []
+
+    def _render_view(self, view: View) -> Json:
+        place = Place("", self._speeches)
+        return render_modal(view, place, "") if isinstance(view, Form) else render_message(view, place)
 
     def connect(self, connection: SlackConnection) -> SlackMessenger:
         """Serves another workspace, or a known one with a new token."""

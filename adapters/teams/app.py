@@ -12,12 +12,15 @@ import aiohttp
 from adapters.chat.answer_cache import Profiles
 from adapters.chat.changes import Changes
 from adapters.chat.rate_limits import Limits
+from adapters.chat.render_check import check_rendering
 from adapters.microsoft import Login
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
 from adapters.teams.gate import Gate, Turns
 from adapters.teams.handlers import Handlers
 from adapters.teams.messenger import Bots, TeamsMessenger
+from adapters.teams.render import render_view
+from adapters.teams.spans import Reader
 from adapters.teams.tokens import Tokens
 from bot.phrases import Speeches
 from bot.ports import Messenger
@@ -54,7 +57,8 @@ class TeamsApp:
         }
         self.shared: Messenger = Bots(bots)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared for bot in connections}
-        self._handlers = Handlers(dispatch, now, words, bots, Profiles(clock), changes)
+        checked = check_rendering(dispatch, lambda view: render_view(view, Reader("UTC", ""), words), words)
+        self._handlers = Handlers(checked, now, words, bots, Profiles(clock), changes)
         self._loading: asyncio.Task[Turns] | None = None
         self._starting: asyncio.Task[None] | None = None
         self.installer = None

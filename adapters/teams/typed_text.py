@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import html
+import logging
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
@@ -17,6 +18,8 @@ from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
 from bot.domain.prose import LONGEST_SHAPE, Lines, join_lines, mend_paste, write_markdown
 from bot.requests import LONGEST_LINE, Written
+
+log = logging.getLogger("plenary.teams")
 
 LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
 _OURSELVES: Json = {"id": US}
@@ -67,7 +70,16 @@ def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
         line = _insert_names(text, _list_people(arrival), known, is_escaped=True).strip()
     if len(line) > LONGEST_SHAPE:
         return Written(line, (), shape.files)
-    return Written(line, lines or read_markdown(mend_paste(line)), shape.files)
+    return Written(line, lines or _read_formatting(line), shape.files)
+
+
+def _read_formatting(line: str) -> Lines:
+    """If the parser fails, the plain line still reaches the command handler, so its writer gets an answer."""
+    try:
+        return read_markdown(mend_paste(line))
+    except Exception:
+        log.exception("the formatting of a message could not be read")
+        return ()
 
 
 def _list_people(arrival: Arrival) -> dict[str, list[Json]]:

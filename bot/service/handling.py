@@ -102,7 +102,9 @@ def _call_handler(ctx: Context) -> Reply:
     if ctx.command.name in DESK_COMMANDS and not reply.is_question:
         reply = lead_on(ctx, reply)
     reply = add_introduction(ctx, complete_reply(ctx, add_slot(ctx, _drop_unused(ctx, reply))))
-    return reply if ctx.tx.changes > changes_before else quote_values(ctx, reply)
+    if ctx.tx.changes == changes_before:
+        return quote_values(ctx, reply)
+    return replace(reply, is_saved=has_changed and not ctx.command.only_shows)
 
 
 def _drop_unused(ctx: Context, reply: Reply) -> Reply:

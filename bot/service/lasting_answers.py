@@ -98,8 +98,10 @@ def _render_thread(tx: Transaction, update: Update, speech: Speech) -> Card:
 
 
 def store_reply(tx: Transaction, request_key: str, reply: Reply) -> None:
-    """The slot gets a row of its own, so that the previous version can read the reply."""
+    """Newer fields get rows of their own, so that the previous version can read the reply."""
     tx.requests.store_answer(request_key, encode_reply(reply))
+    if not reply.is_saved:
+        tx.requests.store_answer(join_key(request_key, "unsaved"), "yes")
     if reply.slot:
         tx.requests.store_answer(join_key(request_key, "slot"), f"{reply.slot.key} {reply.slot.digest}")
 
@@ -110,4 +112,5 @@ def load_reply(tx: Transaction, request_key: str) -> Reply | None:
     if not answer:
         return None
     slot = tx.requests.get_answer(join_key(request_key, "slot"))
-    return replace(decode_reply(answer), slot=AnswerSlot(*slot.split()) if slot else None)
+    is_saved = not tx.requests.get_answer(join_key(request_key, "unsaved"))
+    return replace(decode_reply(answer), slot=AnswerSlot(*slot.split()) if slot else None, is_saved=is_saved)

@@ -48,13 +48,29 @@ def quote_request(reply: Reply, request: Request, command: Command | None, speec
     """The answer with a whole line or form, because no command has said which of its words are a text."""
     if request.form:
         return quote_texts(reply, list_texts(command, request.args.by_name), speech)
+    line = _find_line(request, reply, command, speech)
+    return quote_texts(reply, [_write_plain(line)], speech) if line else reply
+
+
+def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None, speech: Speech) -> Reply:
+    """Adds the sender's line or form as plain text, for `build_fallback`."""
+    if reply.is_saved:
+        return reply
+    texts = [*_select_texts(command, request.args.by_name).values()]
+    if line := _find_line(request, reply, command, speech):
+        texts.append(line)
+    return replace(reply, unsaved_texts=tuple(_cut_text(_make_readable(text)) for text in texts))
+
+
+def _find_line(request: Request, reply: Reply, command: Command | None, speech: Speech) -> str:
+    """The typed line; "" if it is too short to be worth showing, or may contain a secret."""
     line = request.args.line[: LONGEST_SHAPE + 1]
     takes_text = command is not None and any(map(_is_free, command.params))
     has_text = takes_text and _count_words(line) > _SHORTEST_TEXT
     is_sentence = len(line.split()) >= _SHORTEST_SENTENCE
     if not (has_text or is_sentence) or _may_have_secret(line, reply, command, speech):
-        return reply
-    return quote_texts(reply, [_write_plain(line)], speech)
+        return ""
+    return line
 
 
 def read_as_refused(ctx: Context, guesses: Reply) -> Reading | None:
@@ -66,8 +82,16 @@ def read_as_refused(ctx: Context, guesses: Reply) -> Reading | None:
 
 
 def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:
-    """The Markdown of each value that has several words, and is neither a choice nor a code."""
+    """The Markdown of each value that is a text."""
+    shaped = {param.name for param in command.params if param.shaped} if command else set()
+    for name, text in _select_texts(command, values).items():
+        yield text if name in shaped else _write_plain(text)
+
+
+def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
+    """The values that have several words, and are neither a choice nor a code."""
     params = {param.name: param for param in command.params} if command else {}
+    texts = {}
     for name, value in values.items():
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE)
@@ -77,7 +101,8 @@ def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[s
             and not is_choice
             and name not in (*_SECRET_PARAMS, LEFT_OUT)
         ):
-            yield value if param and param.shaped else _write_plain(value)
+            texts[name] = value
+    return texts
 
 
 def quote_texts(reply: Reply, texts: Iterable[str], speech: Speech) -> Reply:
@@ -127,7 +152,12 @@ def _is_ballot(command: Command | None) -> bool:
 
 
 def _write_plain(text: str) -> str:
-    return quote_plain(replace_ids(spell_out_links(_SECRET.sub("…", text))))
+    return quote_plain(_make_readable(text))
+
+
+def _make_readable(text: str) -> str:
+    """Writes out links and mentions, and masks secrets."""
+    return replace_ids(spell_out_links(_SECRET.sub("…", text)))
 
 
 def _cut_text(text: str) -> str:

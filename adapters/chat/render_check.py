@@ -1,0 +1,29 @@
+"""Renders each reply once before a platform decides where to show it.
+
+If that fails, a private error replaces the reply. Later it would be too late: a public reply is then
+already on its way to a channel, and a form to a dialog.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from bot.phrases import Speeches
+from bot.requests import Reply, Request
+from bot.service.dispatch import Dispatch
+from bot.service.fallback import build_fallback
+from bot.views import View
+
+
+def check_rendering(dispatch: Dispatch, render: Callable[[View], object], speeches: Speeches) -> Dispatch:
+    """Wraps `dispatch`, so that it only returns replies that `render` can handle."""
+
+    async def dispatch_and_check(request: Request) -> Reply:
+        reply = await dispatch(request)
+        try:
+            render(reply.view)
+        except Exception as error:  # noqa: BLE001 - `build_fallback` logs it
+            return build_fallback(reply, error, speeches)
+        return reply
+
+    return dispatch_and_check
