@@ -159,12 +159,16 @@ class Server:
     def cli(self, *arguments: str) -> str:
         """Runs `plenary ARGUMENTS` with its settings; returns the output or raises AssertionError."""
         done = subprocess.run(
-            [sys.executable, *self.program, *arguments],
+            [*self.cli_command, *arguments],
             cwd=self.folder, env=self._environment(), stdin=subprocess.DEVNULL, capture_output=True,
             text=True, timeout=PATIENCE, check=False,
         )  # fmt: skip
         assert done.returncode == 0, f"exit {done.returncode}: {done.stdout}{done.stderr}"
         return done.stdout
+
+    @property
+    def cli_command(self) -> tuple[str, ...]:
+        return (sys.executable, *self.program)
 
     @property
     def program(self) -> tuple[str, ...]:
