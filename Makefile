@@ -4,7 +4,7 @@ INSTALL := requirements/install .venv
 PORT ?= 3978
 UV ?= $(BIN)/uv
 
-.PHONY: install demo test test-all lab release crowd simulate faults lint bench mutate texts lock
+.PHONY: install demo test test-slow test-installed test-all lab release crowd simulate faults lint bench mutate texts lock
 
 # .venv/bin/plenary
 install: .venv/.runtime
@@ -25,8 +25,17 @@ test: WORKERS = 2
 test: .venv/.development
 	$(PYTEST) $(IN_PARALLEL) $(ARGS)
 
+# The tests that are neither in the quick suite nor in the laboratory.
+test-slow: .venv/.development
+	$(PYTEST) $(IN_PARALLEL) -m "not lab" --without-quick $(ARGS)
+
+# Installs the latest commit as users do, without the lock, and tries its main jobs. Another one: COMMIT=1a2b3c4
+test-installed: .venv/.development
+	$(PYTEST) tests/installed/scenario.py $(ARGS)
+
 # Every test. The laboratory comes last, because it needs the machine to itself.
 test-all: .venv/.development
+	$(MAKE) test-installed ARGS=
 	$(PYTEST) $(IN_PARALLEL) -m "not lab" $(ARGS)
 	$(PYTEST) $(IN_PARALLEL) -m lab $(ARGS)
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-import time
+from functools import cache
+from itertools import filterfalse
 from pathlib import Path
 
 import pytest
@@ -54,7 +55,7 @@ def is_quick_run(config: pytest.Config) -> bool:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--reverse", action="store_true", help="run the tests of each folder from last to first")
-    parser.addoption("--lab-until", type=int, metavar="UNIX_TIME", help="start no laboratory test after this")
+    parser.addoption("--without-quick", action="store_true", help="leave out the tests of the quick suite")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -80,16 +81,12 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if is_quick_run(config):
         config.hook.pytest_deselected(items=[item for item in items if not _is_quick(item)])
         items[:] = filter(_is_quick, items)
+    if config.getoption("without_quick"):
+        config.hook.pytest_deselected(items=[item for item in items if _is_quick(item)])
+        items[:] = filterfalse(_is_quick, items)
     if config.getoption("reverse"):
         items.reverse()
     items.sort(key=_rank_folder)
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
-    until = item.config.getoption("lab_until")
-    if until is not None and time.time() > until and item.get_closest_marker("lab"):
-        pytest.skip("the time was over before this part of the laboratory; run `make lab`")
 
 
 def pytest_fixture_setup(fixturedef: pytest.FixtureDef[object], request: pytest.FixtureRequest) -> None:
@@ -98,13 +95,14 @@ def pytest_fixture_setup(fixturedef: pytest.FixtureDef[object], request: pytest.
         pytest.fail(f"The quick suite must not need {fixturedef.argname}. Mark this test as slow.")
 
 
+@cache
 def _has_quick_tests(path: Path) -> bool:
     return any(path.is_relative_to(quick) or quick.is_relative_to(path) for quick in QUICK)
 
 
 def _is_quick(item: pytest.Item) -> bool:
     is_marked = any(item.get_closest_marker(name) for name in SLOW_MARKS)
-    return not is_marked and LARGE_PROGRAMS.isdisjoint(_list_needs(item))
+    return _has_quick_tests(item.path) and not is_marked and LARGE_PROGRAMS.isdisjoint(_list_needs(item))
 
 
 def _list_needs(item: pytest.Item) -> list[str]:
