@@ -94,9 +94,9 @@ def download_files(town: Town) -> None:
     calendar = vobject.readOne(download(reader, "/calendar/meetings/2.ics").decode())
 
     assert pdf.startswith(b"%PDF")
-    assert b"Note for the Record" in pdf  # the title in its metadata
-    assert any("Note for the Record" in paragraph.text for paragraph in word.paragraphs)
-    assert calendar.vevent.dtstart.value > town.now
+    assert b"Global Logistics Meeting" in pdf  # the title in its metadata
+    assert any("Global Logistics Meeting" in paragraph.text for paragraph in word.paragraphs)
+    assert "Global Logistics Meeting" in calendar.vevent.summary.value
 
 
 def download(reader: WebPerson, path: str) -> bytes:
