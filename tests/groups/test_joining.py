@@ -148,6 +148,15 @@ def test_joining_twice_changes_nothing_and_offers_the_group(joinable: Timely) ->
     assert joinable.presses("ana", again, "Show the group").title == "Training"
 
 
+@pytest.mark.parametrize("role", [Role.LEAD, Role.COLEAD, Role.FOCAL_POINT])
+def test_somebody_in_charge_of_a_group_keeps_their_role_when_they_join(joinable: Timely, role: Role) -> None:
+    joinable.joins("ana", role, group="procurement")
+
+    joinable.says("ana", "join procurement")
+
+    assert _roles(joinable, "ana") == [role, Role.REPRESENTATIVE]
+
+
 def test_who_is_told_that_their_organisation_can_vote_is_able_to(office: Office) -> None:
     office.member("ana")
     assert "Nobody votes for it yet" in office.says("ana", "join training")
