@@ -36,8 +36,11 @@ def on_slack(slack: FakeSlack, people: Mapping[str, Person]) -> Iterator[Shown]:
 
 
 def _sends_command(part: Json) -> bool:
-    """Whether a part of a Slack message is a button that Plenary answers. `links` finds the other buttons."""
-    return part.get("type") == "button" and "url" not in part
+    """Whether a part of a Slack message is a button that Plenary answers. `links` finds the other buttons.
+
+    *More* sends no command, and only works inside its modal.
+    """
+    return part.get("type") == "button" and "url" not in part and part["action_id"] != "unfold"
 
 
 def on_teams(
