@@ -33,6 +33,7 @@ from tests.released.play import Player, Stage  # noqa: E402
 from tests.rigs.server import Server  # noqa: E402
 from tests.scenarios import town as towns  # noqa: E402
 from tests.scenarios.people import tidy  # noqa: E402
+from tests.scenarios.slack_person import SlackPerson  # noqa: E402
 from tests.scenarios.teams_person import TeamsPerson  # noqa: E402
 from tests.scenarios.town import CHANNEL, OTHER_TEAM, Town  # noqa: E402
 from tests.scenarios.web_person import WebPerson  # noqa: E402
@@ -64,7 +65,7 @@ REFUSED = ("Not done", "Non effectué")
 
 @dataclass
 class Voice:
-    """One or several people who write in a channel."""
+    """One or several people who only write, for example in a channel. Their buttons are not kept."""
 
     says: Callable[[str], str]
 
@@ -158,6 +159,21 @@ def settled(town: Town, letters: MailHost) -> Iterator[tuple[str, Player]]:
             yield "Ines at Teams", town.newcomer("teams", name=name, **ENGLISH)
         if name == "Otto Brandt":
             yield "Otto in watch", Voice(watch(town, person))
+            yield "Otto who then deletes it", Voice(partial(say_and_delete, person))
+    dora = town.member("slack", "Foghorn Press", name="Dora Finch")
+    yield "Dora whose account then closes", Voice(partial(say_and_close_account, dora))
+
+
+def say_and_delete(person: TeamsPerson, text: str) -> str:
+    answer = person.says(text)
+    person.client.erase(person.answered)
+    return answer
+
+
+def say_and_close_account(person: SlackPerson, text: str) -> str:
+    answer = person.says(text)
+    person.client.set_deactivated(person.user)
+    return answer
 
 
 def watch(town: Town, person: TeamsPerson) -> Callable[[str], str]:
