@@ -22,6 +22,8 @@ _BUTTONS = 8
 
 
 def digest_card(card: Card) -> str:
+    if card.own:  # its readers are in the order of their last visit, which is no reason for an edit
+        card = replace(card, own=replace(card.own, readers=tuple(sorted(card.own.readers))))
     return hash_text(repr(card.buttons))[:_BUTTONS] + hash_text(repr(card))[:16]
 
 
