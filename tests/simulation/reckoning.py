@@ -43,13 +43,14 @@ class Date:
         """A phase, which keeps the meeting's local hour."""
         return (self.start.astimezone(ROME) - weeks * WEEK).astimezone(UTC)
 
-    def list_moments(self, due: datetime, befores: Iterable[timedelta]) -> list[datetime]:
-        """Those before the end of the previous meeting become one, unless another follows soon."""
-        planned = sorted(due - before for before in befores)
-        left = [at for at in planned if at >= self.held]
-        soon = self.held + (5 if len(left) > 1 else 3) * DAY
-        is_needed = left != planned and not (left and left[0] <= soon)
-        return [self.held, *left] if is_needed else left
+
+def list_moments(due: datetime, befores: Iterable[timedelta], held: datetime) -> list[datetime]:
+    """The times of a request. Those before `held` become one, unless another follows soon."""
+    planned = sorted(due - before for before in befores)
+    left = [at for at in planned if at >= held]
+    soon = held + (5 if len(left) > 1 else 3) * DAY
+    is_needed = left != planned and not (left and left[0] <= soon)
+    return [held, *left] if is_needed else left
 
 
 class Reckoning:
@@ -66,7 +67,7 @@ class Reckoning:
         found: list[Expected] = []
         asked: Asked = {}
         for person in sorted(self.people, key=_find_turn):
-            reader = Reader(person, self.script)
+            reader = Reader(person, self.script.acts, self.script.downs)
             matters = [*self._votes(person)]
             for date in self._list_dates(person):
                 for matter in (*self._questions(reader, date), *self._updates(reader, date, asked)):
@@ -257,7 +258,7 @@ def _ask(
         thing,
         Sort.QUESTION,
         date.start,
-        date.list_moments(due, befores),
+        list_moments(due, befores, date.held),
         lambda at: date.since <= at < min(date.until, answered) and not reader.is_away(at),
         begins=date.held,
         changes=(date.since, *reader.returns),

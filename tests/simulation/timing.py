@@ -13,7 +13,7 @@ from enum import Enum
 from functools import cache
 from zoneinfo import ZoneInfo
 
-from tests.simulation.script import DAY, HOUR, Down, Script
+from tests.simulation.script import DAY, HOUR, Act, Down
 from tests.simulation.society import Person
 
 MINUTE = timedelta(minutes=1)
@@ -112,10 +112,10 @@ def first_after(at: datetime, person: Person) -> datetime:
 class Reader:
     """One person with their pauses and absences, and the outages of the bot."""
 
-    def __init__(self, person: Person, script: Script) -> None:
+    def __init__(self, person: Person, acts: tuple[Act, ...] = (), downs: tuple[Down, ...] = ()) -> None:
         self.person = person
-        self.downs = script.downs
-        own = [act for act in script.acts if act.who == person.name]
+        self.downs = downs
+        own = [act for act in acts if act.who == person.name]
         self.pauses = [(act.at, act.until or FOREVER) for act in own if act.does == "snoozes"]
         self.absences = [(act.at, act.until or FOREVER) for act in own if act.does == "leaves"]
         self.returns = tuple(back for _, back in self.absences)
@@ -147,6 +147,14 @@ class Reader:
             yield Expected(
                 at, self.person.name, frozenset(things), not decent(at, self.person), self._find_leeway(at)
             )
+
+    def find_due(self, matter: Matter) -> datetime:
+        """When the next message about one matter is due, after those in its history; `FOREVER` if none is."""
+        plan = self._plan(matter)
+        if matter.history:
+            matter.done = bisect_right(plan, matter.history[-1] + HOUR) - 1
+        found = self._find_next(matter, plan)
+        return found[0] if found else FOREVER
 
     def _find_day(self, at: datetime) -> date:
         return at.astimezone(ZoneInfo(self.person.zone)).date()
