@@ -13,6 +13,7 @@ from bot.views import Button
 from tests.crowd import laws, witnesses
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
+from tests.crowd.reminders import Reminders
 from tests.crowd.screens import Offer, Person
 from tests.crowd.world import Message
 
@@ -40,6 +41,7 @@ class Judge:
         self.crowd = crowd
         self.world = crowd.world
         self.ledger = Ledger(crowd)
+        self.reminders = Reminders(crowd)
         self.move = 0
         self.acts = 0
         self._breaches = breaches
@@ -63,14 +65,15 @@ class Judge:
         self.ledger.note_act(act)
         self._check(laws.ON_ACT, act)
 
-    def check_messages(self) -> None:
-        """Checks the messages that are new."""
+    def check_round(self) -> None:
+        """Checks the messages that are new after a round of Plenary's duties, and those that are missing."""
         self.world.collect_changes()
         self.ledger.note_changes()
         new = [*self.world.messages.values()][self._messages_seen :]
         self._messages_seen += len(new)
         for message in new:
             self._check(laws.ON_MESSAGE, message)
+        self._check(laws.ON_ROUND)
 
     def check_move(self) -> None:
         self._check(laws.ON_MOVE)

@@ -163,7 +163,7 @@ class _Run:
         self._judge = Judge(crowd, life.breaches, only)
         self._errands = Errands(crowd, adds_meetings=not life.plan.is_ordinary)
         crowd.watch = self._watch
-        crowd.world.after_round = self._judge.check_messages
+        crowd.world.after_round = self._judge.check_round
 
     def _watch(self, act: Act) -> None:
         self._tell(act.describe())
