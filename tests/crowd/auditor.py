@@ -23,11 +23,15 @@ from bot.domain.counting.figures import Contest
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import IdentityKey, Platform
+from bot.domain.profiles import Kind
 from bot.domain.tools.tokens import TokenScope
+from bot.domain.votes.votes import Vote
 from bot.facts.addresses import find_calendar_address
 from bot.facts.elections import name_seat
 from bot.facts.hall import find_minuted_presences
 from bot.facts.votes import find_shown_figures
+from bot.groups.commands.call_attendance import MOST_LISTED
+from bot.minutes.readers import is_for_members
 from bot.ports import Transaction
 from bot.requests import Args, Request
 from tests.crowd.browser import Browser
@@ -44,6 +48,9 @@ Parts = dict[str, object]
 """As much of a fact as one place shows."""
 Places = Iterator[tuple[str, Parts]]
 """The store comes first."""
+
+UNREADABLE = "unreadable"
+"""The answer of a place that should show a value, if the auditor cannot find it there."""
 
 _THINGS = """
     SELECT min(changed_at), 'time of meeting', meeting_id FROM sessions GROUP BY meeting_id
@@ -89,7 +96,7 @@ def _ask(world: World, kind: str, number: int) -> Answers:
         (_, stored), *places = _READERS[kind](_Auditor(world), number)
     answers: dict[str, object] = {"the store": stored}
     for place, parts in places:
-        if parts and answers.get(place, stored) == stored:  # one wrong mail is enough
+        if answers.get(place, stored) == stored:  # one wrong mail is enough
             answers[place] = {name: parts.get(name, value) for name, value in stored.items()}
     return f"{kind} {number}", answers
 
@@ -143,11 +150,17 @@ class _Auditor:
         return read_view(self.world.ask_again(request).view)
 
     def fetch_minutes(self, meeting_id: int | None, changed_at: int) -> str:
-        """Empty after a change since the first version, because corrections may keep its words."""
+        """Empty while members cannot read the latest version.
+
+        Also empty after a change since the first version, because corrections may keep its words.
+        """
         ((first, latest),) = self.query(
             "SELECT min(at), max(version) FROM note_versions WHERE meeting_id = ?", meeting_id
         )
         if not first or changed_at >= first:
+            return ""
+        minutes = self.read(lambda tx: tx.minutes.get(meeting_id))
+        if not self.read(lambda tx: is_for_members(tx, minutes, minutes.latest)):
             return ""
         return re.sub(r"\*\*|\\", "", self.fetch(f"/notes/{meeting_id}/{latest}/members.en.md"))
 
@@ -226,8 +239,9 @@ def _read_session(auditor: _Auditor, number: int) -> Places:
         card = auditor.ask_chat("meeting", meeting, "everything")
         times = re.findall(rf"({_MINUTE}) UTC to ({_MINUTE}) UTC.* · Calendar file$", card, re.MULTILINE)
         yield "chat", _describe_time(*times[place]) if len(times) == len(listed) else {"start": times}
-        hours = re.findall(r", (\d\d:\d\d)–\d\d:\d\d\b", auditor.open(f"/meetings/{meeting}"))
-        yield "page", {"hour": hours[place]} if len(hours) == len(listed) else {}
+        page = auditor.fetch(f"/meetings/{meeting}")
+        hours = re.findall(r'<br><span class="muted">[^<]*?(\d\d:\d\d)–[^<]*</span></summary>', page)
+        yield "page", {"hour": hours[place] if len(hours) == len(listed) else UNREADABLE}
 
 
 def _read_call(auditor: _Auditor, number: int) -> Places:
@@ -239,11 +253,11 @@ def _read_call(auditor: _Auditor, number: int) -> Places:
     yield "page", _describe_time(_find(f"<({_MINUTE})", page), cancelled=page.startswith("Cancelled"))
     yield from _read_invitations(auditor, call)
     coming = auditor.read(lambda tx: tx.calls.list_coming([call.group_id]))
-    if call in coming:
+    if call in coming[:MOST_LISTED]:
         card = auditor.ask_chat("calls", auditor.read(lambda tx: tx.groups.get(call.group_id).slug))
         first = {"hour": _find(r"\A.*(\d\d:\d\d)", card)}
         shown = [first, *map(_describe_time, re.findall(f"^{_MINUTE}", card, re.MULTILINE))]
-        yield "chat", dict(enumerate(shown)).get(coming.index(call), {})
+        yield "chat", dict(enumerate(shown)).get(coming.index(call), {"hour": UNREADABLE})
 
 
 # Results
@@ -254,19 +268,31 @@ def _squeeze(text: str) -> str:
 
 
 def _parse_result(text: str, options: list[str]) -> Parts:
-    """Reads the first line that begins with an outcome. It leaves out winners with other names than now."""
+    """Reads the first line that begins with an outcome."""
     lines = ((name, line) for line in text.splitlines() for name in _OUTCOMES)
     outcome, line = next(((name, line) for name, line in lines if re.match(_OUTCOMES[name], line)), ("", ""))
     parts: Parts = {"outcome": outcome}
     for pattern in _FIGURES:
         if figures := re.search(pattern, line):
             parts |= {name: int(count) for name, count in figures.groupdict().items()}
-    if turnout := re.search(r"(\d+) of (\d+) voted", line):
+    if turnout := re.search(r"(\d+) of (\d+) voted", text):
         parts["turnout"] = tuple(map(int, turnout.groups()))
     option = "|".join(map(re.escape, sorted(options, key=len, reverse=True)))
     if options and (names := _find(rf"^(?:Chosen.*?:|Mostchose)((?:(?:{option}),?)+)\.", _squeeze(line))):
         parts["winners"] = sorted(re.findall(option, names))
     return parts
+
+
+def _require(parts: Parts, names: set[str]) -> Parts:
+    return dict.fromkeys(names, UNREADABLE) | parts
+
+
+def _list_shown(stored: Parts) -> set[str]:
+    """The parts of a result that a text must show. An endorsement's sentence has no abstentions."""
+    shown = {name for name in ("turnout", "winners") if stored.get(name)}
+    if any(stored.get(name) for name in ("yes", "no", "abstained")):
+        shown |= {"yes", "no"}
+    return shown
 
 
 def _read_result(auditor: _Auditor, number: int) -> Places:
@@ -282,8 +308,9 @@ def _read_result(auditor: _Auditor, number: int) -> Places:
         elif vote.result in ("decided", "polled"):
             stored["winners"] = sorted(names[key] for key in figures.count.winners)
     yield "the store", stored
-    yield "chat", _parse_result(auditor.ask_chat("result", number), options)
-    yield "page", _parse_result(auditor.open(f"/votes/{number}"), options)
+    shown = set() if vote.rule.kind is Kind.CONSENSUS else _list_shown(stored)
+    yield "chat", _require(_parse_result(auditor.ask_chat("result", number), options), shown)
+    yield "page", _require(_parse_result(auditor.open(f"/votes/{number}"), options), shown)
 
     item = auditor.ask_api(f"/results/{number}")
     parts: Parts = {"outcome": item["outcome"]}
@@ -292,16 +319,27 @@ def _read_result(auditor: _Auditor, number: int) -> Places:
     if item["options"]:
         parts["winners"] = sorted(a for a, b in zip(options, item["options"], strict=True) if b["chosen"])
     yield "API", parts
+    yield from _read_sent_results(auditor, vote, options, shown)
 
+
+def _read_sent_results(auditor: _Auditor, vote: Vote, options: list[str], shown: set[str]) -> Places:
+    """The minutes and mails that were written after the vote's last change."""
+    number = vote.id
+    is_election = auditor.read(lambda tx: tx.elections.of_vote(number)) is not None
+    is_about_minutes = auditor.read(lambda tx: tx.minutes.find_by_call(number)) is not None
+    in_mail = shown - {"turnout"}
+    if is_election:  # a winner may have changed their name since
+        in_mail -= {"winners"}
     # At one instant, Plenary's own steps come before its mails. A person's step may come after them.
     ((changed_at, mails_after),) = auditor.query(
         "SELECT max(at), max(at - (member_id IS NULL)) FROM steps WHERE vote_id = ? AND kind != 'certified'",
         number,
     )
     minutes = auditor.fetch_minutes(vote.meeting_id, changed_at)
-    if passage := _find(rf"^(?:Vote|Straw poll|Consensus call|Proposal) {number}: .*\n\n(.*)", minutes):
-        parts = _parse_result(passage, options)
-        yield "minutes", parts if parts["outcome"] else {}  # the secretariat may have reworded it
+    if minutes and not (is_election or is_about_minutes):
+        # A vote with an item of its own has no heading, but each result links to its count.
+        lines = [line for line in minutes.splitlines() if re.search(rf"/votes/{number}\b", line)]
+        yield "minutes", _require(_parse_result("\n".join(lines), options), shown)
     for (reference,) in auditor.query(
         "SELECT reference FROM deliveries WHERE kind = 'result' AND subject_id = ?1 AND sent_at > ?2 EXCEPT"
         " SELECT reference FROM deliveries WHERE (kind != 'result' OR subject_id != ?1) AND sent_at > ?2",
@@ -309,7 +347,7 @@ def _read_result(auditor: _Auditor, number: int) -> Places:
     ):
         if (sent := auditor.world.messages.get(reference)) and sent.is_mail and sent.card.language == "en":
             mail = auditor.world.post_office.find_mail(sent.address.conversation.id, reference)
-            yield "mail", _parse_result(read_text(mail), options)
+            yield "mail", _require(_parse_result(read_text(mail), options), in_mail)
 
 
 # People
@@ -374,8 +412,9 @@ def _read_attendance(auditor: _Auditor, number: int) -> Places:
         " UNION SELECT at FROM events WHERE kind IN ('accounts-linked', 'forgotten', 'meeting-ended'))",
         number,
     )
-    if count := _find(r"^(\d+) of \d+ \w+ took part", auditor.fetch_minutes(number, changed_at)):
-        yield "minutes", {"present": count}
+    if minutes := auditor.fetch_minutes(number, changed_at):
+        # The minutes have no such sentence if nobody took part.
+        yield "minutes", {"present": _find(r"^(\d+) of \d+ \w+ took part", minutes) or "0"}
 
 
 _READERS: Mapping[str, Callable[[_Auditor, int], Places]] = {
