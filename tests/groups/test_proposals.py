@@ -12,8 +12,9 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
 from bot.ports import Transaction
+from bot.requests import Args, split_command
 from tests.groups.steps import founding_again
-from tests.rigs.office import Office, find_group
+from tests.rigs.office import Office, find_group, read_untouched
 from tests.rigs.timely import Timely
 
 FORM = {
@@ -152,8 +153,28 @@ def test_an_information_sharing_group_needs_a_name_only(delegates: Timely, kind:
 def test_the_mandate_of_an_information_sharing_group_is_not_dropped_silently(delegates: Timely) -> None:
     answer = delegates.fills("a", "propose", {**FORM, "kind": "information"})
 
-    assert "Working groups have one" in answer
+    assert "Only working groups have objectives" in answer
     assert "Group proposed" not in answer
+
+
+@pytest.mark.parametrize("field", ["objectives", "end", "deliverables"])
+def test_an_information_sharing_group_with_a_mandate_gets_its_form_back(
+    delegates: Timely, field: str
+) -> None:
+    written = {name: FORM[name] for name in ("name", "name-fr", "purpose", field)} | {"kind": "information"}
+
+    reply = delegates.asks("a", "propose", Args.from_form(written))
+
+    assert reply.refused
+    assert written.items() <= read_untouched(reply.view).items()
+    assert "Group proposed" in delegates.fills("a", "propose", read_untouched(reply.view) | {field: ""})
+
+
+def test_the_typed_objective_of_an_information_sharing_group_is_kept_in_a_form(delegates: Timely) -> None:
+    reply = delegates.asks("a", *split_command("propose “Fleet” “Trucks” as information"))
+
+    assert reply.refused
+    assert read_untouched(reply.view)["objectives"] == "Trucks"
 
 
 def test_a_proposal_is_declined_with_a_reason(delegates: Timely) -> None:

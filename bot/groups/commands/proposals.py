@@ -16,7 +16,6 @@ from bot.domain.groups.mandate_text import EMPTY, revise_charter
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
 from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.cards import mandates as cards
@@ -74,10 +73,7 @@ def propose(ctx: Context) -> Reply:
     if has_mandate and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
         return Reply(open_form(ctx, ctx.words))
     if not has_mandate and any(ctx.text(param.name) for param in (OBJECTIVES, END, DELIVERABLES)):
-        with name_parameter(KIND.name):
-            raise Refusal(
-                "{group} has no mandate.", group=ctx.text("name"), remedy="Working groups have one."
-            )
+        return _refuse_mandate(ctx)
     charter = _read_charter(ctx) if has_mandate else None
     purpose = () if has_mandate else check_purpose(read_translated(ctx, "purpose", given))
     entry = GroupEntry(make_slug(ctx.tx, names), kind, names, (), purpose=purpose)
@@ -102,6 +98,16 @@ def propose(ctx: Context) -> Reply:
         ctx.button("Show the group", "show", entry.slug),
         ctx.button("See groups", "groups"),
     )
+
+
+def _refuse_mandate(ctx: Context) -> Reply:
+    """Returns the form with all that was written, so that the writer can change the kind or the texts."""
+    reason = ctx.speech.words(
+        "Only working groups have objectives, deliverables and an end. Remove these, or change the kind."
+    )
+    notice = ctx.speech.paragraph(reason, style=Style.NOTICE)
+    form = open_form(ctx, ctx.words)
+    return Reply(replace(form, intro=(notice, *form.intro)), refused=True, about=KIND.name, error=reason)
 
 
 def _read_kind(ctx: Context) -> GroupKind:
