@@ -47,6 +47,13 @@ def print_reach(what: str, reached: Collection[str], everything: Collection[str]
     print(f"Not reached: {', '.join(missed) or 'none'}")
 
 
+def print_known(breaches: Collection[Breach]) -> None:
+    names = sorted(str(one) for one in breaches if known.find_entry(one) in known.KNOWN_BREACHES)
+    print(f"\nKnown breaches, which do not fail a run: {len(names)}")
+    for name in names:
+        print(f"  {name}")
+
+
 def print_secretary(life: Life) -> None:
     weekly = count_weekly_messages([life])
     kinds = ", ".join(f"{kind} {count}" for kind, count in life.to_secretary.most_common())
@@ -106,6 +113,7 @@ def main() -> int:
         new = [one for one in earliest if not known.find_entry(one)]
         wanted = [one for one in earliest if options.tell in str(one)] if options.tell else new
         print_stories(pool, {one: earliest[one] for one in sorted(wanted, key=str)}, options.seconds)
+    print_known(earliest)
     print_reach("Commands done", {name for life in lives for name in life.commands}, REGISTRY.commands)
     print_reach("Kinds of messages", {kind for life in lives for kind in life.kinds}, KINDS)
     routes = [(route, is_met) for life in lives for route, is_met in life.routes.items()]

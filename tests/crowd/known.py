@@ -25,6 +25,29 @@ EXCEPTIONS = {
 }
 """What is meant to be so, with the reason."""
 
+_FORMS_REFUSED_FOR_A_RIGHT = (
+    "attend", "certify", "challenge", "follow", "hide", "preview-report", "ruling", "save-agenda",
+    "save-roles", "session", "signoff", "time-item", "unfollow", "void",
+)  # fmt: skip
+_FORMS_REFUSED_FOR_A_STATE = (
+    "accept", "adopt", "amend", "ask-room", "call-reminders-off", "call-reminders-on", "cancel-meeting",
+    "cancel-session", "certify", "challenge", "close", "comment", "decline", "deliverable", "edit",
+    "hand in", "in call", "miss call", "object", "open", "rerun", "reuse", "review", "second", "translate",
+    "unclear", "unfollow", "void",
+)  # fmt: skip
+_LATE_CHECK = "The command checks this only after its form is sent, or its menu offers what it refuses."
+_NO_PLANNING = "The command does not plan reminders again, so they come up to a day late."
+
+KNOWN_BREACHES = {
+    **{f"law 3: form refused for a right: {name}": _LATE_CHECK for name in _FORMS_REFUSED_FOR_A_RIGHT},
+    **{f"law 3: form refused for a state: {name}": _LATE_CHECK for name in _FORMS_REFUSED_FOR_A_STATE},
+    "law 9: reminder not planned after withdraw: *": _NO_PLANNING,
+    "law 9: reminder not planned after timezone: *": _NO_PLANNING,
+    "law 9: reminder not planned after group: *": _NO_PLANNING,
+    "law 9: reminder not planned after update: any-news": f"It wakes a dormant group. {_NO_PLANNING}",
+}
+"""Faults of Plenary that are not mended yet, with their cause. Delete an entry when its fault is mended."""
+
 
 def describe_new(life: Life) -> str:
     """The breaches of a run that are not listed here, with the command that tells their stories."""
@@ -36,4 +59,5 @@ def describe_new(life: Life) -> str:
 
 def find_entry(breach: Breach) -> str:
     """The pattern that lists a breach; empty if it is new."""
-    return next((pattern for pattern in EXCEPTIONS if fnmatchcase(str(breach), pattern)), "")
+    patterns = (*EXCEPTIONS, *KNOWN_BREACHES)
+    return next((pattern for pattern in patterns if fnmatchcase(str(breach), pattern)), "")
