@@ -84,6 +84,7 @@ class Life:
     breaches: list[Breach] = field(default_factory=list)
     commands: Counter[str] = field(default_factory=Counter)
     kinds: set[str] = field(default_factory=set)
+    meetings_held: int = 0
     routes: dict[str, bool] = field(default_factory=dict)
     """whether each has answered"""
     to_secretary: Counter[str] = field(default_factory=Counter)
@@ -243,6 +244,8 @@ class _Run:
         self.life.kinds = {
             kind for (kind,) in world.query("SELECT kind FROM deliveries WHERE state = 'sent'")
         }
+        held = "SELECT 1 FROM meetings WHERE dropped_at IS NULL AND ends_at <= ?"
+        self.life.meetings_held = len(world.query(held, world.microseconds))
         for route in list_routes(world.web):
             self.life.routes[route.path] = any(map(route.path_regex.match, self.crowd.browser.paths))
         return self.life
