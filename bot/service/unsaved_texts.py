@@ -66,7 +66,7 @@ def _find_line(request: Request, reply: Reply, command: Command | None, speech: 
     """The typed line; "" if it is too short to be worth showing, or may contain a secret."""
     line = request.args.line[: LONGEST_SHAPE + 1]
     takes_text = command is not None and any(map(_is_free, command.params))
-    has_text = takes_text and _count_words(line) > _SHORTEST_TEXT
+    has_text = takes_text and (_count_words(line) > _SHORTEST_TEXT or "://" in line)
     is_sentence = len(line.split()) >= _SHORTEST_SENTENCE
     if not (has_text or is_sentence) or _may_have_secret(line, reply, command, speech):
         return ""
@@ -89,15 +89,16 @@ def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[s
 
 
 def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
-    """The values that have several words, and are neither a choice nor a code."""
+    """The values that have several words or a link, and are neither a choice nor a code."""
     params = {param.name: param for param in command.params} if command else {}
     texts = {}
     for name, value in values.items():
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
+        is_link_alone = bool(param and param.shaped) and "://" in value
         if (
-            _count_words(value) >= _SHORTEST_TEXT
+            (_count_words(value) >= _SHORTEST_TEXT or is_link_alone)
             and not is_choice
             and name not in (*_SECRET_PARAMS, LEFT_OUT)
         ):
