@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-LIGHT = {"adapters", "bot", "manifest", "typer", "annotated_doc", "shellingham"}
-"""Packages that a small command may import in addition to the standard library. typer needs the last two."""
+LIGHT = {"adapters", "bot", "manifest", "typer", "annotated_doc", "shellingham", "typing_extensions"}
+"""Packages that a small command may import besides the standard library. typer needs the last three."""
 SHOW = """
 import sys
 from bot.__main__ import main
