@@ -36,8 +36,8 @@ test-installed: .venv/.development
 # Every test. The laboratory comes last, because it needs the machine to itself.
 test-all: .venv/.development
 	$(MAKE) test-installed ARGS=
-	$(PYTEST) $(IN_PARALLEL) -m "not lab" $(ARGS)
-	$(PYTEST) $(IN_PARALLEL) -m lab $(ARGS)
+	$(PYTEST) $(IN_PARALLEL) --hypothesis-profile thorough -m "not lab" $(ARGS)
+	$(PYTEST) $(IN_PARALLEL) --hypothesis-profile thorough -m lab $(ARGS)
 
 # Only the laboratory: vote storms, power cuts, crashes, PostgreSQL clusters, each row of the bench once.
 lab: .venv/.development
