@@ -42,8 +42,8 @@ def check_libraries() -> Problem | None:
                 library.name,
                 f"The library {library.name} does not work ({type(error).__name__}: {error}). "
                 f"Plenary needs it for {library.needed_for}.",
-                "Install Plenary again, for example with “pipx reinstall plenary-bot”. "
-                "Then run “plenary doctor” for the other checks.",
+                "Stop Plenary and install it again, for example with “pipx reinstall plenary-bot”. "
+                "Then run “plenary doctor” for the other checks, and start Plenary.",
             )
     return None
 

@@ -19,7 +19,8 @@ log = logging.getLogger("plenary.dispatch")
 def build_fallback(reply: Reply, error: Exception, speeches: Speeches) -> Reply:
     """Logs the error. Returns a private reply that says whether the request was saved."""
     reference = secrets.token_hex(4)
-    log.error("a reply could not be rendered", exc_info=error, extra={"reference": reference})
+    message = "a reply could not be rendered; “plenary doctor” checks for a broken library"
+    log.error(message, exc_info=error, extra={"reference": reference})
     speech = speeches(reply.view.language)
     if reply.is_saved:
         return Reply(_render_saved(reference, speech), keeps=True, is_saved=True)
