@@ -11,7 +11,7 @@ from collections.abc import Callable
 from bot.phrases import Speeches
 from bot.requests import Reply, Request
 from bot.service.dispatch import Dispatch
-from bot.service.fallback import build_fallback
+from bot.service.handler.fallback import build_fallback
 from bot.views import View
 
 

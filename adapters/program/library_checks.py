@@ -15,7 +15,7 @@ from adapters.documents import Document, write_document
 from adapters.text.prose import find_addresses, parse_runs
 from adapters.web.pages.screen import draw_qr_code
 from bot.domain.calendar_events import Event
-from bot.service.diagnosis import Problem
+from bot.service.diagnosis.problems import Problem
 from bot.views import Card, Text
 from store.engine.probes import load_postgres_driver, run_first_migration, switch_greenlet
 

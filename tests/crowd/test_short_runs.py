@@ -11,7 +11,7 @@ import pytest
 
 from bot.commands.context import Context
 from bot.requests import Reply
-from bot.service import handling
+from bot.service.handler import runner
 from tests.crowd import founding, known
 from tests.crowd.crowd import Crowd
 from tests.crowd.dice import Dice
@@ -69,14 +69,14 @@ def test_a_text_that_waits_for_confirmation_is_not_lost(monkeypatch: pytest.Monk
 
 
 def break_command(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    complete_reply = handling.complete_reply
+    complete_reply = runner.complete_reply
 
     def fail(ctx: Context, reply: Reply) -> Reply:
         if ctx.command.name == name:
             raise ZeroDivisionError
         return complete_reply(ctx, reply)
 
-    monkeypatch.setattr(handling, "complete_reply", fail)
+    monkeypatch.setattr(runner, "complete_reply", fail)
 
 
 @pytest.mark.lab

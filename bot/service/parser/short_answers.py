@@ -15,7 +15,7 @@ from bot.prompts.kinds import list_open_questions
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood, answer_proposal, read_as_press
 from bot.requests import Args, Reply
-from bot.service.last_questions import find_replied_card
+from bot.service.parser.last_questions import find_replied_card
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards.proposals import propose_ballot, remind_to_press
 from bot.votes.choices import build_motion_reader

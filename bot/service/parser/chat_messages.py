@@ -20,7 +20,7 @@ from bot.ports import Transaction
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply, Request
-from bot.service.typed_lines import read_line
+from bot.service.parser.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader
 from bot.votes.reading.replies import find_answered_vote, is_awaited, read_reply
 from bot.votes.remarks import find_discussed, find_place

@@ -1,6 +1,6 @@
 """Reads a typed line: as the answer to a question, as a command, or else with guesses.
 
-Only a certain reading can change something. For any other, `asking.py` turns the change into a proposal.
+Only a certain reading can change something. Any other needs confirmation.
 """
 
 from __future__ import annotations
@@ -30,8 +30,8 @@ from bot.reading import commands, wishes
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, split_command
-from bot.service.asking import add_other_readings
-from bot.service.short_answers import (
+from bot.service.handler.confirmation import add_other_readings
+from bot.service.parser.short_answers import (
     read_courtesy,
     read_short_answer,
     read_spoken_label,
