@@ -170,8 +170,13 @@ class Command:
         return self.effect is Effect.READS
 
     @property
+    def always_writes(self) -> bool:
+        """Whether it needs a transaction every time. Other commands begin on a read-only snapshot."""
+        return not self.reads and self.writes_if is None
+
+    @property
     def answers_questions(self) -> bool:
-        """Whether it shows something when plain words ask for it, as they give at most a name or a number."""
+        """Whether a guessed sentence may run it without confirmation, because it only reads."""
         return self.reads or self.shows_numbered
 
     @property
@@ -181,7 +186,13 @@ class Command:
 
     @property
     def casts(self) -> bool:
+        """Whether it casts a ballot."""
         return self.effect is Effect.CASTS
+
+    @property
+    def is_for_ballot(self) -> bool:
+        """Whether it casts a ballot, or leads a voter through one."""
+        return self.casts or self.is_part_of_ballot
 
     @property
     def takes_question(self) -> bool:

@@ -35,10 +35,10 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.prompts import REWRITTEN
-from bot.phrases import Speeches
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
-from bot.views import Actions, Button, Element, Form, Moment, Paragraph, Style, Text
+from bot.service.handler.special_cases import SHOWS_OWN_TIME_ZONES
+from bot.views import Button, Element, Form, Moment, Paragraph, Style, Text
 
 MANY = 5
 """From this many people on, a command that sends them a message asks first."""
@@ -46,9 +46,9 @@ LONGEST_CARRIED = 500
 """Characters of the longest text that a form carries without showing it."""
 
 
-def find_proposal(ctx: Context, *, has_changed: bool) -> Proposal | None:
-    """What to ask instead of keeping what a handler has done; None if it can stay."""
-    if not has_changed or ctx.is_agreed:
+def find_confirmation(ctx: Context) -> Proposal | None:
+    """Returns the question to ask before the handler's changes may be committed; None if there is none."""
+    if ctx.is_agreed:
         return None
     if ctx.is_sure or SURE in ctx.request.args.by_name:
         return _find_changed_question(ctx)
@@ -95,7 +95,7 @@ def _propose_values(ctx: Context) -> Proposal:
     return Proposal(title, tuple(describe_values(ctx, ctx.values)), name_act(ctx.command, ctx.speech))
 
 
-def ask_first(ctx: Context, proposal: Proposal) -> Reply:
+def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     """The question. Its button sends all values again; if they are too long for one, it is a form."""
     values = _write_values(ctx)
     agreed = {
@@ -117,23 +117,9 @@ def ask_first(ctx: Context, proposal: Proposal) -> Reply:
     return Reply(ctx.speech.card(proposal.title, *body, yes, edit, *others), is_question=True)
 
 
-def add_other_readings(reply: Reply, others: tuple[Button, ...], speeches: Speeches) -> Reply:
-    """The answer to a guess, with a button for each other thing that the words may mean."""
-    card = reply.view
-    if isinstance(card, Form):
-        return reply
-    new = tuple(button for button in others if not any(map(button.is_like, card.buttons)))
-    if not new:
-        return reply
-    if reply.is_question and isinstance(last := card.body[-1], Actions) and not last.menu:
-        return replace(reply, view=replace(card, body=(*card.body[:-1], Actions((*last.buttons, *new)))))
-    question = speeches(card.language).text("Did you mean something else?", Style.MUTED)
-    return replace(reply, view=replace(card, body=(*card.body, question, Actions(new))))
-
-
 def _describe_places(ctx: Context) -> Iterator[Element]:
-    """Each time that was typed for another place, by the clocks there. A new call shows its own."""
-    if ctx.command.name == "call":
+    """Repeats each time that was typed for another time zone: “You wrote Fri, 15:00 (Nairobi time).”"""
+    if ctx.command.name in SHOWS_OWN_TIME_ZONES:
         return
     speech = ctx.speech
     own = ctx.member.zone

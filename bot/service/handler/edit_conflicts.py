@@ -13,6 +13,7 @@ from bot.commands.seen_values import SEEN, Comparison, compare_with_seen, write_
 from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal
 from bot.requests import Args, Reply
+from bot.service.handler.special_cases import offer_other_version
 from bot.views import Element, Prose, Style, Text, plain
 
 LONGEST_VERSION = 1500
@@ -59,7 +60,7 @@ def _show_both_versions(ctx: Context, saved: Saved, mine: Mapping[str, str], com
     versions = (_cut_version(ctx, element) for element in theirs)
     intro = (_say_who_saved(ctx, saved), *versions, ctx.muted("Your text is kept below."))
     submit = ctx.speech.words("Replace it with mine")
-    keep = ctx.button("Keep that version", "never mind")
+    keep = offer_other_version(ctx)
     return Reply(replace(form, intro=intro, submit=submit, others=(keep,)), refused=True)
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import logging
+import secrets
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
@@ -10,8 +12,12 @@ from bot.commands.proposals import ONCE
 from bot.commands.referrals import offer_secretariat
 from bot.domain.refusal import Refusal, phrase
 from bot.phrases import Speech
+from bot.ports import CommitUnknown
 from bot.requests import LONGEST_LINE, Reply, Request
+from bot.service.handler.special_cases import offer_help
 from bot.views import Actions, Button, Card, Element, Spans, Style, Text, View
+
+log = logging.getLogger("plenary.dispatch")
 
 LONGEST_TITLE = 90
 LONGEST_QUOTE = 60
@@ -64,7 +70,7 @@ def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech)
     refusal = Refusal("I do not know “{word}”.", word=speech.excerpt(request.command, LONGEST_QUOTE))
     for command in similar:
         refusal.offer(phrase("{name}", name=speech.name("verb", command.name)), command.name)
-    return answer_refusal(offer_secretariat(refusal.offer("Help", "help"), request.args.line), speech)
+    return answer_refusal(offer_secretariat(offer_help(refusal), request.args.line), speech)
 
 
 def answer_too_long(line: str, speech: Speech) -> Reply:
@@ -74,7 +80,18 @@ def answer_too_long(line: str, speech: Speech) -> Reply:
     return answer_refusal(refusal, speech)
 
 
-def answer_unsure(request: Request, speech: Speech) -> Reply:
+def report_error(error: Exception, request: Request, speech: Speech) -> Reply:
+    """Logs an unexpected error, and returns the reply for the sender."""
+    command = "" if request.unasked else request.command[:40]  # never log what people say to each other
+    if isinstance(error, CommitUnknown):
+        log.warning("outcome unknown: %s", error, extra={"command": command})
+        return _answer_unsure(request, speech)
+    reference = secrets.token_hex(4)
+    log.error("request failed", exc_info=error, extra={"reference": reference, "command": command})
+    return _answer_failure(request, reference, speech)
+
+
+def _answer_unsure(request: Request, speech: Speech) -> Reply:
     body: tuple[Element, ...] = (
         speech.text("My database did not answer in time."),
         speech.text("Look again in a minute. If it is missing, do it again: no vote counts twice."),
@@ -83,7 +100,7 @@ def answer_unsure(request: Request, speech: Speech) -> Reply:
     return Reply(speech.card(speech.words("I am not sure this was saved"), *body), refused=True)
 
 
-def answer_failure(request: Request, reference: str, speech: Speech) -> Reply:
+def _answer_failure(request: Request, reference: str, speech: Speech) -> Reply:
     """The answer after an unexpected error: only the reference of the log entry."""
     body: tuple[Element, ...] = (
         speech.text(

@@ -10,19 +10,16 @@ from bot.commands.command import Command, Param
 from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.commands.proposals import LEFT_OUT, SURE
-from bot.domain.policy import Action
 from bot.domain.prose import LONGEST_SHAPE, quote_plain
 from bot.domain.spelling import replace_ids
 from bot.domain.titled_links import spell_out_links
-from bot.domain.typed_words import split_texts
 from bot.phrases import Speech
-from bot.reading.readings import Reading
-from bot.requests import Args, Reply, Request
+from bot.requests import Reply, Request
+from bot.service.handler.special_cases import SECRET_PARAMS, may_be_ballot
 from bot.views import Card, Prose, Text
 
 _SHORTEST_SENTENCE = 4
 _SHORTEST_TEXT = 2
-_SECRET_PARAMS = ("choice", "code")
 _WORD = re.compile(r"[^\W_]+")
 _SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4,5}(?:[-–—][A-Z\d]{4,5})+\b")
 """A token, a code or a receipt."""
@@ -73,14 +70,6 @@ def _find_line(request: Request, reply: Reply, command: Command | None, speech: 
     return line
 
 
-def read_as_refused(ctx: Context, guesses: Reply) -> Reading | None:
-    """If the writer may not even pass the words on, that refusal says why and shows them back."""
-    contact = next((button for button in guesses.view.buttons if button.command == "contact"), None)
-    if contact is None or ctx.is_allowed(Action.BASICS):
-        return None
-    return Reading(contact.command, Args.from_button(*contact.args))
-
-
 def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:
     """The Markdown of each value that is a text."""
     shaped = {param.name for param in command.params if param.shaped} if command else set()
@@ -96,12 +85,9 @@ def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[st
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
-        is_link_alone = bool(param and param.shaped) and "://" in value
-        if (
-            (_count_words(value) >= _SHORTEST_TEXT or is_link_alone)
-            and not is_choice
-            and name not in (*_SECRET_PARAMS, LEFT_OUT)
-        ):
+        is_link = bool(param and param.shaped) and "://" in value
+        is_text = _count_words(value) >= _SHORTEST_TEXT or is_link
+        if is_text and not is_choice and name not in (*SECRET_PARAMS, LEFT_OUT):
             texts[name] = value
     return texts
 
@@ -139,17 +125,16 @@ def _list_typed_texts(ctx: Context) -> Iterator[str]:
 def _may_have_secret(line: str, reply: Reply, command: Command | None, speech: Speech) -> bool:
     """Whether a line may have a ballot's choice or a code."""
     if command:
-        return _is_ballot(command) or any(param.name in _SECRET_PARAMS for param in command.params)
-    is_about_vote = not speech.vocabulary.words("vote").isdisjoint(split_texts(line))
-    return is_about_vote or any(button.command == "vote" for button in reply.view.buttons)
+        return _is_ballot(command) or any(param.name in SECRET_PARAMS for param in command.params)
+    return may_be_ballot(line, reply, speech)
 
 
 def _is_free(param: Param) -> bool:
-    return param.takes in FREE and param.name not in _SECRET_PARAMS
+    return param.takes in FREE and param.name not in SECRET_PARAMS
 
 
 def _is_ballot(command: Command | None) -> bool:
-    return command is not None and (command.casts or command.is_part_of_ballot)
+    return command is not None and command.is_for_ballot
 
 
 def _write_plain(text: str) -> str:

@@ -26,6 +26,13 @@ def is_private_message(request: Request) -> bool:
     return request.conversation.personal and not (request.unasked or is_page or request.in_chat is False)
 
 
+def store_question(ctx: Context, reply: Reply) -> None:
+    """Stores what the reply asks, in the command's own transaction."""
+    if is_private_message(ctx.request):
+        question = Question() if ctx.secret else find_question(reply)
+        ctx.tx.last_questions.put(ctx.identity, question.dump())
+
+
 def find_replied_card(ctx: Context) -> Card | None:
     """The message that typed words reply to, as it reads now, if Plenary has sent it by itself."""
     request = ctx.request

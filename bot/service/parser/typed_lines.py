@@ -29,8 +29,8 @@ from bot.people.start_codes import START_LINE
 from bot.reading import commands, wishes
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood
-from bot.requests import Args, split_command
-from bot.service.handler.confirmation import add_other_readings
+from bot.requests import PROPOSE, Args, split_command
+from bot.service.parser.alternatives import add_alternatives
 from bot.service.parser.short_answers import (
     read_courtesy,
     read_short_answer,
@@ -44,8 +44,6 @@ from bot.votes.reading.deadlines import put_deadline_last
 from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_comment, read_reply
 
-PROPOSE = "propose-line"
-"""The command of a button that proposes a typed line as the command that it begins with."""
 _PASTED = {
     "start-code": START_LINE,
     "link": re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE),
@@ -93,7 +91,7 @@ def _offer_to_post(understood: Understood, line: Line, guess: Guess) -> Understo
     if line.ctx.request.unasked or line.ctx.request.is_edit or _may_reveal_choice(understood, line):
         return understood
     if not isinstance(understood, Reading):
-        return add_other_readings(understood, guess.offer_as_news(), line.ctx.speeches)
+        return add_alternatives(understood, guess.offer_as_news(), line.ctx.speeches)
     command = line.ctx.commands.get(understood.command)
     is_answered = line.is_question and command and command.answers_questions and not command.searches
     if understood.command in _POSTING or (is_answered and not guess.has_topic):
