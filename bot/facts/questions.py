@@ -30,6 +30,16 @@ class Question:
     """the number and stamp of its vote; choices may be secret and are not stored"""
 
     @property
+    def awaits_confirmation(self) -> bool:
+        """Whether Plenary has just asked the reader to confirm their own last message."""
+        return self.no is not None
+
+    @property
+    def awaits_text(self) -> bool:
+        """Whether it asks for a text, as “Any news?” does."""
+        return self.text is not None
+
+    @property
     def takes_yes(self) -> bool:
         """Whether a typed “yes” may press the proposal's button. One that erases something needs a press."""
         return self.no is not None and self.proposed in self.buttons

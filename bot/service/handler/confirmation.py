@@ -118,7 +118,7 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
 
 
 def _describe_places(ctx: Context) -> Iterator[Element]:
-    """Repeats each time that was typed for another time zone: “You wrote Fri, 15:00 (Nairobi time).”"""
+    """Repeats each time that was typed for another time zone: “You wrote Fri, 15:00 (Nairobi time)”."""
     if ctx.command.name in SHOWS_OWN_TIME_ZONES:
         return
     speech = ctx.speech

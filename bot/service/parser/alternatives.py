@@ -4,9 +4,23 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.commands.command import Command
+from bot.commands.context import Context
+from bot.commands.fitting import Attempt
+from bot.commands.forms import name_act, name_form
+from bot.commands.proposals import EDIT
+from bot.commands.rich_text import shape_words
+from bot.domain.profiles import Secrecy
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.facts.votes import list_open_votes
 from bot.phrases import Speeches
-from bot.requests import Reply
+from bot.reading.readings import Reading, Understood
+from bot.requests import PROPOSE, Args, Reply
+from bot.service.parser.message import Message
 from bot.views import Actions, Button, Form, Style
+
+POSTING = ("update", "preview-update")
+"""The commands that post a text as an update."""
 
 
 def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], speeches: Speeches) -> Reply:
@@ -23,3 +37,68 @@ def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], speeches: S
         question = speeches(card.language).text("Did you mean something else?", Style.MUTED)
         body = (*card.body, question, Actions(new))
     return replace(reply, view=replace(card, body=body))
+
+
+def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood:
+    """If the guess is wrong, the sender can still post their text as an update, or search for it."""
+    ctx = message.ctx
+    guess = message.guess
+    if ctx.request.unasked or ctx.request.is_edit or _may_be_secret_ballot(meaning, ctx):
+        return meaning
+    if isinstance(meaning, Reply):
+        return add_alternatives(meaning, guess.offer_as_news(), ctx.speeches)
+    command = ctx.commands.get(meaning.command)
+    if command is None:
+        return replace(meaning, others=(*meaning.others, *guess.offer_as_news()))
+
+    answers_question = message.line.is_question and command.answers_questions and not command.searches
+    if command.name in POSTING or (answers_question and not guess.has_topic):
+        return meaning
+    others = meaning.others or guess.offer_instead_of(command)
+    search = guess.offer_search() if command.reads and not command.searches else ()
+    return replace(meaning, others=(*others, *guess.offer_as_news(), *search))
+
+
+def _may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
+    """No button may carry such a text, because the buttons of the last reply are stored."""
+    if isinstance(meaning, Reading):
+        names = {meaning.command}
+    else:
+        names = {button.command for button in meaning.view.buttons}
+    if not any(ctx.commands[name].casts for name in names & ctx.commands.keys()):
+        return False
+    return any(vote.rule.secrecy is not Secrecy.OPEN for vote in list_open_votes(ctx.tx))
+
+
+def offer_literal_command(preferred: Reading, message: Message, match: Attempt) -> Reading:
+    """Makes `preferred` a guess, and adds a button for the command that the line begins with."""
+    ctx = message.ctx
+    line = _restore_formatting(message, match)
+    if not match.command.is_open_to(ctx.actor) or len(line) > LONGEST_ARGUMENT:
+        return replace(preferred, is_certain=False)
+    button = Button(_label_command(match.command, ctx), PROPOSE, (line,))
+    return replace(preferred, is_certain=False, others=(button, *preferred.others))
+
+
+def _restore_formatting(message: Message, match: Attempt) -> str:
+    """Returns the line with its texts in Markdown, because a button can only carry a string."""
+    line = message.line.text
+    texts = [match.values[param.name] for param in match.given if param.shaped]
+    for text in texts:
+        before, found, after = line.rpartition(text)
+        if found:
+            line = f"{before}{shape_words(message.ctx, text)}{after}"
+    return line
+
+
+def offer_form(reading: Reading, ctx: Context) -> Button:
+    """A button that opens the form of the reading's command, with its values filled in."""
+    label = _label_command(ctx.commands[reading.command], ctx)
+    values = Args.from_names({**reading.args.named, EDIT: "yes"})
+    return Button(label, reading.command, values.to_button(), form=True)
+
+
+def _label_command(command: Command, ctx: Context) -> str:
+    """The label of its submit button, or its form's title if that label is one word such as “Preview”."""
+    label = name_act(command, ctx.speech)
+    return label if " " in label else name_form(command, ctx.speech)

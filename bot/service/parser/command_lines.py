@@ -1,0 +1,124 @@
+"""Decides whether a line that fits a command is meant as one.
+
+A command with a free text fits any sentence that begins with its name. “name Ana Reyes” sets a name, but
+“Name tags are printed” is news. The text is *marked* as an argument by `/wg`, a colon or quotation marks.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.fitting import Attempt
+from bot.home.reading.guesses import offer_without_opening
+from bot.reading import commands, wishes
+from bot.reading.line import Line
+from bot.reading.readings import Reading, Understood
+from bot.requests import Args, Reply
+from bot.service.parser.alternatives import POSTING, offer_literal_command
+from bot.service.parser.message import Message
+from bot.service.parser.sentences import SHORTEST_STATEMENT, keep_whole_text, read_sentence
+from bot.service.parser.short_answers import read_text_answer
+
+_LONGEST_REQUEST = 9
+"""In words. A longer line is the command's text, and not a request for something else."""
+
+
+def read_command_line(message: Message, match: Attempt) -> Understood | None:
+    """Returns None if the line is rather a question to the bot."""
+    line = message.line
+    if _may_be_question_to_bot(line, match):
+        return None
+    if introduced := _read_introduced_text(message, match):
+        return introduced
+
+    literal = Reading(match.command.name, match.args, is_certain=commands.is_marked(line, match))
+    if _asks_for_something_else(message, match):
+        return _read_as_other_request(message, match, literal)
+    has_all_arguments = set(match.command.required) <= set(match.given)
+    is_clear = literal.is_certain and (line.is_addressed or has_all_arguments)
+    if is_clear or not match.args.tokens:
+        return literal  # the usual case
+    if _is_statement(message, match) and (news := _read_as_news(message)):
+        return offer_literal_command(news, message, match)
+    if commands.is_one_sentence(line, match):
+        return _keep_first_word(message, match, literal)
+    return literal
+
+
+def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
+    """“update on training?” asks for updates, and does not post one."""
+    if not line.is_unclear or match.command.reads or not match.free_texts:
+        return False
+    is_marked = line.has_quotes or line.is_separated(1) or (line.is_addressed and not match.is_only_text)
+    if is_marked or match.command.takes_question:
+        return False
+    return match.args.tokens[0].islower()  # a number or a capital letter begins an argument
+
+
+def _read_introduced_text(message: Message, match: Attempt) -> Reading | None:
+    """Reads a text that follows a few opening words: “poll in Training: Where do we meet?”."""
+    line = message.line
+    reading = None if line.has_quotes else wishes.read_text(line)
+    if reading is None:
+        return None
+    is_same_command = reading.command == match.command.name
+    if is_same_command and commands.is_marked(line, match):
+        return replace(reading, is_certain=True)
+    if is_same_command or match.is_only_text:
+        return keep_whole_text(reading, message.text, line)
+    return None
+
+
+def _asks_for_something_else(message: Message, match: Attempt) -> bool:
+    """Whether the classifier knows the line as another request: “update my time zone”."""
+    line = message.line
+    guess = message.guess
+    command = match.command
+    is_unavailable = not command.is_offered(message.ctx.tx)
+    is_doubtful = is_unavailable or (commands.is_loose(line, match) and guess.asks_for_command)
+    if is_doubtful and guess.contradicts(command.name):
+        return True
+    if not match.is_only_text or commands.has_marks(line, match) or line.is_separated(1):
+        return False
+    shortest = 3 if command.reads else 2  # “find pumps” is always a search
+    could_be_request = shortest <= len(line.words) <= _LONGEST_REQUEST and "\n" not in line.text
+    return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
+
+
+def _read_as_other_request(message: Message, match: Attempt, literal: Reading) -> Understood:
+    likelier = read_sentence(message, may_be_command=False)
+    if isinstance(likelier, Reply):
+        return likelier
+    if likelier.command == literal.command and not likelier.args:  # an empty form would lose the words
+        return replace(literal, is_certain=False, others=likelier.others)
+    return offer_literal_command(likelier, message, match)
+
+
+def _is_statement(message: Message, match: Attempt) -> bool:
+    """Whether the command's name is only the first word of a sentence: “Name tags are printed”."""
+    line = message.line
+    has_sentence_case = line.text[:1].isupper() and match.args.tokens[0][:1].islower()
+    if not has_sentence_case or len(line.words) < SHORTEST_STATEMENT or line.is_question:
+        return False
+    sounds_like_command = line.has("personal") or message.guess.certain == match.command.name
+    return (
+        not sounds_like_command
+        or message.guess.may_be_news
+        or message.ctx.question.awaits_text
+        or not match.command.is_open_to(message.ctx.actor)
+    )
+
+
+def _read_as_news(message: Message) -> Reading | None:
+    """Takes the line as the text that the bot has just asked for, or as an update."""
+    if answer := read_text_answer(message.text, message.line):
+        return answer
+    return message.guess.read_as_news() if message.guess.can_post else None
+
+
+def _keep_first_word(message: Message, match: Attempt, literal: Reading) -> Reading:
+    """“Update on the course” keeps its first word. If that is in lower case, a button can drop it."""
+    args = Args.from_names({match.given[0].name: message.text})
+    may_be_command = literal.command in POSTING and message.line.text[:1].islower()
+    others = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
+    return replace(literal, args=args, others=others)

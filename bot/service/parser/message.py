@@ -1,0 +1,32 @@
+"""A typed message, in the three forms that the parsers need."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from bot.commands.context import Context
+from bot.commands.fitting import Fitter
+from bot.commands.registry import Registry
+from bot.home.reading.guesses import Guess
+from bot.reading.line import Line
+from bot.votes.reading.deadlines import put_deadline_last
+
+_STRAW = re.compile(r"^\s*straw[ -](?=poll\b)", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Message:
+    ctx: Context
+    text: str
+    """exactly as it was typed"""
+    line: Line
+    """split into words, with the groups, people and numbers that they name"""
+    guess: Guess
+    """the likely intentions, from a classifier that is trained on example sentences"""
+
+
+def prepare_message(text: str, ctx: Context, registry: Registry) -> Message:
+    line = Line(_STRAW.sub("", text), Fitter(ctx, registry))  # “straw poll …” is the command `poll`
+    line = put_deadline_last(line)
+    return Message(ctx, text, line, Guess(line, text))

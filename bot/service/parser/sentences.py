@@ -1,0 +1,196 @@
+"""Reads a line that fits no command: first with keyword rules, and last with the classifier's guess."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.command import Takes
+from bot.commands.fitting import Attempt
+from bot.commands.rich_text import shape_words
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.groups.reading import read_under_update
+from bot.home.cards.impossible import explain_impossible
+from bot.home.reading.guesses import offer_without_opening
+from bot.people.reading import read_invitation
+from bot.reading import commands, wishes
+from bot.reading.line import LONGEST_READ, Line
+from bot.reading.readings import Reading, Understood
+from bot.requests import Args, Reply, split_command
+from bot.service.parser.alternatives import POSTING, offer_form
+from bot.service.parser.message import Message
+from bot.service.parser.short_answers import read_spoken_label, read_text_answer, read_thanks
+from bot.votes.reading import ballots
+from bot.votes.reading.replies import read_comment
+
+SHORTEST_STATEMENT = 4
+"""In words."""
+
+
+def read_sentence(message: Message, *, may_be_command: bool = True) -> Understood:
+    """With `may_be_command`, it also tries the line as a command that has a mistake."""
+    near_command = _read_near_command(message) if may_be_command else None
+    if near_command and (near_command.is_certain or not message.ctx.question.awaits_text):
+        return near_command
+    by_keywords = _read_by_keywords(message)
+    return (
+        _read_awaited_text(message, by_keywords)
+        or by_keywords
+        or near_command
+        or read_comment(message.text, message.ctx)
+        or read_under_update(message.text, message.ctx)
+        or (_read_faulty_command(message) if may_be_command else None)
+        or _guess(message)
+    )
+
+
+def _read_near_command(message: Message) -> Reading | None:
+    """A command in which only a date or a name is wrong, or a motion that names no group."""
+    line = message.line
+    guess = message.guess
+    is_news = _looks_like_prose(line) and guess.may_be_news and not guess.asks_for_command
+    if not is_news and (attempt := commands.read_wrong_value(line)):
+        return _convert_attempt(line, attempt)
+    return wishes.read_question(line)
+
+
+def _read_by_keywords(message: Message) -> Understood | None:
+    """A request in which every word is known: “please add me to Training”."""
+    line = message.line
+    if len(message.text) > LONGEST_READ:
+        return _read_text_for_others(message.text, line)
+    meaning = _apply_keyword_rules(message.text, line) or read_thanks(line)
+    if meaning is None:
+        spell_checked = Line(line.text, line.fitter, mended=True)
+        meaning = _apply_keyword_rules(message.text, spell_checked)
+    if isinstance(meaning, Reading) and _is_overruled(meaning, message):
+        return None
+    return meaning
+
+
+def _apply_keyword_rules(text: str, line: Line) -> Understood | None:
+    """A text for others is tried before a wish, because it may contain any keyword."""
+    return (
+        ballots.read_ballot(line)
+        or read_invitation(line)
+        or _read_text_for_others(text, line)
+        or wishes.read_wish(line)
+    )
+
+
+def _read_text_for_others(text: str, line: Line) -> Reading | None:
+    reading = wishes.read_text(line)
+    return keep_whole_text(reading, text, line) if reading else None
+
+
+def keep_whole_text(reading: Reading, text: str, line: Line) -> Reading:
+    """A guess drops no words: “tell Training that we met” is shown whole, with a button to shorten it."""
+    if reading.is_certain or "text" not in reading.args.named:
+        return reading
+    whole = Args.from_names({**reading.args.named, "text": text})
+    if reading.command in POSTING:
+        _, after_opening = line.split_text()
+        shorter = offer_without_opening(line, reading.args.named["group"], after_opening)
+        return replace(reading, args=whole, others=shorter)
+    if line.is_separated(1):  # in “decision: …”, the first word only names the command
+        return reading
+    return replace(reading, args=whole, others=())
+
+
+def _is_overruled(reading: Reading, message: Message) -> bool:
+    """Whether the classifier knows better than the keyword rules."""
+    command = message.ctx.commands.get(reading.command)
+    if command is None:
+        return False
+    guess = message.guess
+    words = [word for word in message.line.plain if word]
+    if command.searches and len(words) > 3 and guess.sure != command.name:
+        return True  # “I am looking for the report of Training” asks for the report, not for a search
+    is_about_meeting = any(param.takes is Takes.MEETING for param in command.params)
+    return is_about_meeting and guess.means_call and guess.contradicts(command.name)
+
+
+def _read_awaited_text(message: Message, by_keywords: Understood | None) -> Reading | None:
+    """Takes the line as the text that the bot has just asked for, unless it is clearly something else."""
+    line = message.line
+    if by_keywords and (line.is_addressed or line.is_unclear):
+        return None
+    answer = read_text_answer(message.text, line)
+    if answer is None or isinstance(by_keywords, Reply):
+        return None
+    if by_keywords is None:
+        if answer.command != "preview-update" and message.guess.asks_for_command:
+            return None
+        return replace(answer, others=message.guess.offer_commands())
+    does_the_same = by_keywords.command in ("update", answer.command)
+    if does_the_same or message.ctx.commands[by_keywords.command].answers_questions:
+        return None
+    # After “Any news?”, “we are away until Friday” may be news or an absence.
+    return replace(answer, others=(offer_form(by_keywords, message.ctx),))
+
+
+def _read_faulty_command(message: Message) -> Understood | None:
+    """A command with wrong or extra words. It is run so that its refusal can explain the mistake."""
+    line = message.line
+    guess = message.guess
+    faulty = None if _looks_like_prose(line) else commands.read_refusable(line)
+    if faulty and (line.has_odd_number or line.has_quotes):
+        return _convert_attempt(line, faulty)
+    if one_wrong_word := commands.read_wrong_word(line):
+        return _convert_attempt(line, one_wrong_word)
+    if ballot := _guess_ballot(message):
+        return ballot
+    if faulty is None:
+        return None
+    name = faulty.command.name
+    means_something_else = guess.contradicts(name) if len(line.words) < 3 else guess.outweighs(name)
+    return None if means_something_else else _convert_attempt(line, faulty)
+
+
+def _convert_attempt(line: Line, attempt: Attempt) -> Reading:
+    """If the first word is no known group, a button offers to take it as part of the text."""
+    reading = Reading(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
+    has_unknown_group = any(param.leads_text for param in attempt.wrong)
+    if not has_unknown_group:
+        return reading
+    text = shape_words(line.ctx, attempt.args.source)
+    if len(text) > LONGEST_ARGUMENT:
+        return reading
+    args = Args.from_names({"text": text}).to_button()
+    return replace(reading, others=(line.ctx.button("It is all text", "preview-update", *args),))
+
+
+def _looks_like_prose(line: Line) -> bool:
+    is_long = len(line.words) > SHORTEST_STATEMENT
+    return line.text[:1].isupper() and is_long and not (line.has_quotes or line.is_addressed)
+
+
+def _guess_ballot(message: Message) -> Understood | None:
+    guess = message.guess
+    if guess.numbers_are_dates:
+        return None
+    return ballots.guess_vote(message.line, guess.certain, may_be_news=guess.may_be_news)
+
+
+def _guess(message: Message) -> Understood:
+    """The last resort. If no guess is good enough, the reply asks what the sender means."""
+    line = message.line
+    guess = message.guess
+    speaks_to_bot = line.is_unclear or line.has("personal")
+    intention = guess.sure if speaks_to_bot else guess.certain  # `certain` needs a higher probability
+    return (
+        read_spoken_label(line)
+        or explain_impossible(intention, message.text, message.ctx)
+        or _read_unknown_command(message)
+        or guess.find_unknown_name()
+        or guess.read()
+        or guess.ask()
+    )
+
+
+def _read_unknown_command(message: Message) -> Reading | None:
+    """One or two unknown words are probably a mistyped command. Its refusal suggests similar ones."""
+    line = message.line
+    has_known_word = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
+    if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_unclear:
+        return None
+    return Reading(*split_command(message.text))
