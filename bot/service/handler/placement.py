@@ -1,7 +1,7 @@
-"""Decides what an answer does to the message whose button was pressed. Platforms only carry that out.
+"""Decides whether a reply replaces the message whose button was pressed, or appears next to it.
 
-A message stays, and the answer comes next to it. There are two exceptions: the answer to a step takes that
-step's place, and the answer to a ballot takes the place of the ballot for its voter.
+Usually the message stays. A *step* is replaced: a private preview or question such as “Post this?”, whose
+buttons are of no use once one of them has worked. The adapters only read the flags that are set here.
 """
 
 from __future__ import annotations
@@ -15,28 +15,43 @@ from bot.views import Actions, Card, Form, Style
 
 
 def place_reply(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
-    """The reply with its place. `line` is what was typed, if the request began as words."""
-    is_ballot = command is not None and (command.casts or command.is_part_of_ballot)
-    is_typed = bool(line) and request.clicked_at is None
-    if is_typed and request.from_step and (reply.replaces or _ends_step(reply, request, command)):
-        reply = replace(reply, closes=(request.command, *request.args.to_button()))
+    """Returns the reply with its flags. `line` is the text that was typed, or that a button has carried."""
+    if line and request.clicked_at is None:
+        return _place_after_typing(reply, request, command, line)
     if line:
-        reply = _adapt_to_typing(reply, request, line)
-    if request.unasked or (is_ballot and not is_typed):
+        reply = _adapt_to_text(reply, request, line)
+    is_ballot = command is not None and command.is_for_ballot
+    if is_ballot or request.unasked:  # without flags, the reply replaces the card for this person only
         return reply
+    return _place_after_press(reply, request, command)
+
+
+def _place_after_typing(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
+    """The reply is a new message. After a typed “yes”, the question before it also loses its buttons."""
+    if request.from_step and (reply.replaces or _completes_step(reply, request, command)):
+        reply = replace(reply, closes=(request.command, *request.args.to_button()))
+    reply = _adapt_to_text(reply, request, line)
+    return reply if request.unasked else _mark_step(reply, command)
+
+
+def _place_after_press(reply: Reply, request: Request, command: Command | None) -> Reply:
+    """For a button or a submitted form."""
+    if reply.public and reply.replaces:  # the command has decided, as for the new numbers of a poll
+        return reply
+    reply = _mark_step(reply, command)
+    replaces_message = reply.replaces or _replaces_step(reply, request, command)
+    return replace(
+        reply,
+        settles=replaces_message,
+        keeps=not replaces_message,
+        lasts=_must_survive_reload(reply, request, command),
+    )
+
+
+def _mark_step(reply: Reply, command: Command | None) -> Reply:
     if isinstance(reply.view, Card) and _is_step(reply, reply.view, command):
-        reply = replace(reply, view=replace(reply.view, is_step=True))
-    if is_typed or (reply.public and reply.replaces):
-        return reply
-    settles = reply.replaces or _settles(reply, request, command)
-    return replace(reply, settles=settles, keeps=not settles, lasts=_lasts(reply, request, command))
-
-
-def _lasts(reply: Reply, request: Request, command: Command | None) -> bool:
-    """Whether it is a proposal in a private conversation, or says there what has changed."""
-    if not request.conversation.personal or reply.refused or isinstance(reply.view, Form):
-        return False
-    return reply.is_question or not (command is None or command.reads or command.only_shows)
+        return replace(reply, view=replace(reply.view, is_step=True))
+    return reply
 
 
 def _is_step(reply: Reply, card: Card, command: Command | None) -> bool:
@@ -61,44 +76,59 @@ def _is_preview(card: Card) -> bool:
     return first.style in (Style.PRIMARY, Style.DANGER) and not (first.form or first.page)
 
 
-def _settles(reply: Reply, request: Request, command: Command | None) -> bool:
-    """Whether the answer ends the step that the request comes from, or is its next version."""
-    if IN_PLACE in request.args.by_name and not reply.refused:
+def _replaces_step(reply: Reply, request: Request, command: Command | None) -> bool:
+    """Whether the request comes from a step, and the reply is its result or its next version."""
+    if IN_PLACE in request.args.by_name and not reply.refused:  # the button itself asks for it
         return True
-    if not (request.from_step or _is_yes(request)) or reply.public:
+    comes_from_step = request.from_step or _is_confirmation(request)
+    if not comes_from_step or reply.public:
         return False
-    if request.clicked_at is None:  # a submitted form
+    is_submitted_form = request.clicked_at is None
+    if is_submitted_form:  # after a refusal the form stays, unless the reply contains it again
         return isinstance(reply.view, Form) or not reply.refused
-    return _ends_step(reply, request, command)
+    return _completes_step(reply, request, command)
 
 
-def _is_yes(request: Request) -> bool:
-    return SURE in request.args.by_name and EDIT not in request.args.by_name
-
-
-def _ends_step(reply: Reply, request: Request, command: Command | None) -> bool:
-    """Whether the answer to one of a step's buttons leaves no use for the others."""
+def _completes_step(reply: Reply, request: Request, command: Command | None) -> bool:
+    """True after *Post it* or *Discard*. False after *Edit* or *Details*, when the step is still needed."""
     if isinstance(reply.view, Form) or reply.refused:
         return False
-    if _is_yes(request):
+    if _is_confirmation(request):
         return True
     if reply.is_question or command is None or command.reads:
         return False
     return reply.view.is_step or not command.only_shows
 
 
-def _adapt_to_typing(reply: Reply, request: Request, line: str) -> Reply:
-    """Typed words may press a button, but have no message that its answer could replace, and open no form."""
+def _is_confirmation(request: Request) -> bool:
+    return SURE in request.args.by_name and EDIT not in request.args.by_name
+
+
+def _must_survive_reload(reply: Reply, request: Request, command: Command | None) -> bool:
+    """Slack forgets ephemeral messages. In a private chat, questions and receipts are normal messages."""
+    if not request.conversation.personal or reply.refused or isinstance(reply.view, Form):
+        return False
+    is_receipt = command is not None and not (command.reads or command.only_shows)
+    return reply.is_question or is_receipt
+
+
+def _adapt_to_text(reply: Reply, request: Request, line: str) -> Reply:
+    """Unlike a button, a typed message cannot open a form, and belongs to no message of ours."""
     if isinstance(reply.view, Form):
-        return replace(reply, opens=reply.opens or _write_opener(request, line))
-    if request.is_edit:  # the answer to its earlier words can be replaced
+        return replace(reply, opens=reply.opens or _build_opener(request, line))
+    if request.is_edit:  # the reply may replace our answer to the earlier version
         return reply
-    return replace(reply, replaces=False) if reply.replaces and request.conversation.personal else reply
+    if reply.replaces and request.conversation.personal:
+        return replace(reply, replaces=False)
+    return reply
 
 
-def _write_opener(request: Request, line: str) -> tuple[str, ...]:
-    """The button that shows a form again. For a guess it must not run the command, which would then act."""
+def _build_opener(request: Request, line: str) -> tuple[str, ...]:
+    """Returns the command and the arguments of the button *Open the form*."""
     args = request.args
-    if request.is_guess and args.by_name:
-        return (request.command, *Args.from_form({**args.to_fields(), EDIT: "yes"}).to_button())
-    return (request.command, *args.to_button()) if args.pressed or args.by_name else (TYPED, line)
+    if request.is_guess and args.by_name:  # without `EDIT`, the press would run the guessed command
+        only_open = Args.from_form({**args.to_fields(), EDIT: "yes"})
+        return (request.command, *only_open.to_button())
+    if args.pressed or args.by_name:
+        return (request.command, *args.to_button())
+    return (TYPED, line)
