@@ -71,7 +71,8 @@ def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply
         title = ctx.speech.words("Noted under {number}. {title}", number=number, title=name)
     else:
         body.append(ctx.speech.text("Now: {title}", title=Strong(name)))
-    return replace(reply, view=replace(card, title=title, body=(*body, Actions(steps), *rows)))
+    # It is no step any more, because the chair presses several of its buttons.
+    return replace(reply, view=replace(card, title=title, body=(*body, Actions(steps), *rows), is_step=False))
 
 
 def _find_led_item(ctx: Context) -> Item | None:

@@ -143,7 +143,7 @@ def preview_draft(
         details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
         title = name_question(vote.rule, ctx.speech)
         card = ctx.speech.card(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
-    return Reply(replace(card, asks=Asks(no=NEVER_MIND)))
+    return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
 
 
 def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:

@@ -113,7 +113,7 @@ def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_pos
         speech.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
         speech.button("Post as update", "post-update", number, group.slug) if can_post else None,
     )
-    return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))))
+    return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))), is_step=True)
 
 
 def render_report_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:

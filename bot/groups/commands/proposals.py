@@ -97,7 +97,7 @@ def propose(ctx: Context) -> Reply:
         else told,
         ctx.button("Show the group", "show", entry.slug),
         ctx.button("See groups", "groups"),
-    )
+    ).as_step()
 
 
 def _refuse_mandate(ctx: Context) -> Reply:

@@ -194,7 +194,7 @@ def _show_roll(
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         replace(more, style=Style.PRIMARY),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
-    )
+    ).as_step()
 
 
 def _build_form_button(

@@ -47,7 +47,7 @@ def calendar(ctx: Context) -> Reply:
 
 def _show_calendars(ctx: Context) -> Reply:
     public = ctx.speech.text("The meetings, for everybody:"), _render_address(ctx, "/calendar/meetings.ics")
-    return ctx.done("Calendars", *public, *_render_own(ctx), _offer_invitations(ctx))
+    return ctx.done("Calendars", *public, *_render_own(ctx), _offer_invitations(ctx)).as_step()
 
 
 def _offer_invitations(ctx: Context) -> Button | None:

@@ -11,7 +11,7 @@ from dataclasses import replace
 from bot.commands.command import Command
 from bot.commands.proposals import EDIT, SURE
 from bot.requests import IN_PLACE, TYPED, Args, Reply, Request
-from bot.views import Actions, Card, Form, Style
+from bot.views import Form
 
 
 def place_reply(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
@@ -31,14 +31,14 @@ def _place_after_typing(reply: Reply, request: Request, command: Command | None,
     if request.from_step and (reply.replaces or _completes_step(reply, request, command)):
         reply = replace(reply, closes=(request.command, *request.args.to_button()))
     reply = _adapt_to_text(reply, request, line)
-    return reply if request.unasked else _mark_step(reply, command)
+    return reply if request.unasked else _mark_step(reply)
 
 
 def _place_after_press(reply: Reply, request: Request, command: Command | None) -> Reply:
     """For a button or a submitted form."""
     if reply.public and reply.replaces:  # the command has decided, as for the new numbers of a poll
         return reply
-    reply = _mark_step(reply, command)
+    reply = _mark_step(reply)
     replaces_message = reply.replaces or _replaces_step(reply, request, command)
     return replace(
         reply,
@@ -48,32 +48,12 @@ def _place_after_press(reply: Reply, request: Request, command: Command | None) 
     )
 
 
-def _mark_step(reply: Reply, command: Command | None) -> Reply:
-    if isinstance(reply.view, Card) and _is_step(reply, reply.view, command):
-        return replace(reply, view=replace(reply.view, is_step=True))
+def _mark_step(reply: Reply) -> Reply:
+    """A private question or refusal with buttons is always a step. A preview declares that itself."""
+    is_private = not (reply.public or reply.posted)
+    if is_private and reply.view.buttons and (reply.is_question or reply.refused):
+        return reply.as_step()
     return reply
-
-
-def _is_step(reply: Reply, card: Card, command: Command | None) -> bool:
-    """Whether the card's buttons are all about one act, so that none is of use after that act."""
-    if reply.public or reply.posted or not card.buttons:
-        return False
-    if reply.is_question or reply.refused:
-        return True
-    if command is None or command.reads or command.casts:
-        return False
-    has_one_row = sum(isinstance(part, Actions) for part in card.body) == 1
-    return has_one_row and (command.only_shows or _is_preview(card))
-
-
-def _is_preview(card: Card) -> bool:
-    """Whether its buttons begin with a filled one or with several answers."""
-    first, *others = card.buttons
-    if any(b.url for b in card.buttons):
-        return False
-    if alike := [button for button in others if button.command == first.command]:
-        return len(first.args) > 1 and all(button.args[:1] == first.args[:1] for button in alike)
-    return first.style in (Style.PRIMARY, Style.DANGER) and not (first.form or first.page)
 
 
 def _replaces_step(reply: Reply, request: Request, command: Command | None) -> bool:
