@@ -18,7 +18,6 @@ from sqlalchemy import (
     Update,
     bindparam,
     case,
-    delete,
     exists,
     func,
     literal,
@@ -40,7 +39,7 @@ from store.schema.outgoing import SENT, deliveries, drawings, slots, writes
 from store.schema.people import conversations
 from store.schema.types import MICROSECOND, Id, Instant
 from store.statements.queries import among, insert_or, update_row
-from store.statements.sql import Source, Sql
+from store.statements.sql import Source
 from store.statements.subject import Subject
 
 RECENT = timedelta(days=60)
@@ -67,15 +66,6 @@ UNKNOWN, SUSPECT = "", "?"
 
 _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
-_BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "writes"})
-"""A change of these tables alone is no news."""
-_TAKE_WRITES = delete(writes).returning(writes)
-
-
-def note_writes(sql: Sql) -> None:
-    """Stores in one row what a transaction has changed."""
-    if sql.written and (sources := sql.written - _BOOKKEEPING):
-        sql.insert_prepared(writes, sources=_join(sources), subjects=_join(sql.subjects))
 
 
 def forget_digests() -> Update:
@@ -149,23 +139,21 @@ class Drawings(Subject):
     def has_work(self) -> bool:
         return bool(self._sql.row(_work, now=self._sql.now).has_work)
 
-    def _mark_outdated(self) -> None:
-        """Makes the drawings due whose sources have changed, or whose time has come."""
+    def mark_outdated(self, sources: set[str], subjects: set[str]) -> None:
+        """Makes the drawings due that have read these tables."""
+        people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
+        numbers = {*map(_read_number, subjects - people)} - {0}
+        about = {"numbers": numbers, "members": {*map(_read_number, people)}}
+        mark = _mark(frozenset(sources), any_age=ANY_AGE in subjects)
+        self._sql.execute(mark, {**about, **self._name_due_times()})
+
+    def _name_due_times(self) -> dict[str, datetime]:
         now = self._sql.now
-        times = {"first": now + FIRST, "early": now + EARLY, "now": now, "late": now + LATE}
-        taken = self._sql.execute(_TAKE_WRITES).all()
-        sources = {name for row in taken for name in row.sources.split()}
-        subjects = {key for row in taken for key in row.subjects.split()}
-        if sources:
-            people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
-            numbers = {*map(_read_number, subjects - people)} - {0}
-            about = {"numbers": numbers, "members": {*map(_read_number, people)}}
-            self._sql.execute(_mark(frozenset(sources), any_age=ANY_AGE in subjects), {**about, **times})
-        self._sql.run(_wake, **times)
+        return {"first": now + FIRST, "early": now + EARLY, "now": now, "late": now + LATE}
 
     def claim(self, limit: int) -> Sequence[Drawing]:
         """The most urgent drawings. Until they are settled, every change makes them due again."""
-        self._mark_outdated()
+        self._sql.run(_wake, **self._name_due_times())
         rows = self._sql.rows(_due, limit=limit)
         if rows:
             now = self._sql.now
@@ -185,7 +173,8 @@ class Drawings(Subject):
     def settle(self, checked: Sequence[Redrawn]) -> None:
         """Stores the sources of drawings, and when the clock may change them next."""
         rows = [
-            {"drawing": one.drawing.id, "read": _join(one.sources), "wake": one.wake_at} for one in checked
+            {"drawing": one.drawing.id, "read": join_names(one.sources), "wake": one.wake_at}
+            for one in checked
         ]
         self._sql.run_each(_settle, rows)
 
@@ -196,7 +185,7 @@ class Drawings(Subject):
         return bool(self._sql.change(unchanged.values(digest=shown.digest, words=words)))
 
 
-def _join(names: Collection[str]) -> str:
+def join_names(names: Collection[str]) -> str:
     """With a space on both sides of each name, so that a query can find whole names."""
     return f" {' '.join(sorted(names))} "
 

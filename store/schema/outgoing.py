@@ -136,7 +136,7 @@ partial_index("ix_drawings_due", drawings.c.due_at, drawings.c.id.desc(), where=
 partial_index("ix_drawings_wake", drawings.c.wake_at, where=text("wake_at IS NOT NULL"))
 
 writes = table("writes", number(), words("sources"), words("subjects"))
-"""What each transaction has changed, until the drawings that depend on it are marked."""
+"""What each transaction has changed, until `Writes.process` passes it on to reminders and drawings."""
 
 senders = table(
     "senders",

@@ -185,7 +185,7 @@ class Sql:
 
     @contextmanager
     def unnoticed(self) -> Iterator[None]:
-        """For frequent changes of a column that no card shows, in a table that many cards read."""
+        """For frequent changes of a column that no card or reminder depends on. They are not logged."""
         before = {*self.written}
         yield
         self.written = before

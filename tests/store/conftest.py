@@ -13,6 +13,8 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
+from bot.ports import Transaction
+from bot.ports.timers import TimerKind
 from store.engine.postgres import SETTINGS
 from tests.rigs.databases import PostgresServer
 from tests.store.scene import (
@@ -30,11 +32,18 @@ from tests.store.scene import (
 )
 
 
+def _skip_first_planning(tx: Transaction) -> None:
+    """Lets the tests begin with nothing due."""
+    tx.writes.process()
+    tx.timers.cancel(TimerKind.PROMPTS)
+
+
 @pytest.fixture(scope="session")
 def sqlite_template(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("template") / "plenary.db"
     database = Database(f"sqlite:///{path}")
     database.run(found)
+    database.run(_skip_first_planning)
     database.close()
     return path
 
@@ -44,6 +53,7 @@ def postgres_template(postgres_server: PostgresServer) -> Iterator[str]:
     url = postgres_server.create()
     database = Database(url)
     database.run(found)
+    database.run(_skip_first_planning)
     database.close()
     yield url
     postgres_server.drop(url)
