@@ -89,13 +89,13 @@ class Rosters(Subject):
     def _name_times(self) -> dict[str, datetime]:
         return {"now": self._sql.now, "too_late": self._sql.now + 2 * RENEWED_EVERY}
 
-    def save(self, lease: RosterLease, entrance: Entrance, users: Iterable[str]) -> bool:
-        """Replaces a channel's members; returns whether somebody has left."""
+    def save(self, lease: RosterLease, entrance: Entrance, users: Iterable[str]) -> None:
+        """Replaces a channel's members."""
         ended = _end(lease).values(read_at=self._sql.now, failures=0)
         with self._sql.unnoticed():  # most readings find nothing new
             row = self._sql.execute(ended.returning(rosters)).first()
         if row is None:
-            return False
+            return
         place = {"conversation_id": lease.conversation_id}
         if lease.read_at is None or read_row(Entrance, row) != entrance:
             self._sql.execute(update(rosters).filter_by(**place).values(**asdict(entrance)))
@@ -105,7 +105,6 @@ class Rosters(Subject):
         now = {hash_account(lease.address.conversation.platform, user) for user in users}
         for change, hashes in ((_add_member, now - before), (_remove_member, before - now)):
             self._sql.run_each(change, [{**place, "hash": digest} for digest in sorted(hashes)])
-        return not before <= now
 
     def mark_failed(self, lease: RosterLease, wait: timedelta, *, keeps_list: bool) -> None:
         """Plans another attempt."""

@@ -43,6 +43,7 @@ def is_switched_on(tx: Transaction, kind: Reminder) -> bool:
 
 
 def replan_prompts(tx: Transaction) -> None:
+    """Makes the planning timer due. Most writes do that by themselves; see `store/reminder_sources.py`."""
     tx.timers.hasten(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, tx.now)
 
 

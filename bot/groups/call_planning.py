@@ -28,7 +28,6 @@ def record_call(tx: Transaction, call: Call, actor_id: int | None) -> None:
     payload = {"group": tx.groups.get(call.group_id).slug, "at": call.starts_at.isoformat()}
     tx.log.append("call-planned", Key.CALL.of(call.id), payload, actor_id)
     _set_timers(tx, call)
-    replan_prompts(tx)
 
 
 def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
@@ -61,7 +60,6 @@ def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | No
     if not call.cancelled_at:
         show_in_channels(tx, Key.CALL.of(call.series_id or call.id), call.group_id)
     _set_timers(tx, call)
-    replan_prompts(tx)
     return call
 
 
@@ -85,7 +83,7 @@ def _set_timers(tx: Transaction, call: Call) -> None:
 
 def advance_call(tx: Transaction, call: Call) -> None:
     """Does what is due when people can join a call, when it begins, and when it is over."""
-    replan_prompts(tx)
+    replan_prompts(tx)  # only the time has changed
     if call.is_beginning(tx.now):
         _announce_beginning(tx, call)
     elif call.is_live(tx.now) and tx.now < call.starts_at:

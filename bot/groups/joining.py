@@ -7,7 +7,7 @@ from bot.domain.groups.memberships import Membership
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import tell
 from bot.groups.lifecycle import activate_if_ready, plan_next_step
 from bot.groups.prompts import JOINED
 from bot.groups.unrepresented import start_unrepresented_terms
@@ -22,7 +22,6 @@ def join_group(
     details = {"member": member_id, "organisation": organisation_id, "role": role.value}
     tx.log.append("joined", Key.GROUP.of(group.id), details, by or member_id)
     activate_if_ready(tx, group)
-    replan_prompts(tx)  # for the invitations to its calls
 
 
 def grant_wishes(tx: Transaction, member: Member) -> bool:
@@ -69,7 +68,6 @@ def settle_group(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     represent_leads(tx, group)
     lapsed = start_unrepresented_terms(tx, group)
     plan_next_step(tx, tx.groups.get(group.id))
-    replan_prompts(tx)  # for the invitations to its calls
     return lapsed
 
 

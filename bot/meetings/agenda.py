@@ -10,7 +10,6 @@ from bot.domain.meetings.meetings import Meeting, Phase
 from bot.facts.agenda import suggest_items
 from bot.facts.briefing import find_briefing_time
 from bot.facts.meetings import find_phases, has_no_time_for_papers
-from bot.facts.prompts import replan_prompts
 from bot.facts.routine import wake_routine
 from bot.meetings.audience import show_to_community
 from bot.ports import Transaction
@@ -61,7 +60,6 @@ def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None
     if not tx.agenda.freeze(meeting_id, member_id):
         return
     show_to_community(tx, Key.AGENDA.of(meeting_id))
-    replan_prompts(tx)  # for the briefing
     tx.log.append("agenda-closed", Key.MEETING.of(meeting_id), {}, member_id)
 
 

@@ -25,7 +25,7 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.prompt_kinds import History, Recipient, Reminder
-from bot.facts.prompts import NEWS_FOR, replan_prompts
+from bot.facts.prompts import NEWS_FOR
 from bot.meetings.audience import (
     explain_coming,
     explain_delegate,
@@ -44,8 +44,7 @@ from bot.views import Card
 
 
 def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
-    """Sends the briefing to somebody who signs up late, and plans what else they get from now on."""
-    replan_prompts(tx)
+    """Sends the briefing to somebody who signs up late."""
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
     send_late_briefing(tx, meeting, member)

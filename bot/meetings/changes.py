@@ -22,7 +22,6 @@ from bot.facts.changes import (
 from bot.facts.meeting_changes import Fact, affects_travel, collect_facts
 from bot.facts.meetings import list_unopened_votes, read_meeting
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import replan_prompts
 from bot.meetings.announcements import EVE, LAST_CALL
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW
 from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_events, list_session_events
@@ -127,7 +126,6 @@ def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_
     starts_at = _find_first_affected(tx, meeting, changed, after)
     notice = TIME_TO_TRAVEL if is_major else timedelta(0)
     tell_change(tx, MEETING_CHANGED, meeting.id, before, after, readers, starts_at, notice)
-    replan_prompts(tx)
     tx.meeting_changes.collect(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
     tx.timers.cancel(key)

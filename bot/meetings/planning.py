@@ -6,7 +6,6 @@ from bot.domain.keys import Key
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.elections.timing import move_nominations
-from bot.facts.prompts import replan_prompts
 from bot.facts.routine import wake_routine
 from bot.groups.standing import plan_standing
 from bot.meetings.agenda import plan_agenda
@@ -23,7 +22,6 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
     _plan_day(tx, meeting)
     move_nominations(tx, meeting)
     wake_routine(tx)
-    replan_prompts(tx)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, meeting.ends_at)
 
 

@@ -22,7 +22,7 @@ from bot.facts.minutes import (
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, wake_routine, will_plenary_take
 from bot.meetings.audience import show_to_community
 from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
@@ -82,7 +82,6 @@ def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: i
     index_minutes(tx, published, speeches)
     show_to_community(tx, key)
     wake_routine(tx)
-    replan_prompts(tx)  # for the link to the minutes
     return published
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.facts.people import find_claim
-from bot.facts.prompts import replan_prompts
 from bot.groups.joining import grant_wishes
 from bot.groups.unposted import offer_waiting_text
 from bot.ports import Transaction
@@ -18,7 +17,6 @@ def end_waiting(tx: Transaction, member_id: int) -> Member:
         end_claim(tx, claim)
     grant_wishes(tx, member)
     offer_waiting_text(tx, member)
-    replan_prompts(tx)  # so that they are asked at once in open votes
     return member
 
 

@@ -6,7 +6,7 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import SESSION
 from bot.domain.people.people import Closure, IdentityKey, Platform
 from bot.facts.closed_accounts import has_way_in, is_in_question
-from bot.facts.prompts import list_secretary_ids, replan_prompts, tell
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.people.prompts import ACCOUNT_CLOSED
 from bot.ports import Transaction
 
@@ -23,7 +23,6 @@ def note_account(tx: Transaction, key: IdentityKey, *, is_closed: bool) -> None:
         _close_account(tx, key, account.member_id)
     elif account.is_closed and not is_closed:
         tx.accounts.mark_unreachable(key, None)
-        replan_prompts(tx)
 
 
 def close_browser_accounts(tx: Transaction, member_id: int) -> None:
@@ -44,7 +43,6 @@ def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
     if len(asked_about) <= 1 and is_in_question(tx, tx.people.member(member_id)):
         secretaries = set(list_secretary_ids(tx)) - {member_id}
         tell(tx, join_key("closed", member_id, tx.now), ACCOUNT_CLOSED, member_id, secretaries)
-    replan_prompts(tx)  # so that their alternate is asked at once
 
 
 def end_sign_ins(tx: Transaction, member_id: int) -> None:

@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import tell
 from bot.people.cards import code_mails as cards
 from bot.people.prompts import MAIL_CODE, MAIL_INVITATION, MAIL_SIGN_IN, MAIL_WELCOME
 from bot.people.signing_in import is_only_listed, make_code
@@ -143,5 +143,4 @@ def move_mail(tx: Transaction, member: Member) -> bool:
     tx.mailboxes.confirm(member.id, member.mail)
     for account in accounts:
         tx.accounts.mark_unreachable(account.key, None)  # the old address may have bounced
-    replan_prompts(tx)
     return True

@@ -9,7 +9,7 @@ from bot.domain.people.delegations import Delegation, Rank, find_present_holders
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.organisations import list_people_of
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import tell
 from bot.people.prompts import DELEGATE, HANDOVER_ORGANISATION
 from bot.ports import Transaction
 
@@ -31,7 +31,6 @@ def tell_about_delegate(tx: Transaction, mandate: Delegation, informed: Collecti
     tell(tx, join_key("delegate", mandate.id, mandate.reference), DELEGATE, organisation.id, readers)
     key = join_key("handover", "delegation", mandate.id)
     tell(tx, key, HANDOVER_ORGANISATION, organisation.id, [mandate.member_id])
-    replan_prompts(tx)  # so that they are asked at once in open votes
 
 
 def find_present_holder(

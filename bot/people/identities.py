@@ -8,7 +8,6 @@ from bot.domain import zones
 from bot.domain.people.people import Likeness, Platform, compare_members, find_profile_changes
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_account_owner, is_admitted_alone
-from bot.facts.prompts import replan_prompts
 from bot.people.enrolment import enrol, may_enrol_at_once
 from bot.people.merging import ask_whether_same, join_members
 from bot.people.prompts import SAME_PERSON
@@ -53,8 +52,6 @@ def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
     known = tx.accounts.meet(request.identity, request.conversation, request.hints)
     if known is None:
         return None
-    if known.is_back:
-        replan_prompts(tx)  # so that they get reminders again
     if known.before is not None:
         known = _update_profile(tx, known, known.before, request.hints)
     if not known.admitted:

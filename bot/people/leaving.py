@@ -13,7 +13,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.elections.prompts import SEAT_VACANT
 from bot.elections.stages import leave_elections
 from bot.facts.organisations import list_people_of
-from bot.facts.prompts import list_secretary_ids, replan_prompts, tell
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.facts.to_do import list_own_actions
 from bot.groups.joining import leave_group
 from bot.people.claims import end_claim
@@ -78,7 +78,6 @@ def leave_organisation(
         tell(tx, join_key(key, Key.ACTION.of(action.id)), ACTION_OWNERLESS, action.id, secretaries)
     for seat in vacated:
         tell(tx, join_key(key, seat.slug), SEAT_VACANT, seat.id, secretaries)
-    replan_prompts(tx)  # takes the meetings out of their calendar
     tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, by)
 
 

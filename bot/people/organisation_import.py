@@ -20,7 +20,7 @@ from bot.domain.spelling import fold_text
 from bot.facts.agenda import suggest_to_coming
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
-from bot.facts.prompts import list_secretary_ids, replan_prompts, tell
+from bot.facts.prompts import list_secretary_ids, tell
 from bot.groups.joining import join_group, represent_leads
 from bot.groups.lifecycle import plan_next_step
 from bot.groups.names import make_slug
@@ -114,8 +114,6 @@ def load_plan(tx: Transaction, plan: Plan, by: int | None) -> None:
     for group in (group for group in tx.groups.all() if group.id in joined):
         represent_leads(tx, group)
         plan_next_step(tx, group)
-    if any(entry.places or entry.rank for entry in members):
-        replan_prompts(tx)
 
 
 def _load_person(tx: Transaction, entry: Entry, homes: Mapping[str, int], by: int | None) -> Member:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.domain.keys import Key
-from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
 
 
@@ -12,4 +11,3 @@ def set_mail_stopped(tx: Transaction, member_id: int, *, is_stopped: bool) -> No
         return
     tx.people.set(member_id, has_stopped_mail=is_stopped)
     tx.log.append("mail-off" if is_stopped else "mail-on", Key.MEMBER.of(member_id), {}, member_id)
-    replan_prompts(tx)  # so that somebody else is asked to vote, or that their calendar catches up

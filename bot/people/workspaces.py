@@ -70,7 +70,6 @@ def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) 
     """Sends nothing more there until somebody writes or installs the app again: nobody might see it."""
     if here.personal:
         tx.accounts.mark_unreachable(by, Unreachable.BLOCKED)
-        replan_prompts(tx)  # so that their substitutes are asked immediately
     else:
         doubt_channel(tx, here)
         tx.conversations.park(here, REMOVED)
@@ -84,8 +83,6 @@ def note_members(tx: Transaction, channel: ConversationKey, left: Sequence[str])
     for user in left:  # Teams gives no other sign when an account is deleted
         if account := tx.accounts.get(IdentityKey(channel.platform, channel.tenant, user)):
             tx.accounts.plan_check(account.id, tx.now)
-    if left:
-        replan_prompts(tx)
 
 
 def doubt_channel(tx: Transaction, channel: ConversationKey) -> None:
@@ -96,7 +93,7 @@ def doubt_channel(tx: Transaction, channel: ConversationKey) -> None:
 
 def tell_about_cuts(tx: Transaction) -> None:
     """Tells the secretariat once about each cut connection, and has reminders planned for substitutes."""
-    replan_prompts(tx)
+    replan_prompts(tx)  # writes to `senders` cause no planning
     secretaries = [asked.member.id for asked in list_secretaries(tx)]
     for (platform, tenant), cut in tx.senders.list_broken().items():
         place = join_key(platform.value, tenant)

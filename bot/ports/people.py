@@ -45,8 +45,6 @@ class KnownPerson:
     """whether something about them has changed and was stored"""
     before: Hints | None = None
     """the details that were stored before, if something has changed"""
-    is_back: bool = False
-    """whether the account was closed until now"""
 
 
 class NotIntroduced(Exception):

@@ -131,9 +131,9 @@ def _is_outdated(tx: ports.Transaction, lease: RosterLease) -> bool:
 
 
 def _save(tx: ports.Transaction, lease: RosterLease, entrance: Entrance, users: set[str]) -> None:
-    """Plans again if somebody has left, or if reminders may have waited for this list."""
-    if tx.rosters.save(lease, entrance, users) or _is_outdated(tx, lease):
-        replan_prompts(tx)
+    tx.rosters.save(lease, entrance, users)
+    if _is_outdated(tx, lease):
+        replan_prompts(tx)  # reminders may have waited for this list, even if it has not changed
 
 
 def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Undelivered) -> None:
@@ -143,5 +143,3 @@ def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Unde
         wait = max(wait, timedelta(seconds=failure.seconds))
     keeps_list = isinstance(failure, (*LIMITED, ports.Uncertain)) and not _is_outdated(tx, lease)
     tx.rosters.mark_failed(lease, wait, keeps_list=keeps_list)
-    if not keeps_list and (lease.read_at or not lease.failures):
-        replan_prompts(tx)

@@ -45,7 +45,7 @@ def begin_epoch(tx: Transaction) -> Restored:
     opened = tx.votes.list_in_state(states=(VoteState.OPEN,), limit=EVERY)
     for vote in opened:
         _suspend(tx, vote, epoch)
-    replan_prompts(tx)
+    replan_prompts(tx)  # the planning timer must not be postponed with the others
     made_at = epoch.backed_up_at.isoformat() if epoch.backed_up_at else ""
     tx.log.append("database-restored", "database", {"epoch": epoch.number, "backup": made_at})
     return Restored(epoch, tuple(vote.id for vote in opened), held_back)

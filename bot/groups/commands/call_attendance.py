@@ -14,7 +14,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import tell
 from bot.groups import apologies, calls
 from bot.groups.call_requests import (
     CALL,
@@ -120,7 +120,6 @@ def _store_answer(ctx: Context, call: Call, *, is_absent: bool) -> None:
     kind = calls.CALL_MISSED if is_absent else calls.CALL_REJOINED
     key = apologies.write_next_key(tx, call, reader)
     tell(tx, key, kind, call.id, apologies.list_hosts(tx, call, reader), str(reader), call.starts_at)
-    replan_prompts(tx)
 
 
 @router.command(
@@ -232,7 +231,6 @@ def switch_reminders(ctx: Context) -> Reply:
     _require_membership(ctx, group)
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
-    replan_prompts(ctx.tx)
     switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech)
     if is_muted:
         return ctx.show(

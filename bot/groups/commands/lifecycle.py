@@ -20,7 +20,6 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups
-from bot.facts.prompts import replan_prompts
 from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, mandates
 from bot.groups.decisions import DECISION, read_decision, read_long_text
@@ -310,6 +309,5 @@ def prolong(ctx: Context) -> Reply:
         ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
         plan_next_step(ctx.tx, group)
-    replan_prompts(ctx.tx)
     names = ", ".join(group.name_in(ctx.language) for group in groups)
     return ctx.done("Mandates extended", ctx.speech.text("Until {day}: {groups}.", day=day, groups=names))

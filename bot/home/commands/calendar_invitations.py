@@ -10,7 +10,6 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.addresses import find_calendar_address
-from bot.facts.prompts import replan_prompts
 from bot.home.commands.settings import give_private_link
 from bot.meetings.calendar_entries import Appointment, ask_for, list_appointments, list_differences
 from bot.meetings.calendar_invitations import invite_now
@@ -78,7 +77,6 @@ def _explain_invitations(ctx: Context) -> Text:
 def _choose_invitations(ctx: Context, *, is_wanted: bool) -> None:
     ctx.tx.people.set(ctx.member.id, wants_invitations=is_wanted)
     ctx.member = ctx.tx.people.member(ctx.member.id)
-    replan_prompts(ctx.tx)
 
 
 @router.command(

@@ -16,7 +16,6 @@ from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
 from bot.domain.refusal import Refusal, name_parameter
-from bot.facts.prompts import replan_prompts
 from bot.people.absences import write_last_day
 from bot.phrases import marked
 from bot.requests import Reply
@@ -69,7 +68,6 @@ def set_quiet_hours(ctx: Context) -> Reply:
     wanted = _read_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
     ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
     ctx.tx.deliveries.hurry(ctx.member.id)
-    replan_prompts(ctx.tx)
     free = find_weekend(ctx.member.zone)
     days = ctx.muted(FREE[free]) if weekends else ctx.muted("On every day of the week.")
     ctx.propose(

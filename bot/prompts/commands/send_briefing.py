@@ -54,7 +54,7 @@ def brief(ctx: Context) -> Reply:
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
         key = join_key(BRIEFING_AGAIN.name, meeting.id, write_stamp(ctx.now))
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)
-        replan_prompts(tx)
+        replan_prompts(tx)  # writes to the outbox cause no planning
     return ctx.done(
         "Briefing",
         ctx.speech.text("The briefing is on its way."),

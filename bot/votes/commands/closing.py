@@ -23,7 +23,6 @@ from bot.facts.early_close import (
     list_delegated_units,
 )
 from bot.facts.hall import is_show_of_hands
-from bot.facts.prompts import replan_prompts
 from bot.facts.routine import find_vote_item
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
@@ -100,7 +99,6 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
     details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
-    replan_prompts(tx)
     title = speech.words("Vote {number} ends in one minute", number=vote.id)
     return ctx.show(title, ctx.button("Details", "vote", str(vote.id)))
 

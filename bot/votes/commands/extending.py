@@ -15,7 +15,7 @@ from bot.domain.votes.history import StepKind, check_reason
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import tell
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.choosers import choose_vote
@@ -126,4 +126,3 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, 
     occurrence = join_key(EXTENDED.name, vote.id, closes_at)
     number = len(facts.list_extensions(tx, vote))
     tell(tx, occurrence, EXTENDED, vote.id, readers, str(number), deadline=closes_at)
-    replan_prompts(tx)

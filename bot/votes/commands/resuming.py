@@ -10,7 +10,6 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState, can_be_resumed
-from bot.facts.prompts import replan_prompts
 from bot.facts.votes import read_vote
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
@@ -42,7 +41,6 @@ def resume(ctx: Context) -> Reply:
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, vote.closes_at)
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
-    replan_prompts(tx)
     voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
     inform_members(tx, vote, RESUMED, map(tx.people.member, voters), tx.epochs.current().number)
     card = render_vote(tx, read_vote(tx, vote.id), ctx.speech, ctx.url)
