@@ -14,6 +14,11 @@ def show_in_channels(tx: Transaction, key: str, group_id: int) -> None:
         tx.slots.show(key, conversation.id)
 
 
+def show_to_community(tx: Transaction, key: str) -> None:
+    """Shows a message in all conversations that follow the global meeting."""
+    show_in_channels(tx, key, tx.groups.plenary.id)
+
+
 def list_outside_channels(tx: Transaction, group_id: int, members: Collection[int]) -> set[int]:
     """Those of these members whom no channel of the group reaches, as far as we know."""
     return {*members} - tx.rosters.list_inside(_list_working(tx, group_id), members)

@@ -9,9 +9,9 @@ from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.facts.agenda import suggest_items
 from bot.facts.briefing import find_briefing_time
+from bot.facts.channels import show_to_community
 from bot.facts.meetings import find_phases, has_no_time_for_papers
 from bot.facts.routine import wake_routine
-from bot.meetings.audience import show_to_community
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 

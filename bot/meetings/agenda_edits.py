@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from bot.domain.meetings.agenda import Item, check_item_title, check_minutes
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text, read_number
-from bot.meetings.cards.agenda import name_item
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import Speech
 from bot.ports import Transaction
 

@@ -10,7 +10,6 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.audience import list_recipients
 from bot.facts.briefing import AGAIN, NOW
-from bot.facts.channels import show_in_channels
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.prompt_kinds import PromptKind, Recipient
 from bot.phrases import Speech
@@ -52,8 +51,3 @@ def explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
 def explain_delegate(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech) -> Text:
     name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
     return speech.text("You get this because you speak for {organisation}.", organisation=name)
-
-
-def show_to_community(tx: Transaction, key: str) -> None:
-    """Shows a message in all conversations that follow the global meeting."""
-    show_in_channels(tx, key, tx.groups.plenary.id)

@@ -14,8 +14,9 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.decisions import list_unopposed
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import find_current_item, read_progress
-from bot.meetings.cards.agenda import name_item, render_progress
+from bot.meetings.cards.agenda import render_progress
 from bot.meetings.cards.course import build_next_buttons, build_question_buttons
+from bot.minutes.cards.item_names import name_item
 from bot.requests import Reply
 from bot.views import Actions, Card, Strong, Text
 from bot.votes.cards.winners import say_seat

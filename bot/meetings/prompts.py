@@ -1,4 +1,4 @@
-"""The messages to people about meetings, minutes and actions."""
+"""The messages to people about meetings and actions."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import missing
 from bot.meetings.cards.actions import render_action_over, render_due_action, render_taken_action
-from bot.meetings.cards.routine import render_minutes_over
 from bot.meetings.cards.sign_ups import (
     render_answered,
     render_invited_request,
@@ -22,8 +21,6 @@ from bot.meetings.cards.sign_ups import (
     render_registration_request,
     render_signed_off,
 )
-from bot.minutes.cards import minutes
-from bot.minutes.cards.steps import render_next_step
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
@@ -103,7 +100,3 @@ ACTION_DUE = Reminder(
 )
 
 SIGNED_OFF = PromptKind("signed-off", render_signed_off, afterwards=render_answered, topic=REGISTRATION.topic)
-MINUTES_STEP = PromptKind("note", render_next_step, afterwards=render_minutes_over, right=Action.DECIDE)
-MINUTES_CORRECTED = PromptKind(
-    "note-corrected", minutes.render_corrected, afterwards=minutes.render_corrected_ending, is_moment=True
-)

@@ -16,6 +16,7 @@ from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, wake_routine
 from bot.facts.votes import lock_vote
 from bot.meetings.cards import routine as cards
+from bot.minutes.cards.steps import render_minutes_over
 from bot.minutes.versions import ask_secretariat, draft_minutes, publish_minutes
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -30,7 +31,7 @@ FINAL_NOTICE = PromptKind(
     "routine-final", cards.render_final_notice, afterwards=cards.render_results_over, right=Action.DECIDE
 )
 PUBLISH_NOTICE = PromptKind(
-    "routine-publish", cards.render_publish_notice, afterwards=cards.render_minutes_over, right=Action.DECIDE
+    "routine-publish", cards.render_publish_notice, afterwards=render_minutes_over, right=Action.DECIDE
 )
 _KINDS = {Routine.FINAL: FINAL_NOTICE, Routine.PUBLISH: PUBLISH_NOTICE}
 _TIMERS = {

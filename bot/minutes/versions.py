@@ -13,6 +13,7 @@ from bot.domain.profiles import Kind
 from bot.domain.votes.consensus import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
+from bot.facts.channels import show_to_community
 from bot.facts.meetings import find_phases, read_meeting
 from bot.facts.minutes import (
     can_publish,
@@ -24,11 +25,10 @@ from bot.facts.minutes import (
 )
 from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, wake_routine, will_plenary_take
-from bot.meetings.audience import show_to_community
-from bot.meetings.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.minutes.cards.minutes import write_number
 from bot.minutes.drafts import draft_content
 from bot.minutes.earlier_drafts import list_earlier_texts
+from bot.minutes.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.minutes.search import index_minutes
 from bot.minutes.typed_names import note_typed_names
 from bot.phrases import Speeches

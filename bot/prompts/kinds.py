@@ -21,6 +21,7 @@ from bot.groups import calls, chat_updates, replies, unposted
 from bot.groups import prompts as groups
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
+from bot.minutes import prompts as minutes
 from bot.people import prompts as people
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -32,7 +33,7 @@ from bot.votes import prompts as votes
 
 _DECLARING_MODULES = (
     votes, groups, calls, unposted, chat_updates, meetings, briefing, announcements, elections, people,
-    weekly_news, replies, changes, calendar_invitations, date_polls, routine, group_notices,
+    weekly_news, replies, changes, calendar_invitations, date_polls, routine, group_notices, minutes,
 )  # fmt: skip
 
 

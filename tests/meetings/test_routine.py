@@ -15,8 +15,8 @@ from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import find_timetable, list_agenda_items
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.tasks import list_meeting_tasks
-from bot.meetings.prompts import MINUTES_STEP
 from bot.minutes.cards.steps import find_next_step
+from bot.minutes.prompts import MINUTES_STEP
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.upcoming import forecast_steps

@@ -14,7 +14,7 @@ from bot.domain.meetings.agenda import Item, ItemKind, Source, SourceKind, find_
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.facts.missing import find_missing
 from bot.meetings.agenda import plan_agenda
-from bot.meetings.cards.agenda import name_item
+from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from tests.rigs.office import WORDS, find_group
 from tests.rigs.room import Room

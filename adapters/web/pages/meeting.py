@@ -48,6 +48,7 @@ from bot.meetings.cards.briefing_message import describe_tasks
 from bot.meetings.cards.sign_ups import render_participation, render_registration
 from bot.meetings.cards.whereabouts import name_place
 from bot.minutes.cards import minutes as minutes_cards
+from bot.minutes.cards.item_names import name_item
 from bot.minutes.readers import find_members_version
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -257,7 +258,7 @@ def _describe_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[C
     return [
         {
             "item": item,
-            "title": agenda.name_item(tx, item, speech),
+            "title": name_item(tx, item, speech),
             "papers": len(read_background(tx, item).papers),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,

@@ -31,11 +31,11 @@ from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.actions import render_action
-from bot.meetings.cards.agenda import name_item
 from bot.meetings.cards.course import build_next_buttons, name_arrival
 from bot.meetings.cards.decisions import render_text
 from bot.meetings.cards.room_votes import build_closing_buttons, render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
+from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
 from bot.votes.cards.questions import say_question

@@ -22,8 +22,9 @@ from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_show_of_hands, list_marks_with_voters
 from bot.facts.meetings import list_votes_held, number_sessions
 from bot.facts.proceedings import read_progress
-from bot.meetings.cards import agenda, sessions
+from bot.meetings.cards import sessions
 from bot.meetings.cards.briefing import Topic, build_report
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Spans
@@ -99,11 +100,11 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
         "session": " · ".join(
             sessions.name_session(tx, session, number, speech) for number, session in running
         ),
-        "now": agenda.name_item(tx, progress.now, speech) if progress.now else "",
+        "now": name_item(tx, progress.now, speech) if progress.now else "",
         "since": f"{to_local(progress.now.begun_at, visit.zone):%H:%M}"
         if progress.now and progress.now.begun_at
         else "",
-        "next": agenda.name_item(tx, progress.next, speech) if progress.next else "",
+        "next": name_item(tx, progress.next, speech) if progress.next else "",
         "vote": current,
         "votes": others[: MOST_VOTES - 1],
         "has_more": len(others) >= MOST_VOTES,

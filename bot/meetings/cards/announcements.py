@@ -16,11 +16,11 @@ from bot.domain.zones import name_zone
 from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_own_answer, find_session_number, read_meeting
-from bot.meetings.cards import agenda
 from bot.meetings.cards.briefing_message import build_briefing_button, describe_own_part
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons, must_sign_up
 from bot.minutes.cards import minutes as minutes_cards
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
@@ -146,7 +146,7 @@ def render_session(
     items = list_agenda_items(tx, meeting)
     coming = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
     is_known = number == 1 or len(coming) < len(items)
-    titles = " · ".join(agenda.name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
+    titles = " · ".join(name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
     ways = {"online": speech.words("I am here")}
     if reader is None:
         ways = {"in": speech.words("In the room"), "online": speech.words("Online")}

@@ -27,9 +27,9 @@ from bot.facts.people import name_in_document
 from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
 from bot.facts.routine import will_plenary_take
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
-from bot.meetings.cards import agenda
 from bot.meetings.cards.sessions import say_clock
 from bot.meetings.cards.whereabouts import name_place
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_sentences, plain
@@ -114,7 +114,7 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
     items, slots = [], []
     for item, at in find_timetable(tx, meeting):
-        title, background = agenda.name_item(tx, item, speech), read_background(tx, item)
+        title, background = name_item(tx, item, speech), read_background(tx, item)
         if item.source is None and item.state is ItemState.PROPOSED:
             title = speech.words("{title} (proposed for the agenda)", title=title)
         topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None

@@ -11,8 +11,8 @@ from bot.elections.timing import list_elections_at_items
 from bot.facts.hall import find_hands_profile
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import opens_with_item
-from bot.meetings.cards.agenda import name_item
 from bot.meetings.cards.room_votes import build_closing_buttons
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Style

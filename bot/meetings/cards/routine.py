@@ -83,17 +83,3 @@ def render_publish_notice(
         speech.button("Wait for me", "hold-step", Routine.PUBLISH.value, number),
         speech.button("Read the minutes", "note", number),
     )
-
-
-def render_minutes_over(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
-) -> Card | None:
-    minutes = tx.minutes.get(prompt.subject_id)
-    is_published = minutes is not None and minutes.number is not None
-    return speech.card(
-        speech.words("The minutes are published")
-        if is_published
-        else speech.words("The minutes are not published yet"),
-        speech.paragraph(speech.title(read_meeting(tx, prompt.subject_id))),
-        speech.button("Read the minutes", "note", str(prompt.subject_id)),
-    )

@@ -26,7 +26,7 @@ from bot.facts.people import name_own_organisation
 from bot.facts.routine import find_vote_item, will_plenary_take
 from bot.facts.tasks import Task, join_names
 from bot.facts.votes import find_draft_command
-from bot.meetings.cards import agenda
+from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.steps import find_next_step
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -84,7 +84,7 @@ def _list_proposals(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterat
         title = speech.count_words(
             "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(others)
         )
-        titles = [agenda.name_item(tx, item, speech) for item in others]
+        titles = [name_item(tx, item, speech) for item in others]
         # The button names the items, so that it accepts nothing that was proposed after it was shown.
         label = speech.words("Accept all") if len(others) > 1 else speech.words("Add it")
         accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
@@ -97,7 +97,7 @@ def _build_proposal_task(
 ) -> Task:
     member = tx.people.member(member_id)
     who = name_own_organisation(tx, member, speech) if member.organisation_id else member.name
-    title = speech.words("{who} proposes “{title}”", who=who, title=agenda.name_item(tx, item, speech))
+    title = speech.words("{who} proposes “{title}”", who=who, title=name_item(tx, item, speech))
     add = speech.button("Add it", "item", str(item.id), "accept")
     decline = speech.button("Decline", "item", str(item.id), "drop")
     return Task(Need.PROPOSALS, title, until=until, buttons=(add, decline))

@@ -30,6 +30,7 @@ from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.course import show_progress
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.meetings.routine import open_at_item
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Text
@@ -172,7 +173,7 @@ def _read_kind(ctx: Context) -> rules.ItemKind:
 def _list_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else []
-    return [(str(item.id), cards.name_item(ctx.tx, item, ctx.speech)) for item in items]
+    return [(str(item.id), name_item(ctx.tx, item, ctx.speech)) for item in items]
 
 
 ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_from="item")
@@ -242,7 +243,7 @@ def take_step(ctx: Context) -> Reply:
         return ctx.done(
             "Taken off the agenda",
             ctx.speech.text(
-                "It is not on the agenda any more: {title}", title=cards.name_item(ctx.tx, item, ctx.speech)
+                "It is not on the agenda any more: {title}", title=name_item(ctx.tx, item, ctx.speech)
             ),
             ctx.button("Put it back", "item", str(item.id), "accept"),
             ctx.button("Agenda", "agenda", str(meeting.id)),
@@ -341,13 +342,13 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
     if item.id not in {other.id for other in items}:
         raise Refusal(
             "It is not on the agenda: {title}",
-            title=cards.name_item(ctx.tx, item, ctx.speech),
+            title=name_item(ctx.tx, item, ctx.speech),
             remedy="Accept it first.",
         ).offer("Add it", "item", str(item.id), "accept")
     if not ctx.text("place"):
         raise Refusal(
             "Say which place it should have: {title}",
-            title=cards.name_item(ctx.tx, item, ctx.speech),
+            title=name_item(ctx.tx, item, ctx.speech),
             remedy="Write the place after the word, counted from 1.",
         )
     order = rules.place_item(items, item, ctx.number("place"))

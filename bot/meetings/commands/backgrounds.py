@@ -21,9 +21,9 @@ from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
-from bot.meetings.cards import agenda
 from bot.meetings.commands.agenda_items import add_item, find_item, refuse_closed
 from bot.meetings.meeting_choice import find_meeting, require_planned
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Button, Form, Link, Strong, plain
@@ -158,7 +158,7 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
     if not is_editor:
         refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
-    return about, subject_id, agenda.name_item(ctx.tx, item, ctx.speech)
+    return about, subject_id, name_item(ctx.tx, item, ctx.speech)
 
 
 def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Background) -> Reply:
@@ -187,7 +187,7 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
-    return [(str(item.id), agenda.name_item(ctx.tx, item, ctx.speech)) for item in own]
+    return [(str(item.id), name_item(ctx.tx, item, ctx.speech)) for item in own]
 
 
 def _list_places_for_paper(ctx: Context) -> list[tuple[str, str]]:

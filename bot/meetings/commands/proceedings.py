@@ -26,13 +26,13 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.hall import find_hands_profile, list_room_profiles
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import list_times_of_work
-from bot.meetings.cards.agenda import name_item
 from bot.meetings.cards.rescheduling import render_open_votes
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
-from bot.meetings.decisions import write_notes
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, require_planned
 from bot.meetings.rescheduling import announce_changes, follow_sessions
+from bot.minutes.cards.item_names import name_item
+from bot.minutes.item_notes import write_notes
 from bot.requests import Reply
 from bot.views import Form, Strong
 from bot.votes.cards.drafts import render_secrecy_warning

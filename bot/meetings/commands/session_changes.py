@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
+from bot.commands.job_forms import open_job_form
 from bot.commands.periods import write_period
 from bot.commands.registry import Router
 from bot.domain.instants import to_local
@@ -21,7 +22,6 @@ from bot.facts.meetings import find_session_number, number_sessions, read_meetin
 from bot.meetings.cards import rescheduling
 from bot.meetings.cards import sessions as cards
 from bot.meetings.changes import list_informed
-from bot.meetings.jobs import open_job_form
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
 from bot.meetings.rescheduling import announce_changes, confirm_move, follow_sessions
 from bot.meetings.sittings import PERIOD, ZONE, read_sites, read_times

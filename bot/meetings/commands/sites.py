@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
+from bot.commands.job_forms import open_job_form
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings import sessions as rules
@@ -19,7 +20,6 @@ from bot.domain.spelling import fold_text
 from bot.domain.zones import read_zone
 from bot.meetings.cards import sessions as cards
 from bot.meetings.commands.session_changes import list_next_steps
-from bot.meetings.jobs import open_job_form
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
 from bot.meetings.rescheduling import announce_changes
 from bot.meetings.sittings import ZONE

@@ -21,8 +21,8 @@ from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.groups.cards.reports import name_state, render_text_and_links
-from bot.meetings.cards import agenda
 from bot.minutes.cards.attendance import render_attendance, render_meeting
+from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.persons import keep_person, mark_spans
 from bot.minutes.cards.votes import (
     list_candidate_labels,
@@ -119,7 +119,7 @@ def number_items(tx: Transaction, meeting: Meeting) -> Mapping[int | None, str]:
 
 
 def find_item_title(tx: Transaction, minuted: MinutedItem, speech: Speech) -> Original:
-    title = agenda.name_item(tx, minuted.item, speech)
+    title = name_item(tx, minuted.item, speech)
     topics = {
         write_question(vote, speech): name_topic(tx, vote, speech) for vote in minuted.proceedings.votes
     }

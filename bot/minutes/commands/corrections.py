@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, open_other_form
+from bot.commands.job_forms import open_job_form
 from bot.commands.params import find_language, list_languages, offer_names
 from bot.commands.registry import Router
 from bot.domain.meetings.minute_texts import MinuteText
@@ -18,7 +19,6 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import LIMIT
 from bot.domain.titled_links import spell_out_lines
 from bot.facts.decisions import list_decisions
-from bot.meetings.jobs import open_job_form
 from bot.minutes import earlier_versions
 from bot.minutes.cards import editors
 from bot.minutes.cards.parts import ORDER, TITLES, render_minutes_part

@@ -33,7 +33,6 @@ from bot.facts.minutes import (
     read_minutes_state,
 )
 from bot.facts.votes import is_open, is_ready_to_certify
-from bot.meetings.meeting_choice import find_meeting
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
 from bot.minutes.cards.steps import build_step_buttons, find_next_step, render_unsent
@@ -164,7 +163,7 @@ def _find_latest(ctx: Context) -> Minutes:
 
 
 def find_minutes(ctx: Context) -> Minutes:
-    meeting = find_meeting(ctx, or_cancelled=False)
+    meeting = find_minuted_meeting(ctx)
     minutes = ctx.tx.minutes.get(meeting.id)
     if minutes is None:
         refusal = Refusal(
@@ -181,7 +180,7 @@ def find_minutes(ctx: Context) -> Minutes:
 
 def _draft(ctx: Context) -> Reply:
     """Drafts the minutes from what is recorded now. This can be repeated until they are agreed."""
-    meeting = find_meeting(ctx, or_cancelled=False)
+    meeting = find_minuted_meeting(ctx)
     refuse_before_start(ctx, meeting)
     before = ctx.tx.minutes.get(meeting.id)
     if before:
@@ -371,3 +370,11 @@ _STEPS: Mapping[MinutesStep, Callable[[Context], Reply]] = {
     MinutesStep.CIRCULATE: _circulate,
     MinutesStep.PUBLISH: _publish,
 }
+
+
+def find_minuted_meeting(ctx: Context) -> Meeting:
+    """The meeting with the given number. A cancelled one has no minutes."""
+    meeting = ctx.tx.meetings.get(ctx.number("meeting"))
+    if meeting is None or meeting.dropped_at:
+        raise Refusal("I cannot find meeting {word}.", word=ctx.text("meeting")).offer("Meetings", "meetings")
+    return meeting

@@ -13,12 +13,11 @@ from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.minutes import read_minutes_state
-from bot.meetings.decisions import write_notes
-from bot.meetings.meeting_choice import find_meeting
 from bot.minutes.cards import editors
-from bot.minutes.commands.minutes import refuse_before_start, refuse_settled
+from bot.minutes.commands.minutes import find_minuted_meeting, refuse_before_start, refuse_settled
 from bot.minutes.content import read_content
 from bot.minutes.drafts import read_texts
+from bot.minutes.item_notes import write_notes
 from bot.minutes.passages import Passage, list_passages
 from bot.minutes.texts import Kind, Original, Texts, digest_text
 from bot.minutes.versions import draft_minutes
@@ -105,7 +104,7 @@ class Editing:
 
 def open_editing(ctx: Context) -> Editing:
     """Refuses if the meeting has not begun, or if its minutes can no longer change."""
-    meeting = find_meeting(ctx, or_cancelled=False)
+    meeting = find_minuted_meeting(ctx)
     refuse_before_start(ctx, meeting)
     minutes = ctx.tx.minutes.get(meeting.id)
     if minutes:

@@ -16,10 +16,10 @@ from bot.domain.meetings.notes import LONGEST_NOTES
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_title, check_words
-from bot.meetings.decisions import add_discussion
 from bot.minutes.cards import editors
 from bot.minutes.commands.minutes import MEETING
 from bot.minutes.commands.saving import Editing, open_editing
+from bot.minutes.item_notes import add_discussion
 from bot.minutes.passages import NEW_ITEM, Passage
 from bot.minutes.texts import Kind, Original, digest_text
 from bot.requests import Reply

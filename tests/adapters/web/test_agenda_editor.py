@@ -11,7 +11,7 @@ from playwright.sync_api import Browser as Chromium
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item
 from bot.facts.agenda import list_agenda_items
-from bot.meetings.cards.agenda import name_item
+from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import SECRETARY, Browser, Page, Website
