@@ -1,4 +1,4 @@
-"""All kinds of private messages, from all subjects."""
+"""Looks up the kinds of private messages by name, and builds their cards."""
 
 from __future__ import annotations
 
@@ -15,39 +15,21 @@ from bot.elections import prompts as elections
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
 from bot.facts.prompt_kinds import PromptKind, Reminder
-from bot.facts.prompts import REWRITTEN
 from bot.facts.to_do import find_open_duties
-from bot.groups import calls, chat_updates, replies, unposted
 from bot.groups import prompts as groups
-from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
+from bot.groups import unposted
+from bot.meetings import announcements
 from bot.meetings import prompts as meetings
-from bot.minutes import prompts as minutes
 from bot.people import prompts as people
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.prompts import weekly_news
+from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
 from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
-from bot.votes import date_polls, group_notices
-from bot.votes import prompts as votes
 
-_DECLARING_MODULES = (
-    votes, groups, calls, unposted, chat_updates, meetings, briefing, announcements, elections, people,
-    weekly_news, replies, changes, calendar_invitations, date_polls, routine, group_notices, minutes,
-)  # fmt: skip
-
-
-def _list_declared() -> Iterator[PromptKind]:
-    """Every kind that one of these modules has as a constant, and the few that are declared differently."""
-    for module in _DECLARING_MODULES:
-        yield from (value for value in vars(module).values() if isinstance(value, PromptKind))
-    yield from groups.COME_TO.values()
-    yield REWRITTEN
-
-
-KINDS: Mapping[str, PromptKind] = {kind.name: kind for kind in _list_declared()}
+KINDS: Mapping[str, PromptKind] = {kind.name: kind for kind in (*REMINDER_KINDS, *MESSAGE_KINDS)}
 """All kinds, by their names in the database."""
-REMINDERS: Mapping[str, Reminder] = {name: kind for name, kind in KINDS.items() if isinstance(kind, Reminder)}
+REMINDERS: Mapping[str, Reminder] = {kind.name: kind for kind in REMINDER_KINDS}
 """Kinds for which the community's file has rules."""
 ASKING: Mapping[str, Reminder] = {
     name: kind for kind in REMINDERS.values() if not kind.asks_nothing for name in kind.names
