@@ -1,4 +1,8 @@
-"""Runs periodic work with APScheduler, also when somebody sets the system clock."""
+"""Runs periodic jobs with APScheduler. The main one is `Duties.round`, which runs every second.
+
+The scheduler knows nothing about meetings or reminders: their times are in the database. It adds two things
+to APScheduler. A request can wake a job early, and jobs survive a change of the system clock.
+"""
 
 from __future__ import annotations
 
@@ -19,52 +23,54 @@ logging.getLogger("apscheduler").setLevel(logging.ERROR)  # it warns whenever a 
 Step = Callable[[], Awaitable[None]]
 
 REST = 0.3
-"""Shortest pause in seconds before a woken job, because hundreds of ballots a second may wake it."""
+"""Debounce for `Job.wake`, in seconds since the last run. Hundreds of ballots a second may wake a job."""
 GUARD_SECONDS = 1.0
 """Seconds between two checks whether the system clock was set back."""
 JUMP = 3600.0
-"""Seconds from which a change of the clock counts as a jump. NTP corrects far less."""
+"""A change of the clock by more than this many seconds counts as a jump. NTP corrects far less."""
 DOUBT = 600.0
-"""Seconds after which a clock that was set ahead is believed."""
+"""Seconds to wait after a jump ahead before we trust the new time."""
 
 
 class Scheduler:
-    """Runs jobs from `start` to `stop`. A missed run does no harm, because what is due is in the store."""
+    """Runs jobs from `start` to `stop`. A missed run does no harm, because the next one finds its work."""
 
     def __init__(self) -> None:
         self._scheduler = AsyncIOScheduler(timezone=UTC, job_defaults={"misfire_grace_time": None})
         self._jumps = Jumps()
         self._jobs: list[Job] = []
-        self._guard: asyncio.Task[None] | None = None
+        self._watchdog: asyncio.Task[None] | None = None
 
     def repeat(self, step: Step, seconds: float = 1.0, *, is_final: bool = False) -> Job:
         """Runs `step` at the start and then every `seconds`, never twice at once.
 
-        A step that `is_final` cannot be undone, so it pauses after the clock has jumped ahead.
+        Set `is_final` if the step does something irreversible, such as closing a vote. It is then skipped
+        for some minutes after the clock has jumped ahead, in case the new time is wrong.
         """
 
-        async def step_unless_doubtful() -> None:
+        async def step_if_clock_is_trusted() -> None:
             if not self._jumps.is_doubtful():
                 await step()
 
-        self._jobs.append(Job(self._scheduler, step_unless_doubtful if is_final else step, seconds))
-        return self._jobs[-1]
+        job = Job(self._scheduler, step_if_clock_is_trusted if is_final else step, seconds)
+        self._jobs.append(job)
+        return job
 
     def start(self) -> None:
         self._scheduler.start()
-        self._guard = asyncio.create_task(self._guard_jobs())
+        self._watchdog = asyncio.create_task(self._watch_clock())
 
     async def stop(self) -> None:
-        """Waits for running jobs, so that the store knows what they have done."""
-        if self._guard:
-            self._guard.cancel()
+        """Waits for running jobs, so that they can store their results."""
+        if self._watchdog:
+            self._watchdog.cancel()
             self._scheduler.pause()
             for job in self._jobs:
                 await job.stop()
             self._scheduler.shutdown(wait=False)
 
-    async def _guard_jobs(self) -> None:
-        """If the system clock is set back, APScheduler would wait until the old time returns."""
+    async def _watch_clock(self) -> None:
+        """Restarts the jobs if the clock is set back. APScheduler would wait until the old time returns."""
         while True:
             await asyncio.sleep(GUARD_SECONDS)
             for job in self._jobs:
@@ -79,20 +85,25 @@ class Job:
         self._step = step
         self._seconds = seconds
         self._running = asyncio.Lock()
-        self._is_woken = self._is_stopped = False
-        self._rested_at = 0.0
-        self._job = scheduler.add_job(self._run, _Pause(seconds=seconds), next_run_time=datetime.now(UTC))
+        self._is_woken = False
+        self._is_stopped = False
+        self._earliest_wake = 0.0
+        trigger = _IntervalFromNow(seconds=seconds)
+        self._job = scheduler.add_job(self._run, trigger, next_run_time=datetime.now(UTC))
 
     @property
     def is_stranded(self) -> bool:
-        """Whether the next run is further away than it can have been planned."""
-        return bool(self._job.next_run_time > datetime.now(UTC) + timedelta(seconds=self._seconds + REST))
+        """Whether the next run is more than one interval away, which means that the clock was set back."""
+        latest = datetime.now(UTC) + timedelta(seconds=self._seconds + REST)
+        return bool(self._job.next_run_time > latest)
 
     def wake(self) -> None:
-        """Runs the step soon. If it is running, its next regular run follows."""
-        if not (self._is_woken or self._is_stopped or self._running.locked()):
-            self._is_woken = True
-            self.run_in(max(0, self._rested_at - time.monotonic()))
+        """Runs the step early. Does nothing if it is already running or about to run."""
+        if self._is_woken or self._is_stopped or self._running.locked():
+            return
+        self._is_woken = True
+        delay = max(0, self._earliest_wake - time.monotonic())
+        self.run_in(delay)
 
     def run_in(self, seconds: float) -> None:
         self._job = self._job.modify(next_run_time=datetime.now(UTC) + timedelta(seconds=seconds))
@@ -108,10 +119,11 @@ class Job:
                     await self._step()
             except Exception as error:  # noqa: BLE001 - the next run may succeed
                 log_failure(log, "a repeated step failed", error, step=repr(self._step))
-        self._is_woken, self._rested_at = False, time.monotonic() + REST
+        self._is_woken = False
+        self._earliest_wake = time.monotonic() + REST
 
 
-class _Pause(IntervalTrigger):  # type: ignore[misc]
+class _IntervalFromNow(IntervalTrigger):  # type: ignore[misc]
     """Counts from now. Otherwise APScheduler lists every missed second after the clock has jumped ahead."""
 
     def get_next_fire_time(self, _: datetime | None, now: datetime) -> datetime:
@@ -119,32 +131,36 @@ class _Pause(IntervalTrigger):  # type: ignore[misc]
 
 
 class Jumps:
-    """Notices that the system clock was set ahead, because a vote that closes cannot be opened again.
+    """Detects that the system clock has jumped ahead, by comparing it with a monotonic clock.
 
-    A pause of a virtual machine looks the same. Work is then some minutes late.
+    A paused virtual machine looks the same. Its irreversible work is then some minutes late.
     """
 
     def __init__(self) -> None:
-        self._usual = _read_difference()
-        self._doubted_at: float | None = None
+        self._trusted_difference = _read_difference()
+        self._jumped_at: float | None = None
 
     def is_doubtful(self) -> bool:
-        """Whether the clock was set ahead a short time ago, and may be set back."""
-        difference, now = _read_difference(), time.monotonic()
-        if difference - self._usual > JUMP:
-            if self._doubted_at is None:
-                self._doubted_at = now
+        """Whether the clock has jumped ahead so recently that somebody may still correct it."""
+        difference = _read_difference()
+        jump = difference - self._trusted_difference
+        if jump > JUMP:
+            now = time.monotonic()
+            if self._jumped_at is None:
+                self._jumped_at = now
                 log.error(
                     "the system clock jumped ahead by %.0f s; nothing closes for %.0f s, in case it is wrong",
-                    difference - self._usual,
+                    jump,
                     DOUBT,
                 )
-            if now - self._doubted_at < DOUBT:
+            if now - self._jumped_at < DOUBT:
                 return True
-        self._usual, self._doubted_at = difference, None
+        self._trusted_difference = difference
+        self._jumped_at = None
         return False
 
 
 def _read_difference() -> float:
-    """Seconds between the system clock and one that nobody can set."""
-    return time.time() - time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
+    """Seconds between the system clock and a monotonic clock, which nobody can set."""
+    monotonic_clock = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
+    return time.time() - time.clock_gettime(monotonic_clock)
