@@ -1,4 +1,4 @@
-"""Planning reads only the people who may get a reminder soon. It runs whenever somebody joins a group."""
+"""Planning reads only the people who may get a reminder soon. It runs after most writes."""
 
 from __future__ import annotations
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import urllib.request
 from contextlib import closing
+from datetime import timedelta
+from functools import partial
 
 import psycopg
 import pytest
@@ -13,8 +15,10 @@ from tests.rigs.databases import libpq_url
 from tests.rigs.finding import code_in
 from tests.rigs.server import Server
 from tests.rigs.waiting import PATIENCE
+from tests.scenarios.people import do
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import TEAM, Town
+from tests.scenarios.waiting import at_once
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack.delivery import post
 
@@ -101,3 +105,25 @@ def test_two_replicas_make_each_edit_once(replicas: tuple[Town, Server]) -> None
     edits = [call.args for call in town.slack.calls[before:] if call.method == "chat.update"]
     private = [edit["channel"] for edit in edits if edit["channel"].startswith("D")]
     assert len(private) == len({*private}) == 3
+
+
+def test_writes_at_both_replicas_lead_to_one_request_each(replicas: tuple[Town, Server]) -> None:
+    """Delegates go away during a vote, so their alternates are asked. Only the write log says so."""
+    town, other = replicas
+    organisations = [next(town.organisations) for _ in range(4)]
+    delegates = [town.delegate("slack", name) for name in organisations]
+    alternates = [town.member("slack", name, "alternate") for name in organisations]
+    town.opens("training", "Asked once?", *delegates, *alternates, closes="in 20d")
+    town.lets_bot_look()
+
+    def count_messages() -> list[int]:
+        return [sum("Asked once?" in text for text in person.reads()) for person in alternates]
+
+    before = count_messages()  # everybody in the group has heard of the vote
+
+    spread = [*delegates[:2], *(elsewhere(town, person, other) for person in delegates[2:])]
+    line = f"away until {town.now + timedelta(days=30):%Y-%m-%d}"
+    at_once(*(partial(do, person, line) for person in spread))
+    town.lets_bot_look()
+
+    assert count_messages() == [count + 1 for count in before]
