@@ -36,15 +36,10 @@ _FORMS_REFUSED_FOR_A_STATE = (
     "unclear", "unfollow", "void",
 )  # fmt: skip
 _LATE_CHECK = "The command checks this only after its form is sent, or its menu offers what it refuses."
-_NO_PLANNING = "The command does not plan reminders again, so they come up to a day late."
 
 KNOWN_BREACHES = {
     **{f"law 3: form refused for a right: {name}": _LATE_CHECK for name in _FORMS_REFUSED_FOR_A_RIGHT},
     **{f"law 3: form refused for a state: {name}": _LATE_CHECK for name in _FORMS_REFUSED_FOR_A_STATE},
-    "law 9: reminder not planned after withdraw: *": _NO_PLANNING,
-    "law 9: reminder not planned after timezone: *": _NO_PLANNING,
-    "law 9: reminder not planned after group: *": _NO_PLANNING,
-    "law 9: reminder not planned after update: any-news": f"It wakes a dormant group. {_NO_PLANNING}",
 }
 """Faults of Plenary that are not mended yet, with their cause. Delete an entry when its fault is mended."""
 
