@@ -29,6 +29,8 @@ BuildForm = Callable[["Context", Mapping[str, str]], Form]
 """Builds a form with these values filled in. See `Command.form`."""
 Writes = Callable[["Context"], object]
 """Finds out whether a request will write. See `Command.writes_if`."""
+Requires = Callable[["Context"], object]
+"""Raises a refusal if a precondition does not hold. See `Command.requires`."""
 Helps = Callable[["Context", Refusal], Refusal]
 """Improves a refusal. See `Command.helps`."""
 
@@ -77,6 +79,8 @@ class Param:
     """whether several of its options may be chosen"""
     key: bool = False
     """whether it says which thing the command changes. A form carries it without an input"""
+    is_subject: bool = False
+    """whether it is the `Command.subject`, although it is not the first parameter"""
     dated: bool = False
     """whether people may type the day of the thing instead of its number"""
     leads_text: bool = False
@@ -117,7 +121,7 @@ class Effect(StrEnum):
 
 @dataclass(frozen=True)
 class Command:
-    """One command. Unless it `is_simple`, its handler must call `authorise`, or nothing is committed."""
+    """One command. Unless it `is_simple`, `requires` or the handler must call `authorise`."""
 
     name: str
     handler: Handler
@@ -129,6 +133,9 @@ class Command:
     writes_if: Writes | None = None
     """for a command that only sometimes writes. This function runs first, on a read-only snapshot.
     If it returns a true value, the handler may write; otherwise the handler runs on the snapshot"""
+    requires: Requires | None = None
+    """refuses if the sender cannot do this to the command's `subject` now, whatever else they enter.
+    It runs before the handler, and also before a form, a picker's option or a button is offered"""
     hidden: bool = False
     """whether the help and the suggestions for a mistyped command leave it out"""
     is_offered: Callable[[Transaction], bool] = lambda _tx: True
@@ -213,6 +220,18 @@ class Command:
         return not (others or depends_on_people(action)) and (names_group or not depends_on_group(action))
 
     @cached_property
+    def subject(self) -> Param | None:
+        """The parameter that the preconditions are about, such as a vote. By default it is the first."""
+        first = self.params[0] if self.params else None
+        return next((param for param in self.params if param.is_subject), first)
+
+    @cached_property
+    def has_preconditions(self) -> bool:
+        """Whether more than `is_open_to` can be checked without running the handler."""
+        needs_right_in_group = self.is_simple and depends_on_group(self.actions[0])
+        return needs_right_in_group or self.requires is not None
+
+    @cached_property
     def positional(self) -> tuple[tuple[Param, Param | None], ...]:
         """The parameters without a keyword. Each is paired with the next, which shows where it ends."""
         params = [p for p in self.params if not p.after]
@@ -227,6 +246,7 @@ class CommandFields(TypedDict, total=False):
     params: tuple[Param, ...]
     effect: Effect
     writes_if: Writes | None
+    requires: Requires | None
     hidden: bool
     is_offered: Callable[[Transaction], bool]
     never_asks: bool

@@ -10,6 +10,7 @@ from datetime import date
 
 from bot.commands.command import Command, Param, Saved, Takes
 from bot.commands.context import Context, Value
+from bot.commands.preconditions import filter_pickers
 from bot.commands.proposals import EDIT
 from bot.commands.seen_values import SEEN, write_seen
 from bot.commands.values import replace_mentions, resolve_values
@@ -46,6 +47,7 @@ def open_form(ctx: Context, values: Mapping[str, str]) -> Form:
     saved = read_saved(ctx)
     shown = {**saved.values, **values} if saved else values
     form = command.form(ctx, shown) if command.form else build_form(ctx, command, shown)
+    form = filter_pickers(ctx, form, shown)
     form = replace(form, inputs=tuple(_name_clock(ctx, field) for field in form.inputs))
     if saved is None:
         return form

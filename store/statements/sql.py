@@ -85,6 +85,7 @@ class Sql:
         self.snapshot = snapshot
         """whether this transaction only reads"""
         self.may_write = True
+        self.takes_locks = not snapshot
         self.changes = 0
         """how many statements have tried to change something"""
         self.sources: set[Source] = set()
@@ -200,12 +201,12 @@ class Sql:
 
     def lock(self, build: Build, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """Runs a prepared query for its locks. SQLite needs none, because it has one writer."""
-        if self.is_postgres and not self.snapshot:
+        if self.is_postgres and self.takes_locks:
             self.rows(build, **values)
 
     def lock_rows(self, query: Select[Any], *, key_share: bool = False) -> Result[Any]:
         """Runs a query and locks its rows. A snapshot takes no lock, so a command can be tried out on it."""
-        return self.execute(query if self.snapshot else query.with_for_update(key_share=key_share))
+        return self.execute(query.with_for_update(key_share=key_share) if self.takes_locks else query)
 
     def _begin_change(self) -> None:
         if not self.may_write:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields, is_dataclass, replace
 
-from bot.commands.command import Command, Param
+from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.commands.proposals import LEFT_OUT, SURE
@@ -32,6 +32,8 @@ def quote_values(ctx: Context, reply: Reply) -> Reply:
     is_only_looking = request.is_link or (command.reads and not request.form)
     if is_only_looking or (request.is_guess and reply.refused):  # see `quote_request`
         return reply
+    if ctx.needs_form and reply.refused and isinstance(reply.view, Card):
+        reply = quote_texts(reply, _list_form_texts(ctx), ctx.speech)
     if request.args.line or (request.args.named and request.clicked_at is None):
         return quote_texts(reply, _list_typed_texts(ctx), ctx.speech)
     if reply.refused and SURE in request.args.by_name:  # the button of a question carries its texts
@@ -120,6 +122,18 @@ def _list_typed_texts(ctx: Context) -> Iterator[str]:
     if free and not ctx.words:  # it was refused before its words got their places
         values[""] = ctx.request.args.source
     return list_texts(ctx.command, {"": ctx.unplaced, **values})
+
+
+def _list_form_texts(ctx: Context) -> Iterator[str]:
+    """The texts and links with which a form would have opened, however short they are."""
+    if _is_ballot(ctx.command):
+        return
+    for param in ctx.command.params:
+        is_written = _is_free(param) or param.takes is Takes.LINK
+        if is_written and not param.key and (text := ctx.words.get(param.name)):
+            yield text if param.shaped else _write_plain(text)
+    if ctx.unplaced:
+        yield _write_plain(ctx.unplaced)
 
 
 def _may_have_secret(line: str, reply: Reply, command: Command | None, speech: Speech) -> bool:

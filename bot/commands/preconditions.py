@@ -1,0 +1,113 @@
+"""Checks a command's rights and `requires` in advance, so that nobody is offered what would be refused."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from bot.commands.command import Command, Takes
+from bot.commands.context import Context, Value
+from bot.commands.values import resolve_values
+from bot.domain.refusal import NotAllowed, Refusal
+from bot.phrases import marked
+from bot.requests import Args
+from bot.views import Choice, Form, Input
+
+MOST_CHECKED = 200
+"""A picker with more options keeps them all, because checking them would delay other requests."""
+
+
+def predict_refusal(ctx: Context, words: Mapping[str, str]) -> Refusal | None:
+    """Returns the refusal that the command's preconditions would raise. It changes and locks nothing.
+
+    `words` are the arguments so far. Returns None if they do not name the command's subject yet.
+    """
+    if not ctx.command.has_preconditions:
+        return None
+    values = _resolve_subject(ctx, words)
+    if values is None:
+        return None
+    trial = replace(ctx, values=values, words=words, asked=set(), exact={})
+    try:
+        with ctx.tx.read_only():
+            trial.check_preconditions()
+    except Refusal as refusal:
+        return refusal
+    return None
+
+
+def _list_checked_names(command: Command) -> list[str]:
+    return [param.name for param in command.params if param is command.subject or param.key]
+
+
+def _resolve_subject(ctx: Context, words: Mapping[str, str]) -> dict[str, Value] | None:
+    """Returns the values of the subject and the `key` parameters; None if the subject is still unclear."""
+    subject = ctx.command.subject
+    if subject is None:
+        return {}
+    names = _list_checked_names(ctx.command)
+    try:
+        values = resolve_values(ctx, {name: words[name] for name in names if words.get(name)})
+    except Refusal:  # a misspelt name, which the sender can correct in the form
+        return None
+    if subject.name not in values:
+        return values if subject.optional else None
+    is_misspelt_meeting = subject.takes is Takes.MEETING and not str(values[subject.name]).isdecimal()
+    return None if is_misspelt_meeting else values
+
+
+def filter_pickers(ctx: Context, form: Form, words: Mapping[str, str]) -> Form:
+    """Removes the options that would be refused from the pickers of the subject and the `key` parameters."""
+    command = ctx.commands[form.command]
+    if not command.has_preconditions:
+        return form
+    names = _list_checked_names(command)
+    inputs: list[Input] = []
+    for field in form.inputs:
+        if not isinstance(field, Choice) or field.name not in names or len(field.options) > MOST_CHECKED:
+            inputs.append(field)
+        elif options := _list_accepted_options(replace(ctx, command=command), field, words):
+            inputs.append(_replace_options(field, options))
+    return replace(form, inputs=tuple(inputs))
+
+
+def _list_accepted_options(
+    ctx: Context, picker: Choice, words: Mapping[str, str]
+) -> tuple[tuple[str, str], ...]:
+    """Refuses if a required picker has no option left."""
+    # The sender's own choice stays, because the form may be explaining why it was refused.
+    chosen = picker.value if words.get(picker.name) else ""
+    accepted = []
+    refusals = []
+    for value, label in picker.options:
+        if value != chosen and (refusal := _try_option(ctx, {**words, picker.name: value})):
+            refusals.append(refusal)
+        else:
+            accepted.append((value, label))
+    if refusals and not (accepted or picker.optional):
+        raise _explain_empty_picker(ctx, refusals)
+    return tuple(accepted)
+
+
+def _try_option(ctx: Context, words: Mapping[str, str]) -> Refusal | None:
+    request = replace(ctx.request, args=Args.from_names(words))
+    return predict_refusal(replace(ctx, request=request), words)
+
+
+def _replace_options(picker: Choice, options: tuple[tuple[str, str], ...]) -> Choice:
+    values = [value for value, _ in options]
+    selected = picker.value if picker.value in values else ""
+    if len(values) == 1 and not picker.optional:
+        selected = values[0]
+    return replace(picker, options=options, value=selected)
+
+
+def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusal:
+    """Gives the reason if it is the same for all options to which the sender has the right."""
+    despite_right = [refusal for refusal in refusals if not isinstance(refusal, NotAllowed)]
+    first, *others = despite_right or refusals
+    if all(other.phrase == first.phrase for other in others):
+        return first
+    title = ctx.speech.words(ctx.command.title or ctx.command.summary)
+    kind = Refusal if despite_right else NotAllowed
+    return kind(marked("There is nothing to choose for “{label}” right now"), label=title)
