@@ -26,3 +26,9 @@ def prepared(tmp_path: Path) -> Iterator[Office]:
 @pytest.fixture(scope="module")
 def vote_in_channel(stage: Stage) -> None:
     stage.office.do(show_first_vote)
+
+
+@pytest.fixture
+def closable_votes(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Lets the stage's votes close early. Otherwise no answer would offer to close them."""
+    monkeypatch.setattr("bot.votes.commands.closing.may_close_early", lambda *_: True)

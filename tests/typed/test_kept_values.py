@@ -31,6 +31,7 @@ def open_first_form(stage: Stage, line: str) -> dict[str, str]:
         ("close vote 1 because everyone has voted", ""),
     ],
 )
+@pytest.mark.usefixtures("closable_votes")
 def test_a_sentence_about_a_vote_keeps_its_date_and_is_the_reason(
     stage: Stage, line: str, until: str
 ) -> None:
@@ -167,3 +168,10 @@ def test_the_vote_of_another_organisation_is_not_proposed_as_ones_own(prepared: 
 
     for line in ("Harbour Aid votes yes because it rains", "Harbour Aid votes yes on 1 because it rains"):
         assert "Vote Yes" not in prepared.asks("delegate", *split_command(line)).view.title
+
+
+def test_a_wish_to_close_a_vote_too_early_gets_the_reason_instead_of_a_form(stage: Stage) -> None:
+    answer = stage.types("secretary", "close vote 2 because everyone has voted")
+
+    assert "Vote 2 cannot close early" in answer.text
+    assert "everyone has voted" in answer.text

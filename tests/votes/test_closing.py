@@ -13,7 +13,8 @@ from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json
 from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
-from bot.requests import Args
+from bot.requests import Args, split_command
+from bot.views import Form
 from bot.votes.opening import schedule_vote
 from tests.rigs.office import list_commands
 from tests.rigs.timely import Timely
@@ -158,3 +159,11 @@ def test_an_organisation_that_stays_out_is_offered_no_ballot(timely: Timely) -> 
     timely.does(VOTERS[0], "stay out 1")
 
     assert "Yes" not in [button.label for button in timely.chats(VOTERS[0], "vote 1").buttons]
+
+
+def test_no_form_asks_why_a_vote_should_close_that_cannot_close_early(timely: Timely) -> None:
+    timely.add_voting_lead("lea")
+    number = timely.open_motion("lea", "training “Shall we meet in Goma?” closes in 5d")
+    assert timely.asks("lea", *split_command(f"close {number} We are in a hurry.")).refused
+
+    assert not isinstance(timely.asks("lea", *split_command(f"close {number}")).view, Form)

@@ -31,6 +31,14 @@ _RULINGS = ("upheld", "dismissed")
 _RESULT = choose_vote(VoteState.CLOSED)
 
 
+def _require_challengeable(ctx: Context) -> None:
+    vote = lock_vote(ctx.tx, find_vote(ctx).id)
+    unit = _find_delegate_unit(ctx, vote)
+    _refuse_unchallengeable(ctx, vote)
+    if any(step.unit == unit.id for step in history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
+        raise Refusal("{organisation} has challenged this result already.", organisation=unit.name)
+
+
 @router.command(
     "challenge",
     Action.TAKE_PART,
@@ -40,13 +48,11 @@ _RESULT = choose_vote(VoteState.CLOSED)
     title="Challenge a result",
     submit="Challenge it",
     never_asks=True,
+    requires=_require_challengeable,
 )
 def challenge(ctx: Context) -> Reply:
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
+    vote = find_vote(ctx)
     unit = _find_delegate_unit(ctx, vote)
-    _refuse_unchallengeable(ctx, vote)
-    if any(step.unit == unit.id for step in history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
-        raise Refusal("{organisation} has challenged this result already.", organisation=unit.name)
     reason = history.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
@@ -87,6 +93,21 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
         )
 
 
+def _require_challenge_to_judge(ctx: Context) -> None:
+    vote = find_vote(ctx)
+    body = officers.find_judging_body(ctx.tx, vote)
+    if body is None:
+        ctx.authorise(Action.RULE_AS_CHAIR)
+    else:
+        ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=body))
+    if vote.mover_id == ctx.member.id:
+        raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
+    vote = lock_vote(ctx.tx, vote.id)
+    waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
+    if vote.state is not VoteState.CLOSED or not waiting:
+        raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
+
+
 @router.command(
     "ruling",
     Action.RULE_ON_CHALLENGE,
@@ -100,22 +121,13 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
     ),
     title="Decide a challenge",
     submit="Record the decision",
+    requires=_require_challenge_to_judge,
 )
 def ruling(ctx: Context) -> Reply:
     """Records the decision about a challenge. If accepted, the vote is void. The mover may not decide."""
     vote = find_vote(ctx)
-    body = officers.find_judging_body(ctx.tx, vote)
-    if body is None:
-        ctx.authorise(Action.RULE_AS_CHAIR)
-    else:
-        ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=body))
-    if vote.mover_id == ctx.member.id:
-        raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
     upheld, reason = _is_upheld(ctx), history.check_reason(ctx.text("reason"))
-    vote = lock_vote(ctx.tx, vote.id)
     waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
-    if vote.state is not VoteState.CLOSED or not waiting:
-        raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
     _confirm_ruling(ctx, vote, reason, is_upheld=upheld)
     if upheld:
         void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, history.StepKind.UPHELD)
@@ -157,6 +169,14 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
     prompts.inform_members(ctx.tx, vote, prompts.RULED, readers, len(ctx.tx.vote_history.steps(vote.id)))
 
 
+def _require_certifiable(ctx: Context) -> None:
+    ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
+    vote = lock_vote(ctx.tx, find_vote(ctx).id)
+    ready = history.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
+    if ready is not history.Certificate.READY:
+        raise _build_not_ready_refusal(ready, vote, ctx.tx)
+
+
 @router.command(
     "certify",
     Action.CERTIFY,
@@ -166,14 +186,11 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
     params=(choose_vote(VoteState.CLOSED, key=False),),
     title="Make a result final",
     submit="Make it final",
+    requires=_require_certifiable,
 )
 def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
-    ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    ready = history.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
-    if ready is not history.Certificate.READY:
-        raise _build_not_ready_refusal(ready, vote, ctx.tx)
+    vote = find_vote(ctx)
     ctx.confirm(
         ctx.speech.words("Make the result of vote {number} final?", number=vote.id),
         quote_question(vote, ctx.speech),

@@ -35,12 +35,29 @@ from bot.votes.choosers import choose_vote
 from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
-from bot.votes.lookup import is_private, lock_as_opener, offer_vote
+from bot.votes.lookup import find_vote, is_private, lock_as_opener, offer_vote
 from bot.votes.opening import read_profile
 
 router = Router()
 
 REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can read it.")
+
+
+def _require_closable(ctx: Context) -> None:
+    vote = lock_as_opener(ctx)
+    if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
+        raise Refusal("Vote {number} is not open.", number=vote.id)
+    if not is_show_of_hands(ctx.tx, vote):
+        delegated, voted = list_delegated_units(ctx.tx, vote)
+        if not may_close_early(vote, delegated, voted, ctx.now):
+            raise _build_too_early_refusal(vote, len(delegated - voted))
+    elif not (is_answered(ctx.tx, vote) or can_give_notice(ctx.tx, vote)):
+        raise Refusal(
+            "Vote {number} can close once everybody has voted. Missing: {count}.",
+            number=vote.id,
+            count=count_awaited(ctx.tx, vote),
+            remedy=phrase("It closes {at}.", at=vote.closes_at),
+        )
 
 
 @router.command(
@@ -51,18 +68,14 @@ REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can 
     params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN), REASON),
     title="Close a vote early",
     submit="Close the vote",
+    requires=_require_closable,
 )
 def close(ctx: Context) -> Reply:
     """Closes a vote early. This needs all ballots and 72 hours; a show of hands, all ballots or a notice."""
-    vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
-    if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
-        raise Refusal("Vote {number} is not open.", number=vote.id)
-    delegated, voted = list_delegated_units(ctx.tx, vote)
-    if is_show_of_hands(ctx.tx, vote):
-        if not is_answered(ctx.tx, vote):
-            return _give_notice(ctx, vote, reason)
-    elif not may_close_early(vote, delegated, voted, ctx.now):
-        raise _build_too_early_refusal(vote, len(delegated - voted))
+    vote = find_vote(ctx)
+    reason = check_reason(ctx.text("reason"))
+    if is_show_of_hands(ctx.tx, vote) and not is_answered(ctx.tx, vote):
+        return _give_notice(ctx, vote, reason)
     # The question comes before the count, because its list of messages would show the result.
     ctx.confirm(
         ctx.speech.words("Close vote {number} now?", number=vote.id),
@@ -80,13 +93,6 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     speech = ctx.speech
     by = ctx.member.id
     missing = count_awaited(tx, vote)
-    if not can_give_notice(tx, vote):
-        raise Refusal(
-            "Vote {number} can close once everybody has voted. Missing: {count}.",
-            number=vote.id,
-            count=missing,
-            remedy=phrase("It closes {at}.", at=vote.closes_at),
-        )
     ctx.confirm(
         speech.words("End vote {number} in one minute?", number=vote.id),
         quote_question(vote, speech),
@@ -120,6 +126,16 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
     )
 
 
+def _require_cancellable(ctx: Context) -> None:
+    vote = lock_as_opener(ctx)
+    if vote.state is VoteState.VOID:
+        raise Refusal("Vote {number} is already cancelled.", number=vote.id)
+    if is_final(vote):
+        raise Refusal(
+            "The result of vote {number} is final.", number=vote.id, remedy="A new vote can decide otherwise."
+        )
+
+
 @router.command(
     "void",
     *OPENING,
@@ -128,16 +144,12 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
     params=(choose_vote(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=MAY_OPEN), REASON),
     title="Cancel a vote",
     submit="Cancel the vote",
+    requires=_require_cancellable,
 )
 def void(ctx: Context) -> Reply:
     """Cancels a vote. Its record stays, and it can be run again."""
-    vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
-    if vote.state is VoteState.VOID:
-        raise Refusal("Vote {number} is already cancelled.", number=vote.id)
-    if is_final(vote):
-        raise Refusal(
-            "The result of vote {number} is final.", number=vote.id, remedy="A new vote can decide otherwise."
-        )
+    vote = find_vote(ctx)
+    reason = check_reason(ctx.text("reason"))
     has_ballots = bool(ctx.tx.ballots.current_ballots(vote.id))
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
     ctx.confirm(
@@ -156,18 +168,8 @@ def void(ctx: Context) -> Reply:
     return ctx.show(card.title, *card.body, *again)
 
 
-@router.command(
-    "rerun",
-    *OPENING,
-    summary="Run a cancelled vote, or one with too few votes, again",
-    example="rerun 12 Too few had voted.",
-    params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=MAY_OPEN), REASON),
-    title="Run a vote again",
-    submit="Run it again",
-)
-def rerun(ctx: Context) -> Reply:
-    """Drafts the same vote again with a new number. It gets a new roll at its opening."""
-    vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
+def _require_repeatable(ctx: Context) -> None:
+    vote = lock_as_opener(ctx)
     before = ctx.tx.vote_history.rerun_as(vote.id)
     if before is not None:
         refusal = Refusal("Vote {number} is run again as vote {other} already.", number=vote.id, other=before)
@@ -178,6 +180,22 @@ def rerun(ctx: Context) -> Reply:
             remedy="Prepare a new vote for anything else.",
         )
     refuse_moot(ctx.tx, vote.rule, but=vote.id)
+
+
+@router.command(
+    "rerun",
+    *OPENING,
+    summary="Run a cancelled vote, or one with too few votes, again",
+    example="rerun 12 Too few had voted.",
+    params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=MAY_OPEN), REASON),
+    title="Run a vote again",
+    submit="Run it again",
+    requires=_require_repeatable,
+)
+def rerun(ctx: Context) -> Reply:
+    """Drafts the same vote again with a new number. It gets a new roll at its opening."""
+    vote = find_vote(ctx)
+    reason = check_reason(ctx.text("reason"))
     drafted = _run_again(ctx, vote, reason)
     return preview_draft(ctx, drafted, read_profile(ctx.tx, drafted))
 

@@ -77,6 +77,12 @@ def drafts(ctx: Context) -> Reply:
     return ctx.done("Your drafts", *(body or [ctx.speech.text("You have no drafts.")]))
 
 
+def _require_lead(ctx: Context) -> None:
+    group = ctx.group()
+    if find_lead(ctx.tx, group) is None:
+        raise Refusal("{group} has no lead.", group=group, remedy="Ask the secretariat.")
+
+
 @router.command(
     "suggest",
     Action.TAKE_PART,
@@ -95,12 +101,12 @@ def drafts(ctx: Context) -> Reply:
     title="Suggest a vote",
     hidden=True,
     submit="Send the question",
+    requires=_require_lead,
 )
 def suggest(ctx: Context) -> Reply:
     """Drafts a vote for the lead of a group, who gets a message, unless the question waits or is open."""
-    group, lead = ctx.group(), find_lead(ctx.tx, ctx.group())
-    if lead is None:
-        raise Refusal("{group} has no lead.", group=group, remedy="Ask the secretariat.")
+    group = ctx.group()
+    lead = expect(find_lead(ctx.tx, group))
     profile = motions.find_profile(ctx, group)
     rule = motions.read_rule(ctx, group, profile)
     drafts, opened = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.open_in(group.id)
@@ -156,6 +162,11 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return new_votes.build_draft_form(ctx.tx, _find_draft(ctx), values, ctx.speech)
 
 
+def _require_changeable(ctx: Context) -> None:
+    vote = _lock_draft(ctx)
+    _refuse_rerun(ctx, vote)
+
+
 @router.command(
     "redraft",
     *CHANGING,
@@ -175,11 +186,11 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the draft",
     stored=_read_draft,
     form=_build_draft_form,
+    requires=_require_changeable,
 )
 def redraft(ctx: Context) -> Reply:
     """Changes a draft. Missing values stay as they are; without any, the form is shown."""
-    vote = _lock_draft(ctx)
-    _refuse_rerun(ctx, vote)
+    vote = find_vote(ctx)
     if len(ctx.words) < 2 or (ctx.request.args.fields and not ctx.text("question")):
         return Reply(open_form(ctx, ctx.words))
     group = ctx.tx.groups.get(vote.group_id)
@@ -225,17 +236,7 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
     return values
 
 
-@router.command(
-    "hand in",
-    *CHANGING,
-    summary="Put a draft on the agenda of a meeting",
-    example="hand in 12",
-    params=(motions.DRAFT,),
-    title="Hand in a draft",
-    submit="Put it on the agenda",
-)
-def hand_in(ctx: Context) -> Reply:
-    """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
+def _require_place_on_agenda(ctx: Context) -> None:
     vote = _lock_draft(ctx)
     if not (may_hand_in(ctx, vote) or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
@@ -245,6 +246,21 @@ def hand_in(ctx: Context) -> Reply:
     is_second = vote.rule.subject and is_handed_in(ctx.tx, Subject.parse(vote.rule.subject))
     if is_second and not was_on_agenda(ctx.tx, vote):
         raise Refusal("A vote on this version is on the agenda already.").offer("Agenda", "agenda")
+
+
+@router.command(
+    "hand in",
+    *CHANGING,
+    summary="Put a draft on the agenda of a meeting",
+    example="hand in 12",
+    params=(motions.DRAFT,),
+    title="Hand in a draft",
+    submit="Put it on the agenda",
+    requires=_require_place_on_agenda,
+)
+def hand_in(ctx: Context) -> Reply:
+    """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
+    vote = find_vote(ctx)
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     wake_routine(ctx.tx)
     meeting_id = expect(vote.meeting_id)
@@ -269,6 +285,13 @@ def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
     return replace(reply, view=replace(card, body=(ctx.speech.paragraph(Strong(news)), *card.body)))
 
 
+def _lock_draft(ctx: Context) -> Vote:
+    """The named draft, locked, if the member may change it."""
+    vote = lock_vote(ctx.tx, _find_draft(ctx).id)
+    _refuse_begun(ctx, vote)
+    return vote
+
+
 @router.command(
     "discard",
     *CHANGING,
@@ -277,9 +300,10 @@ def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
     params=(motions.DRAFT,),
     title="Discard a draft",
     submit="Discard the draft",
+    requires=_lock_draft,
 )
 def discard(ctx: Context) -> Reply:
-    vote = _lock_draft(ctx)
+    vote = find_vote(ctx)
     ctx.confirm(
         ctx.speech.words("Discard draft {number}?", number=vote.id),
         questions.quote_question(vote, ctx.speech),
@@ -295,17 +319,8 @@ def discard(ctx: Context) -> Reply:
     )
 
 
-@router.command(
-    "reuse",
-    *DRAFTING,
-    effect=Effect.READS,
-    summary="Start a vote like an earlier one",
-    example="reuse 12",
-    params=(choose_vote(*COUNTED_STATES, rights=MAY_DRAFT, key=False),),
-    title="Start a vote like it",
-    submit="Go on",
-)
-def reuse(ctx: Context) -> Reply:
+def _build_form_from_template(ctx: Context) -> Form:
+    """Refuses if the sender cannot start a vote like the named one."""
     vote = find_vote(ctx)
     authorise_vote(ctx, MAY_DRAFT, vote)
     fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.speech)
@@ -317,14 +332,22 @@ def reuse(ctx: Context) -> Reply:
             number=vote.id,
             remedy="Start a new vote instead.",
         ).offer("Start a vote", "motion")
-    return Reply(form)
+    return form
 
 
-def _lock_draft(ctx: Context) -> Vote:
-    """The named draft, locked, if the member may change it."""
-    vote = lock_vote(ctx.tx, _find_draft(ctx).id)
-    _refuse_begun(ctx, vote)
-    return vote
+@router.command(
+    "reuse",
+    *DRAFTING,
+    effect=Effect.READS,
+    summary="Start a vote like an earlier one",
+    example="reuse 12",
+    params=(choose_vote(*COUNTED_STATES, rights=MAY_DRAFT, key=False),),
+    title="Start a vote like it",
+    submit="Go on",
+    requires=_build_form_from_template,
+)
+def reuse(ctx: Context) -> Reply:
+    return Reply(_build_form_from_template(ctx))
 
 
 def _find_draft(ctx: Context) -> Vote:

@@ -33,6 +33,10 @@ def _read_close(ctx: Context) -> Saved:
     return Saved({"until": write_moment(vote.closes_at, ctx.member.zone)})
 
 
+def _require_running(ctx: Context) -> None:
+    _refuse_stopped(ctx, lock_as_opener(ctx))
+
+
 @router.command(
     "extend",
     *OPENING,
@@ -51,10 +55,11 @@ def _read_close(ctx: Context) -> Saved:
     title="Extend a vote",
     submit="Extend the vote",
     stored=_read_close,
+    requires=_require_running,
 )
 def extend(ctx: Context) -> Reply:
-    vote, reason = lock_as_opener(ctx), check_reason(ctx.text("reason"))
-    _refuse_stopped(ctx, vote)
+    vote = find_vote(ctx)
+    reason = check_reason(ctx.text("reason"))
     zone = ctx.member.zone
     closes_at = put_off(read_move(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
     _refuse_close(ctx, vote, closes_at)

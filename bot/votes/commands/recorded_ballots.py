@@ -29,6 +29,13 @@ from bot.votes.prompts import RECORDED, inform_members
 router = Router()
 
 
+def _require_recordable(ctx: Context) -> None:
+    vote = lock_vote(ctx.tx, find_vote(ctx).id)
+    refuse_not_open(vote, ctx.tx.now)
+    if not vote.rule.recorded:
+        raise Refusal("In vote {number}, the secretariat cannot record votes.", number=vote.id)
+
+
 @router.command(
     "ballot",
     Action.ADMINISTER,
@@ -49,13 +56,11 @@ router = Router()
     title="Record a vote",
     submit="Record the vote",
     never_asks=True,
+    requires=_require_recordable,
 )
 def ballot(ctx: Context) -> Reply:
     """Records a unit's ballot on written instruction. The delegate's own ballot replaces it."""
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    refuse_not_open(vote, ctx.tx.now)
-    if not vote.rule.recorded:
-        raise Refusal("In vote {number}, the secretariat cannot record votes.", number=vote.id)
+    vote = find_vote(ctx)
     unit = _find_unit(ctx, vote)
     if any(
         ballot.unit == unit.id and not ballot.is_recorded

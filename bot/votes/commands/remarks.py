@@ -47,6 +47,17 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
     return Reply(replace(open_form(ctx, ctx.words), intro=(questions.quote_question(vote, ctx.speech),)))
 
 
+def _require_open_discussion(ctx: Context) -> None:
+    vote = find_visible_vote(ctx)
+    ctx.authorise(Action.COMMENT, remark_steps.find_who_may_comment(ctx.tx, vote, ctx.member))
+    if not is_discussed(vote):
+        raise Refusal(
+            "Vote {number} is over, and so is its discussion.",
+            number=vote.id,
+            remedy="You can still read it.",
+        ).offer("Read comments", "comments", str(vote.id))
+
+
 @router.command(
     "comment",
     Action.COMMENT,
@@ -57,6 +68,7 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
     submit="Post the comment",
     form=partial(_build_remark_form, RemarkKind.COMMENT),
     never_asks=True,
+    requires=_require_open_discussion,
 )
 def comment(ctx: Context) -> Reply:
     return _add_remark(ctx, RemarkKind.COMMENT)
@@ -72,20 +84,14 @@ def comment(ctx: Context) -> Reply:
     submit="Ask the author",
     form=partial(_build_remark_form, RemarkKind.UNCLEAR),
     never_asks=True,
+    requires=_require_open_discussion,
 )
 def unclear(ctx: Context) -> Reply:
     return _add_remark(ctx, RemarkKind.UNCLEAR)
 
 
 def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
-    vote = find_visible_vote(ctx)
-    ctx.authorise(Action.COMMENT, remark_steps.find_who_may_comment(ctx.tx, vote, ctx.member))
-    if not is_discussed(vote):
-        raise Refusal(
-            "Vote {number} is over, and so is its discussion.",
-            number=vote.id,
-            remedy="You can still read it.",
-        ).offer("Read comments", "comments", str(vote.id))
+    vote = find_vote(ctx)
     if not ctx.text("text"):
         return _open_remark_form(ctx, vote)
     text = ctx.text("text")
@@ -174,6 +180,10 @@ def describe_saved(ctx: Context, remark: Remark, *, is_draft: bool) -> Saved:
     return Saved({"text": remark.markdown}, author.name, remark.edited_at or remark.at, is_draft)
 
 
+def _require_own_ballot(ctx: Context) -> None:
+    _find_ballot(ctx, find_vote(ctx))
+
+
 @router.command(
     "reason",
     Action.CAST,
@@ -185,6 +195,7 @@ def describe_saved(ctx: Context, remark: Remark, *, is_draft: bool) -> Saved:
     stored=_read_reason,
     form=partial(_build_remark_form, RemarkKind.REASON),
     never_asks=True,
+    requires=_require_own_ballot,
 )
 def reason(ctx: Context) -> Reply:
     vote = find_vote(ctx)

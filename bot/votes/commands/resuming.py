@@ -15,10 +15,25 @@ from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards.votes import render_vote
 from bot.votes.choosers import choose_vote
-from bot.votes.lookup import lock_as_opener
+from bot.votes.lookup import find_vote, lock_as_opener
 from bot.votes.prompts import RESUMED, inform_members
 
 router = Router()
+
+_RUN_AGAIN = phrase("Cancel it with a reason, then run it again.")
+
+
+def _require_paused(ctx: Context) -> None:
+    vote = lock_as_opener(ctx)
+    if vote.state is not VoteState.SUSPENDED:
+        raise Refusal("Vote {number} is not paused.", number=vote.id)
+    if not can_be_resumed(vote, ctx.now):
+        raise Refusal(
+            "Nobody could vote again. Vote {number} was to close {at}.",
+            number=vote.id,
+            at=vote.closes_at,
+            remedy=_RUN_AGAIN,
+        ).offer("Cancel a vote", "void", str(vote.id))
 
 
 @router.command(
@@ -30,12 +45,11 @@ router = Router()
     title="Let a vote go on",
     submit="Let it go on",
     never_asks=True,
+    requires=_require_paused,
 )
 def resume(ctx: Context) -> Reply:
-    vote = lock_as_opener(ctx)
-    if vote.state is not VoteState.SUSPENDED:
-        raise Refusal("Vote {number} is not paused.", number=vote.id)
-    _refuse_unfit(ctx, vote)
+    vote = find_vote(ctx)
+    _require_key(ctx, vote)
     tx = ctx.tx
     tx.votes.set_state(vote.id, VoteState.OPEN)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, vote.closes_at)
@@ -48,19 +62,11 @@ def resume(ctx: Context) -> Reply:
     return ctx.show(card.title, *facts, ctx.button("Details", "vote", str(vote.id)))
 
 
-def _refuse_unfit(ctx: Context, vote: Vote) -> None:
-    """Refuses if lost ballots could not be cast again: after the close, or without the key."""
-    remedy = phrase("Cancel it with a reason, then run it again.")
-    if not can_be_resumed(vote, ctx.now):
-        raise Refusal(
-            "Nobody could vote again. Vote {number} was to close {at}.",
-            number=vote.id,
-            at=vote.closes_at,
-            remedy=remedy,
-        ).offer("Cancel a vote", "void", str(vote.id))
+def _require_key(ctx: Context, vote: Vote) -> None:
+    """This is not in `requires`, because no message is redrawn when an operator brings a key back."""
     if vote.rule.secrecy is Secrecy.SEALED and vote.id not in ctx.seals.list_votes():
         raise Refusal(
             "The key of the sealed votes of vote {number} is gone, so I cannot count them.",
             number=vote.id,
-            remedy=remedy,
+            remedy=_RUN_AGAIN,
         ).offer("Cancel a vote", "void", str(vote.id))

@@ -26,6 +26,16 @@ LARGEST_NUMBER = 10**9
 _CLOSED = choose_vote(VoteState.CLOSED)
 
 
+def _require_tie(ctx: Context) -> None:
+    vote = find_vote(ctx)
+    ctx.authorise(Action.BREAK_TIE, Target(group_id=vote.group_id))
+    vote = lock_vote(ctx.tx, vote.id)
+    if not awaits_chair(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
+        raise Refusal("Vote {number} does not wait for the chair.", number=vote.id).offer(
+            "See votes", "votes"
+        )
+
+
 @router.command(
     "tiebreak",
     Action.BREAK_TIE,
@@ -37,20 +47,15 @@ _CLOSED = choose_vote(VoteState.CLOSED)
     ),
     title="Break a tie",
     submit="Break the tie",
+    requires=_require_tie,
 )
 def tiebreak(ctx: Context) -> Reply:
     """The chair's decision on a tie. It does not count as a ballot."""
     vote = find_vote(ctx)
-    ctx.authorise(Action.BREAK_TIE, Target(group_id=vote.group_id))
     choice = ctx.find_spelled("choice", (YES, NO), ctx.text("choice"))
     if choice is None:
         raise Refusal(
             "“{choice}” does not break a tie.", choice=ctx.text("choice"), remedy="Answer “yes” or “no”."
-        )
-    vote = lock_vote(ctx.tx, vote.id)
-    if not awaits_chair(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
-        raise Refusal("Vote {number} does not wait for the chair.", number=vote.id).offer(
-            "See votes", "votes"
         )
     ctx.confirm(
         ctx.speech.words("Break the tie of vote {number}?", number=vote.id),
@@ -66,6 +71,17 @@ def tiebreak(ctx: Context) -> Reply:
     return show_outcome(ctx, vote)
 
 
+def _require_pending_lot(ctx: Context) -> None:
+    vote = find_vote(ctx)
+    if officers.list_chairs(ctx.tx, vote.group_id):
+        ctx.authorise(Action.DRAW_LOT, Target(group_id=vote.group_id))
+    else:
+        ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
+    vote = lock_vote(ctx.tx, vote.id)
+    if not awaits_lot(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
+        raise Refusal("Vote {number} does not wait for a lot.", number=vote.id).offer("See votes", "votes")
+
+
 @router.command(
     "lot",
     Action.DRAW_LOT,
@@ -75,14 +91,11 @@ def tiebreak(ctx: Context) -> Reply:
     params=(_CLOSED, Param("number", Takes.WORD, "Number", hint="Any whole number you like")),
     title="Number for the lot",
     submit="Draw the lot",
+    requires=_require_pending_lot,
 )
 def lot(ctx: Context) -> Reply:
     """Draws a lot from the chair's number and the committed one (RFC 3797)."""
     vote = find_vote(ctx)
-    if officers.list_chairs(ctx.tx, vote.group_id):
-        ctx.authorise(Action.DRAW_LOT, Target(group_id=vote.group_id))
-    else:
-        ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
     word = ctx.text("number").strip()
     number = int(word) if word.isascii() and word.isdecimal() and len(word) < 11 else LARGEST_NUMBER + 1
     if number > LARGEST_NUMBER:
@@ -91,9 +104,6 @@ def lot(ctx: Context) -> Reply:
             word=word,
             remedy=phrase("Write a whole number from 0 to {most}.", most=LARGEST_NUMBER),
         )
-    vote = lock_vote(ctx.tx, vote.id)
-    if not awaits_lot(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
-        raise Refusal("Vote {number} does not wait for a lot.", number=vote.id).offer("See votes", "votes")
     # The question comes before the draw. Otherwise the chair could try numbers and read who would win.
     ctx.confirm(
         ctx.speech.words("Draw the lot of vote {number}?", number=vote.id),

@@ -59,6 +59,24 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return replace(build_form(ctx, command, values), title=title)
 
 
+def _find_translatable(ctx: Context) -> Vote:
+    vote = find_vote(ctx)
+    authorise_vote(ctx, MAY_DRAFT, vote)
+    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
+        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
+    if vote.state not in UNOPENED_STATES:
+        raise Refusal(
+            "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
+        )
+    return vote
+
+
+def _require_translatable(ctx: Context) -> None:
+    vote = _find_translatable(ctx)
+    if ctx.text("language"):
+        _read_language(ctx, vote)
+
+
 @router.command(
     "translate",
     *DRAFTING,
@@ -80,10 +98,11 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the translation",
     stored=_read_translation,
     form=_build_translation_form,
+    requires=_require_translatable,
 )
 def translate(ctx: Context) -> Reply:
     """Adds or replaces a translation. The original prevails, and the code covers all languages."""
-    vote = _find_translatable(ctx)
+    vote = find_vote(ctx)
     rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
     ctx.tx.votes.redraft(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
@@ -95,18 +114,6 @@ def translate(ctx: Context) -> Reply:
         ctx.button("Details", "vote", str(vote.id)) if is_visible(ctx, vote) else None,
         offer_opening(ctx, vote),
     )
-
-
-def _find_translatable(ctx: Context) -> Vote:
-    vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_DRAFT, vote)
-    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
-        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
-    if vote.state not in UNOPENED_STATES:
-        raise Refusal(
-            "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
-        )
-    return vote
 
 
 def _has_own_options(rule: Rule) -> bool:
