@@ -97,10 +97,13 @@ def find_coming_call(ctx: Context) -> Call:
     return call
 
 
+def require_changeable_call(ctx: Context) -> None:
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=find_call(ctx).group_id))
+    find_coming_call(ctx)
+
+
 def lock_coming_call(ctx: Context) -> Call:
-    group_id = find_call(ctx).group_id
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=group_id))
-    ctx.tx.groups.lock(group_id)
+    ctx.tx.groups.lock(find_call(ctx).group_id)
     return plan_coming_call(ctx)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, Role, can_be_joined
 from bot.domain.groups.roles import BY_RANK, Roles, replace_main_role
-from bot.domain.policy import Action, Actor, Target, is_allowed
+from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.facts.usage import uses_focal_points
 from bot.ports import Transaction
 
@@ -26,6 +26,11 @@ def find_right(tx: Transaction, group: Group, role: Role) -> tuple[Action, Targe
     advisory = (other.id for other in tx.groups.all() if other.kind is GroupKind.ADVISORY)
     body = next(advisory, group.id) if role is Role.FOCAL_POINT else group.id
     return _ACTIONS[role], Target(group_id=body)
+
+
+def may_choose_somewhere(actor: Actor, role: Role | None) -> bool:
+    """Whether `actor` may choose this in some group. “Member” and None are also the ways to end a role."""
+    return role is None or role is Role.REPRESENTATIVE or can_be_allowed(actor, _ACTIONS[role])
 
 
 def list_rights(tx: Transaction, group: Group, before: Roles, after: Roles) -> list[tuple[Action, Target]]:

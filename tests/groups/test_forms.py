@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
+from bot.commands.proposals import EDIT
 from bot.requests import Args, split_command
 from bot.views import Choice, Form
 from tests.groups.steps import guess, open_form, save_form
-from tests.rigs.office import as_form, find_group, read_untouched
+from tests.rigs.office import REGISTRY, Office, as_card, as_form, find_group, read_untouched
 from tests.rigs.reading import lines, reads
 from tests.rigs.timely import Timely
 
@@ -178,3 +181,53 @@ def test_a_guess_names_its_act_and_waits_for_a_press(
 def test_leaving_without_a_group_leaves_none(led: Timely) -> None:
     for line in ("leave", "leave yes"):
         assert "Leave Training" in reads(led, "member", line)
+
+
+def test_a_lead_has_the_right_for_every_group_in_a_picker(staffed: Office) -> None:
+    staffed.add_voting_lead("lea")
+    refused, pickers = {}, 0
+    for command in REGISTRY.commands.values():
+        if command.hidden or command.reads or not any(one.name == "group" for one in command.params):
+            continue
+        form = staffed.asks("lea", command.name, Args.from_names({EDIT: "yes"})).view
+        inputs = form.inputs if isinstance(form, Form) else ()
+        for picker in (one for one in inputs if isinstance(one, Choice) and one.name == "group"):
+            pickers += 1
+            if "procurement" in dict(picker.options):
+                fields = read_untouched(form)
+                for one in (one for one in inputs if not one.optional and not fields.get(one.name)):
+                    fields[one.name] = one.options[0][0] if isinstance(one, Choice) else "lea"
+                reply = staffed.asks("lea", form.command, Args.from_form(fields | {"group": "procurement"}))
+                if reply.refused and "can do that" in repr(reply.view):
+                    refused[command.name] = len(picker.options)
+
+    assert not refused, f"{refused} of {pickers} pickers"
+
+
+def test_a_form_offers_only_the_steps_that_the_group_can_take(led: Timely) -> None:
+    (picker,) = open_form(led, "clerk", "group training").inputs
+
+    assert isinstance(picker, Choice)
+    assert set(dict(picker.options)) == {"extend", "complete", "close", "dormant"}
+
+
+def test_a_lead_can_pick_their_own_group_in_the_channel_of_another(staffed: Office) -> None:
+    staffed.add_voting_lead("lea")
+    staffed.chats("clerk", "follow procurement", "C1")
+
+    assert list_labels(as_form(staffed.chats_form("lea", "output", "C1"))) == ["Training"]
+    assert not isinstance(staffed.chats_form("lea", "output procurement", "C1"), Form)
+
+
+@pytest.mark.parametrize("text", ["Handbook", "A handbook on customs"])
+def test_a_refusal_instead_of_a_form_shows_the_text_that_a_button_carried(staffed: Office, text: str) -> None:
+    staffed.add_voting_lead("lea")
+    staffed.says("lea", "groups")
+    args = Args.from_names({"group": "procurement", "title": text, EDIT: "yes"})
+
+    reply = staffed.replies(
+        replace(staffed.last, id="press", command="output", args=args, clicked_at=staffed.now)
+    )
+
+    assert reply.refused
+    assert text in repr(as_card(reply.view).body)

@@ -122,6 +122,14 @@ def _store_answer(ctx: Context, call: Call, *, is_absent: bool) -> None:
     tell(tx, key, kind, call.id, apologies.list_hosts(tx, call, reader), str(reader), call.starts_at)
 
 
+def _require_live_call(ctx: Context) -> None:
+    call = find_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
+    if not call.is_live(ctx.now):
+        raise Refusal("This call is not under way.").offer("See calls", "calls", group.slug)
+    _require_membership(ctx, group)
+
+
 @router.command(
     "in call",
     Action.TAKE_PART,
@@ -131,18 +139,26 @@ def _store_answer(ctx: Context, call: Call, *, is_absent: bool) -> None:
     title="I am here",
     effect=Effect.REPEATS,
     hidden=True,
+    requires=_require_live_call,
 )
 def check_in(ctx: Context) -> Reply:
     call = find_call(ctx)
-    group = ctx.tx.groups.get(call.group_id)
-    if not call.is_live(ctx.now):
-        raise Refusal("This call is not under way.").offer("See calls", "calls", group.slug)
-    _require_membership(ctx, group)
     organisation = ctx.own_organisation()
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
     counts = ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name)
     card = cards.render_start(ctx.tx, call, ctx.member, ctx.speech)
     return ctx.show(card.title, *card.body, None if organisation.is_person else counts)
+
+
+def _require_host_to_tell(ctx: Context) -> None:
+    call = find_coming_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
+    _require_membership(ctx, group)
+    if not apologies.list_hosts(ctx.tx, call, ctx.member.id):
+        refusal = Refusal(
+            "Nobody else leads {group}.", group=group, remedy="You can move or cancel the call."
+        )
+        raise refusal.offer("See calls", "calls", group.slug)
 
 
 @router.command(
@@ -155,18 +171,13 @@ def check_in(ctx: Context) -> Reply:
     submit="Tell the lead",
     never_asks=True,
     hidden=True,
+    requires=_require_host_to_tell,
 )
 def excuse_from_call(ctx: Context) -> Reply:
     """Tells the leads and stops the reminders. If the call moves, the reader is expected again."""
-    group = ctx.tx.groups.get(find_coming_call(ctx).group_id)
-    _require_membership(ctx, group)
     call = plan_coming_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
     hosts = apologies.list_hosts(ctx.tx, call, ctx.member.id)
-    if not hosts:
-        refusal = Refusal(
-            "Nobody else leads {group}.", group=group, remedy="You can move or cancel the call."
-        )
-        raise refusal.offer("See calls", "calls", group.slug)
     _store_answer(ctx, call, is_absent=True)
     facts = cards.describe_call(call, ctx.speech)
     title = ctx.speech.words("Not coming to the {group} call?", group=group)
@@ -180,6 +191,12 @@ def excuse_from_call(ctx: Context) -> Reply:
     )
 
 
+def _require_own_coming_call(ctx: Context) -> None:
+    call = find_coming_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
+    _require_membership(ctx, group)
+
+
 @router.command(
     "rejoin call",
     Action.TAKE_PART,
@@ -190,12 +207,12 @@ def excuse_from_call(ctx: Context) -> Reply:
     submit="Tell the lead",
     never_asks=True,
     hidden=True,
+    requires=_require_own_coming_call,
 )
 def take_back_excuse(ctx: Context) -> Reply:
     """Leads who have not yet got the first message get neither."""
-    group = ctx.tx.groups.get(find_coming_call(ctx).group_id)
-    _require_membership(ctx, group)
     call = plan_coming_call(ctx)
+    group = ctx.tx.groups.get(call.group_id)
     _store_answer(ctx, call, is_absent=False)
     excuse = cards.choose_excuse(ctx.tx, call, ctx.member, ctx.speech)
     return ctx.show(
@@ -204,6 +221,10 @@ def take_back_excuse(ctx: Context) -> Reply:
         *cards.list_buttons(call, ctx.now, ctx.speech, excuse and cards.put_in_place(excuse)),
         *list_changes(ctx, call),
     )
+
+
+def _require_own_group(ctx: Context) -> None:
+    _require_membership(ctx, ctx.group())
 
 
 @router.command(
@@ -215,6 +236,7 @@ def take_back_excuse(ctx: Context) -> Reply:
     title="Reminders of calls",
     submit="No reminders of these calls",
     hidden=True,
+    requires=_require_own_group,
 )
 @router.command(
     "call-reminders-on",
@@ -225,10 +247,10 @@ def take_back_excuse(ctx: Context) -> Reply:
     title="Reminders of calls",
     submit="Turn reminders on",
     hidden=True,
+    requires=_require_own_group,
 )
 def switch_reminders(ctx: Context) -> Reply:
     group = ctx.group()
-    _require_membership(ctx, group)
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
     switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech)

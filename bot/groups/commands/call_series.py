@@ -13,7 +13,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.call_series import Series, keep_next_of_series
 from bot.domain.groups.calls import Call
 from bot.domain.instants import to_local
-from bot.domain.policy import Action, Target
+from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.rhythms import fit_rhythm
 from bot.groups.call_requests import (
@@ -24,6 +24,7 @@ from bot.groups.call_requests import (
     list_changeable,
     lock_coming_call,
     read_link_and_topic,
+    require_changeable_call,
     show_planned,
 )
 from bot.groups.call_series import cancel_rest, change_rest, model_series
@@ -53,9 +54,13 @@ def _skip_to_rest(ctx: Context) -> None:
         ctx.exact["call"] = str(next(rest, named).id)
 
 
-def _read_saved_series(ctx: Context) -> Saved:
+def _require_coming_calls(ctx: Context) -> None:
     _skip_to_rest(ctx)
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=find_call(ctx).group_id))
+    require_changeable_call(ctx)
+
+
+def _read_saved_series(ctx: Context) -> Saved:
+    _require_coming_calls(ctx)
     call = find_coming_call(ctx)
     series = ctx.tx.calls.get_series(call.series_id)
     usual = series or call
@@ -74,6 +79,7 @@ def _read_saved_series(ctx: Context) -> Saved:
     submit="Save the series",
     stored=_read_saved_series,
     form=build_change_form,
+    requires=_require_coming_calls,
 )
 def move_calls(ctx: Context) -> Reply:
     _skip_to_rest(ctx)
@@ -119,6 +125,13 @@ def _apply_time(series: Series, first: Call, time: CallTime, *, is_new: bool) ->
     return replace(series, rhythm=rhythm, starts_at=time.starts_at, ends_at=ends_at, zone=time.zone)
 
 
+def _require_series(ctx: Context) -> None:
+    _require_coming_calls(ctx)
+    first = find_call(ctx)
+    if ctx.tx.calls.get_series(first.series_id) is None:
+        raise Refusal("This call does not repeat.").offer("Cancel the call", "cancel call", str(first.id))
+
+
 @router.command(
     "cancel calls",
     Action.RUN_GROUP,
@@ -127,13 +140,12 @@ def _apply_time(series: Series, first: Call, time: CallTime, *, is_new: bool) ->
     params=(FIRST,),
     title="Cancel the series",
     submit="Cancel the series",
+    requires=_require_series,
 )
 def cancel_calls(ctx: Context) -> Reply:
     _skip_to_rest(ctx)
     first = lock_coming_call(ctx)
-    series = ctx.tx.calls.get_series(first.series_id)
-    if series is None:
-        raise Refusal("This call does not repeat.").offer("Cancel the call", "cancel call", str(first.id))
+    series = expect(ctx.tx.calls.get_series(first.series_id))
     cancel_rest(ctx.tx, series, first.starts_at, ctx.member.id)
     ctx.confirm(
         ctx.speech.words("Cancel this call and all later ones?"),

@@ -25,6 +25,7 @@ from bot.groups.call_requests import (
     find_coming_call,
     lock_coming_call,
     read_link_and_topic,
+    require_changeable_call,
     show_planned,
 )
 from bot.groups.call_series import begin_series, top_up
@@ -62,6 +63,13 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_group_form(ctx, group, params, shown, title=title)
 
 
+def _require_plannable(ctx: Context) -> None:
+    group = ctx.optional_group() or _guess_group(ctx)
+    _authorise_planning(ctx, group)
+    if group:
+        _require_calls(ctx, group)
+
+
 @router.command(
     "call",
     Action.RUN_GROUP,
@@ -71,11 +79,11 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Plan a call",
     submit="Plan the call",
     form=_build_plan_form,
+    requires=_require_plannable,
 )
 def plan_call(ctx: Context) -> Reply:
     """A poll's button has a time but no link, and opens the form."""
     group = ctx.optional_group() or _guess_group(ctx)
-    _authorise_planning(ctx, group)
     time = read_call_time(ctx, None) if ctx.text("date") else None
     if not (group and time) or (ctx.request.args.pressed and not ctx.text("link")):
         return Reply(open_form(ctx, ctx.words))
@@ -97,12 +105,15 @@ def _authorise_planning(ctx: Context, group: Group | None) -> None:
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
 
 
-def _plan(ctx: Context, group: Group, time: CallTime, link: str, topic: str) -> Reply:
-    """Adds a call or a series. If the group has a call at that time, that one gets the given values."""
+def _require_calls(ctx: Context, group: Group) -> None:
     if group.kind is GroupKind.PLENARY:
         raise Refusal("Calls belong to a group.").offer("See groups", "groups")
     if group.state is not GroupState.DORMANT:
         require_active(group, ctx.language)
+
+
+def _plan(ctx: Context, group: Group, time: CallTime, link: str, topic: str) -> Reply:
+    """Adds a call or a series. If the group has a call at that time, that one gets the given values."""
     wake_group(ctx.tx, group.id)
     coming = ctx.tx.calls.list_coming([group.id])
     ctx.exact["group"] = group.slug
@@ -177,7 +188,7 @@ def _change_call(ctx: Context, before: Call, wanted: Call) -> Call:
 
 
 def _read_saved_call(ctx: Context) -> Saved:
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=find_call(ctx).group_id))
+    require_changeable_call(ctx)
     call = find_coming_call(ctx)
     period = write_period(call.starts_at, call.ends_at, ctx.member.zone)
     return Saved({"date": period, "link": call.link, "topic": call.topic})
@@ -200,6 +211,7 @@ def _read_saved_call(ctx: Context) -> Saved:
     submit="Save the call",
     stored=_read_saved_call,
     form=build_change_form,
+    requires=require_changeable_call,
 )
 def move_call(ctx: Context) -> Reply:
     before = lock_coming_call(ctx)
@@ -233,6 +245,7 @@ def move_call(ctx: Context) -> Reply:
     params=(CALL,),
     title="Cancel the call",
     submit="Cancel the call",
+    requires=require_changeable_call,
 )
 def cancel_call(ctx: Context) -> Reply:
     before = lock_coming_call(ctx)
@@ -248,6 +261,17 @@ def cancel_call(ctx: Context) -> Reply:
     return Reply(cards.render_call(ctx.tx, call, ctx.speech))
 
 
+def _require_repeatable(ctx: Context) -> None:
+    last = find_call(ctx)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=last.group_id))
+    group = ctx.tx.groups.get(last.group_id)
+    if last.repeated_at <= ctx.now:
+        raise Refusal("This time is in the past. I read {at}.", at=last.repeated_at).offer(
+            "Plan a call", "call", group.slug
+        )
+    _require_calls(ctx, group)
+
+
 @router.command(
     "repeat call",
     Action.RUN_GROUP,
@@ -257,13 +281,9 @@ def cancel_call(ctx: Context) -> Reply:
     title="Plan a call",
     submit="Plan the call",
     hidden=True,
+    requires=_require_repeatable,
 )
 def repeat_call(ctx: Context) -> Reply:
     last = find_call(ctx)
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=last.group_id))
     group = ctx.tx.groups.get(last.group_id)
-    if last.repeated_at <= ctx.now:
-        raise Refusal("This time is in the past. I read {at}.", at=last.repeated_at).offer(
-            "Plan a call", "call", group.slug
-        )
     return _plan(ctx, group, CallTime(last.repeated_at, last.length, last.zone), last.link, "")

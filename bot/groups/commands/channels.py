@@ -29,6 +29,17 @@ def _read_saved_channel(ctx: Context) -> Saved | None:
     return Saved({"group": group.slug, "languages": ",".join(here.languages)})
 
 
+def _require_channel(ctx: Context) -> None:
+    if ctx.request.conversation.personal:
+        raise Refusal(
+            "This works only in a channel.",
+            remedy=phrase(
+                "Add me to the channel that should show the group, and type {command} there.",
+                command=to_type("follow"),
+            ),
+        )
+
+
 @router.command(
     "follow",
     Action.RUN_GROUP,
@@ -50,18 +61,11 @@ def _read_saved_channel(ctx: Context) -> Saved | None:
     title="Show a group here",
     submit="Show the group here",
     stored=_read_saved_channel,
+    requires=_require_channel,
 )
 def follow(ctx: Context) -> Reply:
     group = ctx.group()
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
-    if ctx.request.conversation.personal:
-        raise Refusal(
-            "This works only in a channel.",
-            remedy=phrase(
-                "Add me to the channel that should show the group, and type {command} there.",
-                command=to_type("follow"),
-            ),
-        )
     languages = (_read_languages(ctx) or conversation.languages or (ctx.language,))[:2]
     before = ctx.followed_group()
     ctx.tx.conversations.follow(conversation.id, group.id, languages)
@@ -88,6 +92,13 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
     return tuple(dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in joining))
 
 
+def _require_followed(ctx: Context) -> None:
+    group = ctx.group()
+    followed = ctx.followed_group()
+    if followed is None or followed.id != group.id:
+        raise Refusal("This channel does not show {group}.", group=group)
+
+
 @router.command(
     "unfollow",
     Action.RUN_GROUP,
@@ -96,13 +107,12 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
     params=(GROUP,),
     title="Stop showing a group",
     submit="Stop showing it",
+    requires=_require_followed,
 )
 def unfollow(ctx: Context) -> Reply:
     """Stops showing new notices. Those already shown are still updated."""
     group = ctx.group()
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
-    if conversation.follows != group.id:
-        raise Refusal("This channel does not show {group}.", group=group)
     ctx.tx.conversations.follow(conversation.id, None, ())
     return ctx.done(
         "No longer shown here",

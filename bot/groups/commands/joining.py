@@ -78,6 +78,15 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
     return speech.table(header, rows)
 
 
+def _require_joinable(ctx: Context) -> None:
+    group = ctx.group()
+    if group.kind not in JOINABLE:
+        raise Refusal("You cannot join {group}: its members are named or elected.", group=group).offer(
+            "See groups", "groups"
+        )
+    require_active(group, ctx.language)
+
+
 @router.command(
     "join",
     Action.BASICS,
@@ -98,15 +107,11 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
     title="Join a group",
     submit="Join the group",
     never_asks=True,
+    requires=_require_joinable,
 )
 def join(ctx: Context) -> Reply:
     """Joins a group. If the person is not confirmed yet, their wish is kept."""
     group = ctx.group()
-    if group.kind not in JOINABLE:
-        raise Refusal("You cannot join {group}: its members are named or elected.", group=group).offer(
-            "See groups", "groups"
-        )
-    require_active(group, ctx.language)
     role = _read_role(ctx)
     ctx.propose(
         ctx.speech.words("Join {group}?", group=group),

@@ -39,7 +39,8 @@ UNTIL = Param("until", Takes.MOMENT, "Until the end of", after="until", day=True
 
 
 def _list_steps(ctx: Context) -> list[tuple[str, str]]:
-    moves = (move for move in GroupMove if move is not GroupMove.EXTEND or uses_mandates(ctx.tx))
+    allowed = list(GroupMove) if ctx.is_allowed(Action.ADMINISTER) else [GroupMove.DORMANT]
+    moves = (move for move in allowed if move is not GroupMove.EXTEND or uses_mandates(ctx.tx))
     return [(move.value, ctx.speech.name("group step", move.value)) for move in moves]
 
 
@@ -87,7 +88,6 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     group = ctx.group()
     move = _read_move(ctx)
-    _refuse_unable(ctx, group, move)
     params: tuple[Param, ...] = (DECISION,)
     intro: list[Element] = []
     if move is GroupMove.APPROVE and (draft := ctx.tx.mandates.get_draft(group.id)):
@@ -107,6 +107,25 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_group_form(ctx, group, (GROUP, STEP, *params), shown, title=title, submit=act, intro=intro)
 
 
+def _require_possible_step(ctx: Context) -> None:
+    move = _read_move(ctx) if ctx.text("step") else None
+    if move is None:  # everybody who may take some step may make the group dormant
+        ctx.authorise(Action.REST_GROUP, Target(group_id=ctx.group().id))
+    group = ctx.tx.groups.lock(ctx.group().id)
+    if group.kind not in JOINABLE:
+        raise Refusal(
+            "{group} has no such life: it lasts as long as the community.",
+            group=group,
+            remedy="Working groups and information-sharing groups have one.",
+        )
+    if move and not can_take(move, group.state):
+        raise Refusal(
+            "{group} is {state} now, so this step cannot be taken.",
+            group=group,
+            state=ctx.speech.name("group state", group.state.value),
+        ).offer("Show the group", "show", group.slug)
+
+
 @router.command(
     "group",
     Action.ADMINISTER,
@@ -121,11 +140,11 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Change a group",
     submit="Change the group",
     form=_build_step_form,
+    requires=_require_possible_step,
 )
 def change_group(ctx: Context) -> Reply:
     move = _read_move(ctx)
     group = ctx.tx.groups.lock(ctx.group().id)
-    _refuse_unable(ctx, group, move)
     return _MOVES[move](ctx, group, move)
 
 
@@ -144,21 +163,6 @@ def _read_move(ctx: Context) -> GroupMove:
             ),
         )
     return move
-
-
-def _refuse_unable(ctx: Context, group: Group, move: GroupMove) -> None:
-    if group.kind not in JOINABLE:
-        raise Refusal(
-            "{group} has no such life: it lasts as long as the community.",
-            group=group,
-            remedy="Working groups and information-sharing groups have one.",
-        )
-    if not can_take(move, group.state):
-        raise Refusal(
-            "{group} is {state} now, so this step cannot be taken.",
-            group=group,
-            state=ctx.speech.name("group state", group.state.value),
-        ).offer("Show the group", "show", group.slug)
 
 
 def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:

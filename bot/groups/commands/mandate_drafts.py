@@ -101,6 +101,10 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
 
+def _require_amendable(ctx: Context) -> None:
+    _refuse_unable(ctx.group())
+
+
 @router.command(
     "amend",
     Action.RUN_GROUP,
@@ -111,11 +115,11 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the draft",
     stored=_read_saved_mandate,
     form=_build_draft_form,
+    requires=_require_amendable,
 )
 def amend(ctx: Context) -> Reply:
     """Saves a draft. It becomes the next version through a decision."""
     group = ctx.group()
-    _refuse_unable(group)
     base = _find_base(ctx, group)
     language = _read_language(ctx)
     fields = _read_fields(ctx)
@@ -221,6 +225,10 @@ def _render_changes(ctx: Context, draft: MandateDraft) -> list[Element]:
     return cards.render_difference(in_force.charter, draft.charter, ctx.speech)
 
 
+def _require_adoptable_draft(ctx: Context) -> None:
+    _find_adoptable_draft(ctx, ctx.group())
+
+
 @router.command(
     "adopt",
     Action.ADMINISTER,
@@ -230,6 +238,7 @@ def _render_changes(ctx: Context, draft: MandateDraft) -> list[Element]:
     title="Adopt a mandate",
     submit="Put it into force",
     form=_build_adoption_form,
+    requires=_require_adoptable_draft,
 )
 def adopt(ctx: Context) -> Reply:
     """Puts the draft into force. The earlier version stays readable and keeps its endorsement."""

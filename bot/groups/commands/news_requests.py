@@ -72,6 +72,11 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
 
 
+def _require_people_to_ask(ctx: Context) -> None:
+    find_open_meeting(ctx, ctx.group())
+    _find_audience(ctx)
+
+
 @router.command(
     "ask for news",
     Action.REPORT,
@@ -85,6 +90,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Ask for news",
     form=_build_form,
     never_asks=True,
+    requires=_require_people_to_ask,
 )
 def ask_for_news(ctx: Context) -> Reply:
     """Asks those who were chosen in the form. A typed line proposes those who have not written."""

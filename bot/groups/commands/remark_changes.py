@@ -57,6 +57,12 @@ def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return remark_forms.build_rewording_form(remark, subject, ctx.speech, values.get("text", ""))
 
 
+def _find_own_remark(ctx: Context) -> Remark:
+    remark = _find_remark(ctx)
+    ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
+    return remark
+
+
 @router.command(
     "reword",
     Action.EDIT_REMARK,
@@ -69,9 +75,10 @@ def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
     stored=_read_remark,
     form=_build_rewording_form,
     never_asks=True,
+    requires=_find_own_remark,
 )
 def reword(ctx: Context) -> Reply:
-    remark = _find_own_remark(ctx)
+    remark = _find_remark(ctx)
     if not ctx.text("text"):
         return Reply(open_form(ctx, ctx.words))
     changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
@@ -89,9 +96,10 @@ def reword(ctx: Context) -> Reply:
     params=(replace(REMARK, key=False),),
     title="Take a comment back",
     submit="Take it back",
+    requires=_find_own_remark,
 )
 def unsay(ctx: Context) -> Reply:
-    remark = _find_own_remark(ctx)
+    remark = _find_remark(ctx)
     if remark.withdrawn_at is None:
         ctx.confirm(
             ctx.speech.words("Take this back?"),
@@ -104,6 +112,11 @@ def unsay(ctx: Context) -> Reply:
     return _show(ctx, ctx.speech.words("Taken back"), withdrawn)
 
 
+def _require_right_to_hide(ctx: Context) -> None:
+    update = _find_update(ctx, _find_remark(ctx))
+    ctx.authorise(*find_right_to_hide(update.group_id if update else None))
+
+
 @router.command(
     "hide",
     Action.RUN_GROUP,
@@ -114,11 +127,11 @@ def unsay(ctx: Context) -> Reply:
     params=(REMARK, Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it.")),
     title="Hide a comment",
     submit="Hide it",
+    requires=_require_right_to_hide,
 )
 def hide(ctx: Context) -> Reply:
     remark = _find_remark(ctx)
     update = _find_update(ctx, remark)
-    ctx.authorise(*find_right_to_hide(update.group_id if update else None))
     is_gone = not remark.stands or (update and update.withdrawn_at)
     remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
@@ -133,12 +146,6 @@ def hide(ctx: Context) -> Reply:
         erases=True,
     )
     return _show(ctx, ctx.speech.words("Hidden"), remark)
-
-
-def _find_own_remark(ctx: Context) -> Remark:
-    remark = _find_remark(ctx)
-    ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
-    return remark
 
 
 def _find_remark(ctx: Context) -> Remark:

@@ -68,9 +68,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Post the reply",
     form=_build_form,
     never_asks=True,
+    requires=_find_answerable,
 )
 def reply_to_update(ctx: Context) -> Reply:
-    update = _find_answerable(ctx)
+    update = _find_update(ctx)
     text = ctx.text("text")
     if not text:
         return Reply(open_form(ctx, ctx.words))

@@ -197,6 +197,7 @@ def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str])
     stored=_read_saved_report,
     form=_build_form,
     never_asks=True,
+    requires=_find_meeting,
 )
 def send_report(ctx: Context) -> Reply:
     """A report needs a state. A draft needs nothing."""

@@ -218,6 +218,10 @@ def show_sent(ctx: Context, report: Update) -> Reply:
     return posted
 
 
+def _require_open_report(ctx: Context) -> None:
+    find_open_meeting(ctx, ctx.group())
+
+
 @router.command(
     "preview-report",
     Action.REPORT,
@@ -228,10 +232,10 @@ def show_sent(ctx: Context, report: Update) -> Reply:
     title="Finish the report",
     only_shows=True,
     submit="Preview",
+    requires=_require_open_report,
 )
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()
-    find_open_meeting(ctx, group)
     draft = ctx.tx.update_drafts.add(
         ctx.member.id, check_text(ctx.text("text"), LONGEST_REPORT), ctx.request.origin or None
     )
@@ -253,6 +257,7 @@ def preview_report(ctx: Context) -> Reply:
         Param("update", Takes.NUMBER, "Update", optional=True, after="update"),
     ),
     title="Finish the report",
+    requires=_require_open_report,
 )
 def begin_report(ctx: Context) -> Reply:
     """Opens the form with a previewed text or an update; without either, with what is stored."""

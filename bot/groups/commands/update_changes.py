@@ -127,9 +127,10 @@ def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
     stored=_read_saved_update,
     form=_build_edit_form,
     never_asks=True,
+    requires=_find_editable,
 )
 def edit_update(ctx: Context) -> Reply:
-    before = _find_editable(ctx)
+    before = find_update(ctx)
     if not ctx.text("text"):
         return Reply(open_form(ctx, ctx.words))
     group = ctx.tx.groups.get(before.group_id)
@@ -260,9 +261,10 @@ def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Hide an update",
     submit="Hide the update",
     form=_build_hiding_form,
+    requires=_find_hideable,
 )
 def hide_update(ctx: Context) -> Reply:
-    update = _find_hideable(ctx)
+    update = find_update(ctx)
     if update.withdrawn_at is None:
         reason = check_reason(ctx.text("reason"))
         ctx.confirm(
