@@ -27,6 +27,13 @@ MOST_ITEMS = 200
 """A form with more rows would have more fields than a page may send."""
 
 
+def _require_editable_agenda(ctx: Context) -> None:
+    meeting = find_meeting(ctx)
+    ctx.authorise(choose_editing_right(meeting, ctx.now))
+    if not can_be_edited(meeting, ctx.now):
+        raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
+
+
 @router.command(
     "save-agenda",
     Action.ADMINISTER,
@@ -35,14 +42,12 @@ MOST_ITEMS = 200
     summary="Save the agenda",
     example="save-agenda 1",
     params=(replace(MEETING, key=True),),
+    requires=_require_editable_agenda,
 )
 def save_agenda(ctx: Context) -> Reply:
     """Saves the inputs that were touched, adds the new rows, and then moves an item if that was asked for."""
     meeting = find_meeting(ctx)
-    ctx.authorise(choose_editing_right(meeting, ctx.now))
     fields = ctx.request.args.fields
-    if not can_be_edited(meeting, ctx.now):
-        raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
     before = list_agenda_items(ctx.tx, meeting)
     rows = read_rows(fields)
     edits = read_edits(ctx.tx, before, fields, ctx.speech)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.meanings import Meaning, OneOf
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
@@ -33,7 +34,7 @@ from bot.meetings.routine import open_at_item
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Text
+from bot.views import Form, Text
 
 router = Router()
 
@@ -64,6 +65,30 @@ router.meanings += (
 )
 
 
+def _takes_items(ctx: Context, meeting: Meeting) -> bool:
+    return ctx.tx.agenda.get_freeze(meeting.id) is None or can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
+
+
+def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """If the next meeting's agenda is closed, the reader must choose another meeting."""
+    meeting = ctx.tx.meetings.next()
+    is_next_closed = meeting is not None and not _takes_items(ctx, meeting)
+    if not (is_next_closed and _has_open_agenda(ctx)):
+        return build_form(ctx, ctx.command, values)
+    params = tuple(MEETING if param.is_subject else param for param in ctx.command.params)
+    return build_form(ctx, replace(ctx.command, params=params), values)
+
+
+def _has_open_agenda(ctx: Context) -> bool:
+    return any(_takes_items(ctx, meeting) for meeting in ctx.tx.meetings.upcoming())
+
+
+def _require_open_agenda(ctx: Context) -> None:
+    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
+    if ctx.text("meeting") or not _has_open_agenda(ctx):
+        _find_meeting(ctx)
+
+
 @router.command(
     "item",
     Action.TAKE_PART,
@@ -82,13 +107,14 @@ router.meanings += (
             after="for",
             options=offer_names("item kind", rules.ItemKind),
         ),
-        replace(AT, rare=True),
+        replace(AT, rare=True, is_subject=True),
     ),
+    form=_build_proposal_form,
     title="Propose an item",
     submit="Propose the item",
+    requires=_require_open_agenda,
 )
 def item(ctx: Context) -> Reply:
-    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
     meeting = _find_meeting(ctx)
     title = rules.check_item_title(ctx.text("title"))
     if read_number(title) and not ctx.request.args.fields:

@@ -70,6 +70,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return _ask_for_marks(ctx, meeting, _find_session(typed, meeting), named, how)
 
 
+def _require_begun_meeting(ctx: Context) -> None:
+    _list_begun_sessions(ctx, find_meeting(ctx))
+
+
 @router.command(
     "attendance",
     Action.ADMINISTER,
@@ -79,6 +83,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Mark who is there",
     submit="Mark them",
     form=_build_form,
+    requires=_require_begun_meeting,
 )
 def attendance(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
@@ -162,8 +167,8 @@ def _expects_people(ctx: Context, meeting: Meeting, organisation: Organisation) 
     return not organisation.is_person and bool(list_attendees(ctx.tx, meeting, organisation.id))
 
 
-def _find_session(ctx: Context, meeting: Meeting) -> Session:
-    """The given session; otherwise the current or the last one."""
+def _list_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
+    """Refuses if there is none."""
     begun = [s for s in ctx.tx.sessions.of_meeting(meeting.id) if s.has_begun(ctx.now)]
     if not begun:
         raise Refusal(
@@ -172,6 +177,12 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
             at=meeting.starts_at,
             remedy="Until then organisations can sign up.",
         ).offer("See the meeting", "meeting", str(meeting.id))
+    return begun
+
+
+def _find_session(ctx: Context, meeting: Meeting) -> Session:
+    """The given session; otherwise the current or the last one."""
+    begun = _list_begun_sessions(ctx, meeting)
     if ctx.text("session"):
         return choose_session(ctx, meeting, begun)
     return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])

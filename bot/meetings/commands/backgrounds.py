@@ -77,6 +77,11 @@ def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_form(ctx, command, {"about": About.ITEM.value})
 
 
+def _require_changeable(ctx: Context) -> None:
+    if ctx.text("number"):
+        _find_subject(ctx)
+
+
 @router.command(
     "background",
     *ACTIONS,
@@ -92,6 +97,7 @@ def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the background",
     stored=_read_saved,
     form=_build_form,
+    requires=_require_changeable,
 )
 def background(ctx: Context) -> Reply:
     about, subject_id, title = _find_subject(ctx)
@@ -201,6 +207,11 @@ def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_form(ctx, ctx.command, shown)
 
 
+def _require_next_meeting(ctx: Context) -> None:
+    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
+    require_planned(ctx.tx.meetings.next())
+
+
 @router.command(
     "paper",
     *ACTIONS,
@@ -214,10 +225,10 @@ def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Hand in a paper",
     submit="Hand in the paper",
     form=_build_paper_form,
+    requires=_require_next_meeting,
 )
 def paper(ctx: Context) -> Reply:
     """Adds a paper to an item, or proposes an item for it."""
-    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
     meeting = require_planned(ctx.tx.meetings.next())
     with name_parameter("link"):
         handed_in = rules.check_paper(ctx.text("title"), ctx.text("link"))

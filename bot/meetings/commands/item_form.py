@@ -50,6 +50,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_form(ctx, replace(ctx.command, params=tuple(params)), {**values, "item": str(item.id)})
 
 
+def _require_changeable_item(ctx: Context) -> None:
+    find_to_handle(ctx, ctx.text("item"))
+
+
 @router.command(
     "time-item",
     Action.SEE,
@@ -68,6 +72,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the item",
     stored=_read_saved,
     form=_build_form,
+    requires=_require_changeable_item,
 )
 def change_item(ctx: Context) -> Reply:
     fields = ctx.request.args.fields

@@ -15,7 +15,7 @@ from bot.commands.registry import Router
 from bot.commands.values import read_move
 from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
 from bot.domain.keys import Key, join_key
-from bot.domain.meetings.meetings import Meeting, Phase, can_be_at
+from bot.domain.meetings.meetings import Phase, can_be_at
 from bot.domain.meetings.sessions import USUAL, Sitting, check_days, check_session_title, repeat_sitting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
@@ -152,6 +152,7 @@ def _read_saved_date(ctx: Context) -> Saved:
     submit="Move the meeting",
     stored=_read_saved_date,
     form=_build_meeting_form,
+    requires=find_coming_meeting,
 )
 def change_date(ctx: Context) -> Reply:
     before = find_coming_meeting(ctx)
@@ -213,6 +214,7 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the deadline",
     stored=_read_saved_phase,
     form=_build_phase_form,
+    requires=find_held_meeting,
 )
 def change_phase(ctx: Context) -> Reply:
     meeting = find_held_meeting(ctx)
@@ -262,6 +264,24 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
     return ctx.choose("phase", Phase, " ".join(words), unknown), ctx.text("when")
 
 
+def _require_cancellable(ctx: Context) -> None:
+    meeting = find_coming_meeting(ctx)
+    votes = [str(vote.id) for vote in list_dependent_votes(ctx.tx, meeting)]
+    if votes:
+        raise Refusal(
+            "These votes depend on {meeting}: {numbers}.",
+            meeting=meeting,
+            numbers=", ".join(votes),
+            remedy="Give the meeting another date instead, or cancel them first.",
+        )
+    if has_dependent_election(ctx.tx, meeting):
+        raise Refusal(
+            "An election depends on {meeting}.",
+            meeting=meeting,
+            remedy="Give the meeting another date instead, or cancel the election first.",
+        )
+
+
 @router.command(
     "cancel-meeting",
     Action.ADMINISTER,
@@ -271,11 +291,11 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
     params=(_MEETING, Param("drop", Takes.LINE, "Reason", after="drop")),
     submit="Cancel the meeting",
     form=_build_meeting_form,
+    requires=_require_cancellable,
 )
 def cancel_meeting(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
     reason = ctx.text("drop").strip()
-    _refuse_needed(ctx, meeting)
     has_proposals = any(item.member_id for item in ctx.tx.agenda.of_meeting(meeting.id))
     loses = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
     drop_meeting(ctx.tx, meeting, ctx.quote(reason), ctx.member.id)
@@ -294,20 +314,3 @@ def cancel_meeting(ctx: Context) -> Reply:
         ),
         ctx.button("Meetings", "meetings"),
     )
-
-
-def _refuse_needed(ctx: Context, meeting: Meeting) -> None:
-    votes = [str(vote.id) for vote in list_dependent_votes(ctx.tx, meeting)]
-    if votes:
-        raise Refusal(
-            "These votes depend on {meeting}: {numbers}.",
-            meeting=meeting,
-            numbers=", ".join(votes),
-            remedy="Give the meeting another date instead, or cancel them first.",
-        )
-    if has_dependent_election(ctx.tx, meeting):
-        raise Refusal(
-            "An election depends on {meeting}.",
-            meeting=meeting,
-            remedy="Give the meeting another date instead, or cancel the election first.",
-        )

@@ -105,6 +105,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the meeting",
     stored=_read_saved,
     form=_build_form,
+    requires=find_held_meeting,
 )
 def change_details(ctx: Context) -> Reply:
     """Place and chair can still be corrected after the meeting, because the minutes name them."""

@@ -106,6 +106,7 @@ def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) ->
     params=(ITEM, decisions.TEXT),
     submit="Record the decision",
     form=_build_item_form,
+    requires=_find_item,
 )
 def record_item_decision(ctx: Context) -> Reply:
     item = _find_item(ctx)
@@ -122,6 +123,7 @@ def record_item_decision(ctx: Context) -> Reply:
     params=(ITEM, *actions.PARAMS),
     submit="Give the action",
     form=_build_item_form,
+    requires=_find_item,
 )
 def give_item_action(ctx: Context) -> Reply:
     item = _find_item(ctx)
@@ -147,6 +149,13 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return replace(form, inputs=tuple(inputs))
 
 
+def _require_room(ctx: Context) -> None:
+    item = _find_item(ctx)
+    if not list_room_profiles(ctx.tx):
+        raise Refusal("This community does not use that.")
+    _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
+
+
 @router.command(
     "ask-room",
     Action.OPEN_PLENARY_VOTE,
@@ -163,16 +172,14 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     ),
     submit="Open the vote",
     form=_build_question_form,
+    requires=_require_room,
 )
 def ask_room(ctx: Context) -> Reply:
     """Opens a show of hands at once."""
     item = _find_item(ctx)
     possible = list_room_profiles(ctx.tx)
     plenary = ctx.tx.groups.plenary
-    if not possible:
-        raise Refusal("This community does not use that.")
     profile = find_room_profile(ctx, possible)
-    _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
     draft = create_draft(ctx, plenary, profile, read_rule(ctx, plenary, profile))
     ctx.tx.votes.put_under(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)

@@ -95,6 +95,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(replace(MEETING, key=True), *_FIELDS),
     submit="Add the session",
     form=_build_new_form,
+    requires=find_coming_meeting,
 )
 def add_session(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
@@ -227,6 +228,20 @@ def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sit
     return _show_changes(ctx, meeting, moved)
 
 
+def refuse_only_session(ctx: Context, meeting: Meeting) -> None:
+    if len(ctx.tx.sessions.of_meeting(meeting.id)) == 1:
+        raise Refusal(
+            "It is the only session of {meeting}.",
+            meeting=meeting,
+            remedy="You can cancel the meeting itself.",
+        ).offer("See the meeting", "meeting", str(meeting.id))
+
+
+def _require_cancellable(ctx: Context) -> None:
+    meeting, _ = _find_session(ctx)
+    refuse_only_session(ctx, meeting)
+
+
 @router.command(
     "cancel-session",
     Action.ADMINISTER,
@@ -235,18 +250,13 @@ def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sit
     example="cancel-session 2",
     params=(replace(_SESSION, key=False),),
     submit="Cancel the session",
+    requires=_require_cancellable,
 )
 def cancel_session(ctx: Context) -> Reply:
     return drop_session(ctx, *_find_session(ctx))
 
 
 def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
-    if len(ctx.tx.sessions.of_meeting(before.id)) == 1:
-        raise Refusal(
-            "It is the only session of {meeting}.",
-            meeting=before,
-            remedy="You can cancel the meeting itself.",
-        ).offer("See the meeting", "meeting", str(before.id))
     name = rescheduling.name_with_meeting(ctx.tx, session, ctx.speech)
     title = _write_title(ctx, session)
     with announce_changes(ctx, before):

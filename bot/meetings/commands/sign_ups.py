@@ -50,14 +50,19 @@ MOST_OTHERS = 2
 
 
 def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
-    """The people of the reader's organisation. Its current delegate is marked."""
+    """The colleagues whom the reader may name or keep as delegate. The current delegate is marked."""
     if ctx.member.organisation_id is None:
         return []
     voting = set(_list_voters(ctx, ctx.own_organisation()))
+    may_name_another = can_name_delegate(ctx, ctx.own_organisation())
     offered = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
-        name = ctx.speech.words("{name} (votes for you now)", name=member.name)
-        offered.append((f"#{member.id}", name if member.id in voting else member.name))
+        if member.id in voting:
+            offered.append(
+                (f"#{member.id}", ctx.speech.words("{name} (votes for you now)", name=member.name))
+            )
+        elif may_name_another:
+            offered.append((f"#{member.id}", member.name))
     return offered
 
 
@@ -102,12 +107,19 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     how = ctx.find_spelled("attendance", Attendance, ctx.text("meeting")) or values["how"]
     command = drop_delegate(ctx.tx, ctx.command)
     form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
+    if not (values.get(_DELEGATE.name) or _list_own_people(ctx)):
+        form = replace(form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE.name))
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
     buttons = (Button(ctx.speech.title(other), "attend", (str(other.id),), form=True) for other in others)
     if any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
         check_in = ctx.speech.words("Check in")
         form = replace(form, title=check_in, submit=check_in)
     return replace(form, others=tuple(buttons))
+
+
+def _require_meeting_to_attend(ctx: Context) -> None:
+    ctx.authorise(Action.TAKE_PART)
+    _find_meeting(ctx)
 
 
 @router.command(
@@ -126,10 +138,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save my answer",
     stored=_read_saved_answer,
     form=_build_form,
+    requires=_require_meeting_to_attend,
 )
 def attend(ctx: Context) -> Reply:
     """During a session it checks the reader in, and registers too: only those organisations can vote."""
-    ctx.authorise(Action.TAKE_PART)
     meeting = _find_meeting(ctx)
     how = _read_attendance(ctx, meeting)
     organisation = ctx.own_organisation()
@@ -230,19 +242,41 @@ def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
     return only.offer("Answer for myself", "attend")
 
 
+def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
+    if ctx.is_allowed(Action.SIGN_OFF):  # the secretariat
+        return list_organisations(ctx)
+    related = list_related(ctx.tx, ctx.own_organisation()) if ctx.member.organisation_id else ()
+    return [
+        (organisation.name, organisation.name)
+        for organisation in related
+        if ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation))
+    ]
+
+
+def _require_right_to_sign_off(ctx: Context) -> None:
+    if organisation := ctx.organisation():
+        ctx.authorise(Action.SIGN_OFF, _build_target(ctx, organisation))
+    elif not ctx.tx.delegations.of_member(ctx.member.id):  # they vote for no organisation
+        ctx.authorise(Action.SIGN_OFF)
+    find_coming_meeting(ctx)
+
+
 @router.command(
     "signoff",
     Action.SIGN_OFF,
     summary="Take back an organisation’s sign-up for a meeting",
     example="signoff 1 “Blue Ridge Relief”",
-    params=(MEETING, Param("organisation", Takes.ORGANISATION, "Organisation", options=list_organisations)),
+    params=(
+        MEETING,
+        Param("organisation", Takes.ORGANISATION, "Organisation", options=_list_organisations_to_sign_off),
+    ),
     title="Take back sign-up",
     submit="Take back sign-up",
     helps=_explain_signing_off,
+    requires=_require_right_to_sign_off,
 )
 def sign_off(ctx: Context) -> Reply:
     organisation = expect(ctx.organisation())
-    ctx.authorise(Action.SIGN_OFF, _build_target(ctx, organisation))
     meeting = find_coming_meeting(ctx)
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
     attendees = list_attendees(ctx.tx, meeting, organisation.id)

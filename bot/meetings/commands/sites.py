@@ -63,6 +63,7 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Add a site",
     submit="Save the site",
     form=_choose_form,
+    requires=find_coming_meeting,
 )
 def site(ctx: Context) -> Reply:
     """The typed line for all three jobs."""
@@ -91,6 +92,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(_MEETING, _NAME, ZONE),
     submit="Add the site",
     form=_build_new_form,
+    requires=find_coming_meeting,
 )
 def add_site(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
@@ -147,6 +149,7 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the site",
     stored=_read_saved,
     form=_build_change_form,
+    requires=find_coming_meeting,
 )
 def change_site(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)

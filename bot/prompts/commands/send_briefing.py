@@ -22,6 +22,14 @@ from bot.requests import Reply
 router = Router()
 
 
+def _require_briefing_to_send(ctx: Context) -> None:
+    meeting = find_coming_meeting(ctx)
+    if meeting.starts_at <= ctx.now:
+        raise Refusal("The meeting has begun, so I no longer send its briefing.")
+    if not is_switched_on(ctx.tx, BRIEFING):
+        raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
+
+
 @router.command(
     "brief",
     Action.ADMINISTER,
@@ -31,14 +39,11 @@ router = Router()
     submit="Send the briefing",
     params=(MEETING, I_AM_SURE),
     writes_if=lambda ctx: ctx.is_sure,
+    requires=_require_briefing_to_send,
 )
 def brief(ctx: Context) -> Reply:
     """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
     tx, meeting = ctx.tx, find_coming_meeting(ctx)
-    if meeting.starts_at <= ctx.now:
-        raise Refusal("The meeting has begun, so I no longer send its briefing.")
-    if not is_switched_on(tx, BRIEFING):
-        raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
     if not ctx.is_sure:
         channels = len(tx.conversations.followers(tx.groups.plenary.id))
         briefed = list_recipients(tx, list_briefed(tx, meeting))
