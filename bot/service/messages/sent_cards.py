@@ -15,6 +15,7 @@ from bot.ports import Transaction
 from bot.ports.outgoing import Message, Shown
 from bot.prompts import kinds
 from bot.reply_json import from_json, to_json
+from bot.service.messages.button_check import FindRefused
 from bot.views import Actions, Card
 
 _BUTTONS = 8
@@ -36,7 +37,14 @@ def describe_part(prompt: Prompt, card: Card) -> Shown:
 
 
 def render_message(
-    tx: Transaction, message: Message, reader: Member, speech: Speech, url: str, *, mails: bool
+    tx: Transaction,
+    message: Message,
+    reader: Member,
+    speech: Speech,
+    url: str,
+    *,
+    mails: bool,
+    find_refused: FindRefused,
 ) -> tuple[Card, Mapping[Prompt, Shown]]:
     """A private message as it should read now, and what it shows of each prompt."""
     current: list[tuple[Prompt, Card]] = []
@@ -47,6 +55,7 @@ def render_message(
         if card is None:
             shown[prompt] = Shown(digest_card(_render_over(tx, [prompt], reader, speech)))
             continue
+        card = card.drop_buttons(find_refused(tx, reader, card.buttons))
         shown[prompt] = describe_part(prompt, card)
         if is_current or prompt.kind not in kinds.ASKING:  # news keeps its place when it is no longer new
             current.append((prompt, card))

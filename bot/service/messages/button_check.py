@@ -1,0 +1,82 @@
+"""Finds the buttons of a private message or a page that their reader would be refused.
+
+It checks only the rights and `Command.requires`. A dry run of each handler would make redrawing too slow.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from bot.commands.access import Asker
+from bot.commands.command import Command
+from bot.commands.context import Context
+from bot.commands.parsing import place_words
+from bot.commands.preconditions import predict_refusal
+from bot.commands.registry import Registry
+from bot.commands.values import measure_names
+from bot.domain.people.people import Identity, IdentityKey, Member, Platform
+from bot.phrases import Speeches, fit_speeches
+from bot.ports import Transaction
+from bot.ports.votes import Seals
+from bot.requests import Args, ConversationKey, Request
+from bot.service.after_vote import AFTER_VOTE
+from bot.views import Button
+
+FindRefused = Callable[[Transaction, Member, Iterable[Button]], set[Button]]
+"""Returns the buttons that this member would be refused."""
+
+# Placeholders. Looking up the reader's account would make every message depend on the table of accounts.
+_ANY_ACCOUNT = IdentityKey(Platform.WEB, "", "")
+_PRIVATE_CHAT = ConversationKey(Platform.WEB, "", "", personal=True)
+
+
+def refuse_none(_tx: Transaction, _reader: Member, _buttons: Iterable[Button]) -> set[Button]:
+    """A `FindRefused` that keeps every button."""
+    return set()
+
+
+@dataclass(frozen=True, slots=True)
+class ButtonCheck:
+    registry: Registry
+    seals: Seals
+    speeches: Speeches
+
+    def find_refused(self, tx: Transaction, reader: Member, buttons: Iterable[Button]) -> set[Button]:
+        actor = Asker(tx, reader, admitted=True)
+        return {button for button in buttons if self._is_refused(tx, reader, actor, button)}
+
+    def _is_refused(self, tx: Transaction, reader: Member, actor: Asker, button: Button) -> bool:
+        named = self.registry.commands.get(button.command)
+        if named is None or named.is_for_ballot:  # a link needs no check, and a ballot must stay fast
+            return False
+        meant, args = self.registry.resolve(button.command, Args.from_button(*button.args))
+        command = self.registry.fit(tx.community)[(meant or named).name]
+        if not command.is_open_to(actor):
+            return True
+        if not command.has_preconditions:
+            return False
+
+        ctx = self._build_context(tx, reader, actor, command, args)
+        names = measure_names(ctx, command.params)
+        words, _ = place_words(command, args, self.registry.keywords, names)
+        return predict_refusal(ctx, words) is not None
+
+    def _build_context(
+        self, tx: Transaction, reader: Member, actor: Asker, command: Command, args: Args
+    ) -> Context:
+        speeches = fit_speeches(self.speeches, tx.community)
+        return Context(
+            tx=tx,
+            seals=self.seals,
+            after=AFTER_VOTE,
+            request=Request("", _ANY_ACCOUNT, _PRIVATE_CHAT, command.name, args),
+            command=command,
+            identity=Identity(0, _ANY_ACCOUNT, reader.id),
+            member=reader,
+            actor=actor,
+            speech=speeches(reader.language),
+            speeches=speeches,
+            commands=self.registry.fit(tx.community),
+            url="",
+        )
