@@ -58,6 +58,7 @@ from adapters.web.slow_lane import SlowLane
 from bot.phrases import Speeches
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
+from bot.service.messages.button_check import FindRefused, refuse_none
 
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
@@ -89,6 +90,7 @@ class WebApp:
         mails: bool = False,
         installs: Installing | None = None,
         signer: Signer | None = None,
+        find_refused: FindRefused = refuse_none,
     ) -> None:
         self._hub = Hub()
         patient_store = RetryingStore(store)
@@ -103,6 +105,7 @@ class WebApp:
             limits=limits or Limits(VISITOR),
             mails=mails,
             signer=signer or Signer.temporary(),
+            find_refused=find_refused,
         )
         routes = [
             *(demo.routes(site) if demo else ()),

@@ -87,14 +87,14 @@ def _draw_meeting(
     back = f"{path}?view=agenda" if visit.query.get("view") == "agenda" else path
     visit = replace(visit, path=path, back=back)
     if desk := build_chair_desk(tx, number, visit):
-        return replace(_render(site, "chair_desk.html", desk, visit), is_eager=True)
+        return replace(_render(tx, site, "chair_desk.html", desk, visit), is_eager=True)
     page = meeting.build_live_parts(tx, number, visit, mails=site.mails)
     if page is None:
         return None
     source = (page, replace(visit, now=tx.now.replace(minute=0, second=0, microsecond=0)))
     if source == last.source:
         return last
-    return replace(_render(site, "meeting.html", page, visit), source=source)
+    return replace(_render(tx, site, "meeting.html", page, visit), source=source)
 
 
 def _draw_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: PageState) -> PageState | None:
@@ -103,12 +103,16 @@ def _draw_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: Page
 
 def _render_screen(tx: Transaction, site: Site, number: int, visit: Visit) -> PageState | None:
     page = screen.build_page(tx, number, visit)
-    return replace(_render(site, "screen.html", page, visit), is_eager=True) if page else None
+    return replace(_render(tx, site, "screen.html", page, visit), is_eager=True) if page else None
 
 
-def _render(site: Site, template: str, page: Content, visit: Visit) -> PageState:
+def _render(tx: Transaction, site: Site, template: str, page: Content, visit: Visit) -> PageState:
     html = site.make_renderer(visit)
     text = site.render(visit, template, html, {"page": page})
+    if visit.member and (refused := site.find_refused(tx, visit.member, html.offered)):
+        html = site.make_renderer(visit)
+        html.refused = refused
+        text = site.render(visit, template, html, {"page": page})
     return PageState(html.shown, live_parts.list_counts(text), html.parts)
 
 

@@ -83,6 +83,7 @@ class Renderer:
     """Renders the views of one page. All results are safe HTML."""
 
     def __init__(self, environment: Environment, reader: Reader, keys: Keys | None, root: str) -> None:
+        self._environment = environment
         self._macros = environment.get_template("parts/elements.html").module
         self._reader = reader
         self.keys = keys
@@ -96,8 +97,20 @@ class Renderer:
         """the commands that get no button"""
         self.parts: dict[str, str] = {}
         """the live parts that are rendered so far, by id"""
+        self.offered: set[views.Button] = set()
+        """the buttons that are rendered so far, except the answers of ballots"""
+        self.refused: set[views.Button] = set()
+        """the buttons to leave out, because the reader would be refused"""
         self._is_filled = False
         self._form_id = ""
+
+    def clone(self) -> Renderer:
+        """Returns a second renderer for the same page. Call it before this one has rendered anything."""
+        other = Renderer(self._environment, self._reader, self.keys, self._root)
+        other.unsent = self.unsent
+        other.people = self.people
+        other.unused = self.unused
+        return other
 
     def live(self, part_id: str, caller: Callable[[], str]) -> str:
         """Notes the content of an element that follows changes: `{% call html.live("now") %}`."""
@@ -196,8 +209,10 @@ class Renderer:
 
         Buttons that few people need are folded behind the others.
         """
+        buttons = tuple(button for button in buttons if button not in self.refused)
         if self.keys is None or not buttons:
             return ""
+        self.offered.update(button for button in buttons if button.command not in _VOTING)
         is_chosen = buttons[0].command == "vote" and buttons[0].style is views.Style.PRIMARY  # in a mail
         is_ballot = kind == "ballot" or (sum(b.command in _VOTING for b in buttons) > 1 and not is_chosen)
         described = [
@@ -230,9 +245,11 @@ class Renderer:
 
     def button(self, label: str, command: str, *args: object, style: str = "", described_by: str = "") -> str:
         """Renders one button that sends a command. `style` is primary, quiet, danger or empty."""
-        if self.keys is None or command in self.unused:
+        button = views.Button(label, command, tuple(map(str, args)))
+        if self.keys is None or command in self.unused or button in self.refused:
             return ""
-        press = json.dumps((command, *map(str, args)))
+        self.offered.add(button)
+        press = json.dumps((command, *button.args))
         return self._call(
             "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
             keys=self.keys, root=self._root, form_id=self._form_id,

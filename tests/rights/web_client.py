@@ -88,6 +88,7 @@ def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebA
         mails=True,
         installs=installing,
         signer=office.seals.signer,
+        find_refused=office.find_refused,
     )
 
 

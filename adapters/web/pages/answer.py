@@ -104,6 +104,7 @@ async def render_answer(
     renderer.people = page["people"] if page else ()
     return await site.page(
         visit, "answer.html", renderer, status=status, answer=answer, page=page,
+        checks_buttons=False,  # the command has chosen them, and a ballot's receipt must be fast
         shows_ballot=form is not None and answer.form is not None and not form.inputs,
         leads_home=isinstance(view, Card) and any(button.command == "home" for button in view.buttons),
         of_desk=any(command in OF_DESK for command in _list_commands(answer)),

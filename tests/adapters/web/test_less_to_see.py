@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Browser
 
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
-from tests.adapters.web.rig import Website
+from tests.adapters.web.rig import SECRETARY, Website
 
 
 @pytest.mark.parametrize(
@@ -101,3 +101,16 @@ def test_home_asks_whether_somebody_comes_with_its_buttons(site: Website) -> Non
     delegate = site.member("Lucia Ferrante")
 
     assert re.search(r"<details open><summary>Are you coming", delegate.get("/chat").html)
+
+
+def test_a_page_leaves_out_a_button_that_its_command_would_refuse(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    secretary.says("meeting new “Spring meeting” date 2027-03-02 09:00")
+    spring = site.run(lambda tx: max(meeting.id for meeting in tx.meetings.all()))
+    assert "depend" in secretary.says("meeting 2 drop No room").text
+
+    needed = secretary.get("/meetings/2").text
+
+    assert "Change the date" in needed
+    assert "Cancel the meeting" not in needed
+    assert "Cancel the meeting" in secretary.get(f"/meetings/{spring}").text
