@@ -25,16 +25,8 @@ EXCEPTIONS = {
 }
 """What is meant to be so, with the reason."""
 
-_FORMS_REFUSED_FOR_A_RIGHT = (
-    "attend", "certify", "challenge", "follow", "hide", "preview-report", "ruling", "save-agenda",
-    "save-roles", "session", "signoff", "time-item", "unfollow", "void",
-)  # fmt: skip
-_FORMS_REFUSED_FOR_A_STATE = (
-    "accept", "adopt", "amend", "ask-room", "call-reminders-off", "call-reminders-on", "cancel-meeting",
-    "cancel-session", "certify", "challenge", "close", "comment", "decline", "deliverable", "edit",
-    "hand in", "in call", "miss call", "object", "open", "rerun", "reuse", "review", "second", "translate",
-    "unclear", "unfollow", "void",
-)  # fmt: skip
+_FORMS_REFUSED_FOR_A_RIGHT = ("save-agenda", "save-roles")
+_FORMS_REFUSED_FOR_A_STATE = ("amend", "ask-room", "second", "translate")
 _LATE_CHECK = "The command checks this only after its form is sent, or its menu offers what it refuses."
 
 KNOWN_BREACHES = {
