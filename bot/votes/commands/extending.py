@@ -10,7 +10,7 @@ from bot.commands.registry import Router
 from bot.commands.values import read_move
 from bot.domain.instants import find_end_of_day, put_off, write_moment
 from bot.domain.keys import Key, join_key
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes.history import StepKind, check_reason
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState
@@ -102,6 +102,7 @@ def _refuse_stopped(ctx: Context, vote: Vote) -> None:
         )
 
 
+@name_parameter("until")
 def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
     if closes_at <= vote.closes_at:
         raise Refusal(
