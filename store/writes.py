@@ -32,7 +32,7 @@ class Writes(Subject):
         return has_unplanned_writes(self._sql)
 
     def process(self) -> None:
-        """Empties the log. The planning timer and the drawings become due if the changes affect them."""
+        """Empties the log. Marks affected messages for redrawing, and makes planning due if necessary."""
         entries = self._sql.execute(_TAKE_WRITES).all()
         tables = {name for entry in entries for name in entry.sources.split()}
         subjects = {key for entry in entries for key in entry.subjects.split()}

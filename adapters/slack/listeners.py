@@ -178,7 +178,7 @@ class Call:
 
     @property
     def is_press(self) -> bool:
-        """A ballot is a press, so a press skips everything that only texts need."""
+        """Button presses skip the depth check and the look-up of channel names, to keep ballots fast."""
         return self.payload.get("type") == "block_actions"
 
     def admit(self, person: tuple[str, str] | None = None) -> None:

@@ -24,7 +24,7 @@ class Claims(Protocol):
     """The source of a courier's messages."""
 
     async def claim(self, connection: Connection, room: int) -> Sequence[Job]:
-        """Claims up to `room` messages (at least one), with others for the same readers, each as a job."""
+        """Leases up to `room` posts and some edits, and returns a job for each."""
 
     async def begin(self) -> None:
         """Called before the first claim."""
@@ -70,7 +70,7 @@ class Courier:
         self._under_way = {task for task in self._under_way if not task.done()}
         room = CONCURRENT - len(self._under_way)
         try:
-            # Other prompts for the same reader come along, so that more than `room` may be under way.
+            # Posts and edits are counted separately, so a claim can return more than `room` jobs.
             jobs = await self._claims.claim(self._connection, room) if room > 0 else ()
         except Exception as error:  # noqa: BLE001 - the courier looks again in a moment
             log_failure(log, "claiming failed", error, connection=":".join(self._connection))

@@ -37,7 +37,7 @@ SHORTEST_CUT, LONGEST_CUT = timedelta(minutes=1), timedelta(minutes=15)
 LOOKS_AGAIN = timedelta(seconds=5)
 """Time between two checks whether a cut connection works again."""
 AS_GOOD_AS_CUT = timedelta(hours=1)
-"""A platform that accepts nothing for this long needs attention, whatever it says."""
+"""A connection that is throttled for this long counts as broken."""
 
 Messengers = Mapping[Connection, ports.Messenger]
 
@@ -53,6 +53,7 @@ class Parcel:
     address: ports.Address
     card: Card
     mark: str
+    """the id by which a retry finds the message if an earlier attempt has posted it"""
     attempts: int
     """including this one; above 1 an earlier attempt may have been sent"""
     sent: Callable[[ports.Transaction, str], None]

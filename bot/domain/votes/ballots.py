@@ -53,7 +53,7 @@ def needs_superseded(press: Press) -> bool:
 
 
 def decide_outcome(press: Press) -> CastOutcome:
-    """Click times order the presses of one account, commits everything else."""
+    """One account's presses are ordered by click time. All other ballots are ordered by commit."""
     ballot = press.ballot
     if press.came_before:
         return CastOutcome.AGAIN

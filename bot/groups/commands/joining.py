@@ -110,9 +110,10 @@ def _require_joinable(ctx: Context) -> None:
     requires=_require_joinable,
 )
 def join(ctx: Context) -> Reply:
-    """Joins a group. If the person is not confirmed yet, their wish is kept."""
+    """Adds the sender to a group. If they have no confirmed organisation, stores their wish to join."""
     group = ctx.group()
     role = _read_role(ctx)
+    # The sender sees this question only if the parser has guessed the command.
     ctx.propose(
         ctx.speech.words("Join {group}?", group=group),
         *render_purpose(group, ctx.speech),
@@ -122,7 +123,7 @@ def join(ctx: Context) -> Reply:
     if ctx.member.organisation_id is None:
         return _keep_wish(ctx, group, role)
     change = plan_role(ctx.tx, group, ctx.member, role)
-    if role is Role.REPRESENTATIVE:  # joining ends no office
+    if role is Role.REPRESENTATIVE:  # a lead who joins stays a lead
         change = replace(change, after=change.after | (change.before & IN_CHARGE))
     if change.ends_office:
         raise Refusal("You lead {group}, so you cannot be an observer there.", group=group)
