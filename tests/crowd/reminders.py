@@ -70,20 +70,22 @@ class Reminders:
         return world.read(lambda tx: list_owed(tx, everybody - gone))
 
     def _list_sent(self, owed: Owed) -> list[datetime]:
-        """When messages have reached the member. Those long before the first moment were for another date."""
+        """When messages have reached the member. Those for an earlier date count only if they are recent."""
         kinds = (owed.kind, *_SUBSTITUTES.get(owed.kind, ()))
         oldest = owed.moments[0] - (DAY if owed.kind == BRIEFING else 6 * DAY)
         rows = self._world.query(
-            "SELECT kind, sent_at, reference FROM deliveries WHERE subject_id = ? AND sent_to = ?",
+            "SELECT kind, sent_at, deadline, reference FROM deliveries WHERE subject_id = ? AND sent_to = ?",
             owed.subject_id,
             owed.member_id,
         )
-        times = {
-            datetime.fromtimestamp(at / 1e6, UTC)
-            for kind, at, reference in rows
-            if kind in kinds and reference in self._world.messages
-        }
-        return sorted(at for at in times if at >= oldest)
+        times = set()
+        for kind, sent_at, deadline, reference in rows:
+            if kind not in kinds or reference not in self._world.messages:
+                continue
+            is_for_this_date = _read_time(deadline) == owed.meeting_start
+            if is_for_this_date or _read_time(sent_at) >= oldest:
+                times.add(_read_time(sent_at))
+        return sorted(times)
 
     def _describe(self, owed: Owed, expected: _Expected, came: datetime) -> str:
         member = self._world.read(lambda tx: tx.people.member(owed.member_id))
@@ -93,6 +95,10 @@ class Reminders:
             f"It is for the meeting on {owed.meeting_start:%a %d %b %H:%M},"
             f" and is owed since {expected.since:%a %d %b %H:%M}."
         )
+
+
+def _read_time(microseconds: int) -> datetime:
+    return datetime.fromtimestamp(microseconds / 1e6, UTC)
 
 
 def _name_fault(expected: _Expected, came: datetime) -> str:
