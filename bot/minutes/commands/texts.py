@@ -14,7 +14,7 @@ from bot.domain.meetings.agenda import LONGEST_TITLE, ItemKind, ItemState
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.notes import LONGEST_NOTES
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.text_limits import check_title, check_words
 from bot.minutes.cards import editors
 from bot.minutes.commands.minutes import MEETING
@@ -136,8 +136,11 @@ def edit_minutes(ctx: Context) -> Reply:
 def _add_item(editing: Editing) -> str:
     """Adds an item that the agenda did not have, and returns the key of its passage."""
     ctx = editing.ctx
-    title = check_title(ctx.text("title"), LONGEST_TITLE, Refusal("Write a title first."))
-    notes = check_words(ctx.text(f"text-{Part.AGENDA}"), LONGEST_NOTES)
+    with name_parameter("title"):
+        title = check_title(ctx.text("title"), LONGEST_TITLE, Refusal("Write a title first."))
+    box = f"text-{Part.AGENDA}"
+    with name_parameter(box):
+        notes = check_words(ctx.text(box), LONGEST_NOTES)
     item = ctx.tx.agenda.propose(editing.meeting.id, title, ItemKind.DISCUSSION, ctx.member.id)
     add_discussion(ctx.tx, ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED), notes, ctx.member.id)
     return f"item-{item.id}"
