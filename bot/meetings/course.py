@@ -21,9 +21,6 @@ from bot.requests import Reply
 from bot.views import Actions, Card, Strong, Text
 from bot.votes.cards.winners import say_seat
 
-DESK_COMMANDS = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
-"""The commands whose answers lead on, besides those for notes and decisions."""
-
 
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     """Where the room is. A chat offers what the chair's desk does."""

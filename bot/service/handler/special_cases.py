@@ -9,7 +9,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.typed_words import split_texts
 from bot.domain.votes import stamps
-from bot.meetings.course import DESK_COMMANDS, lead_on
+from bot.meetings.course import lead_on
 from bot.phrases import Speech
 from bot.reading.readings import Reading, read_as_press
 from bot.requests import Reply
@@ -32,6 +32,8 @@ SHOWS_OWN_TIME_ZONES = frozenset({"call"})
 """Their confirmations already repeat a time that was typed for another time zone."""
 SECRET_PARAMS = ("choice", "code")
 """The values of these parameters are never quoted in a reply."""
+_USED_BY_CHAIR = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
+"""During a meeting, their replies lead on to the next agenda item."""
 
 
 def offer_help(refusal: Refusal) -> Refusal:
@@ -48,7 +50,7 @@ def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
 
     `open` and `close` cannot do this themselves, because `bot.votes` may not import `bot.meetings`.
     """
-    if ctx.command.name in DESK_COMMANDS and not reply.is_question:
+    if ctx.command.name in _USED_BY_CHAIR and not reply.is_question:
         return lead_on(ctx, reply)
     return reply
 
