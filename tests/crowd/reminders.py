@@ -117,13 +117,17 @@ def _expect(owed: Owed, since: datetime, cause: str, sent: list[datetime]) -> _E
 def _find_due(owed: Owed, since: datetime, sent: list[datetime]) -> datetime:
     if owed.kind == BRIEFING and sent:
         return FOREVER
+    moments = list(owed.moments)
+    if any(at < owed.earliest for at in sent):
+        # Another meeting was planned in between. The request that waits for its end may be sent already.
+        moments = [moment for moment in moments if moment > owed.earliest]
     hours = owed.hours
     person = Person("", "", "", Platform.WEB, "", owed.zone, hours.start, hours.end, hours.weekends)
     matter = Matter(
         owed.kind,
         Sort.NOTICE if owed.kind == BRIEFING else Sort.QUESTION,
         owed.meeting_start,
-        list(owed.moments),
+        moments,
         concerns=lambda at: since <= at < owed.latest,
         begins=owed.earliest,
         changes=(since,),
