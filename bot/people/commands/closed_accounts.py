@@ -22,6 +22,14 @@ from bot.requests import Reply
 router = Router()
 
 
+def _require_closed_account(ctx: Context) -> None:
+    person = ctx.person()
+    if person.organisation_id is None:
+        raise Refusal("{person} has left.", person=person.name).offer("Invite a person", "invite")
+    if not list_closed_accounts(ctx.tx, person.id):
+        raise Refusal("{person} has no closed account.", person=person.name, remedy="Nothing to do.")
+
+
 @router.command(
     "keep-member",
     Action.ADMINISTER,
@@ -33,17 +41,14 @@ router = Router()
     ),
     title="Invite by mail",
     submit="Invite",
+    requires=_require_closed_account,
     hidden=True,
     never_asks=True,
 )
 def keep_person(ctx: Context) -> Reply:
     """Invites the person, unless they have another way in."""
     person = ctx.person()
-    if person.organisation_id is None:
-        raise Refusal("{person} has left.", person=person.name).offer("Invite a person", "invite")
-    if not list_closed_accounts(ctx.tx, person.id):
-        raise Refusal("{person} has no closed account.", person=person.name, remedy="Nothing to do.")
-    ctx.tx.organisations.lock(person.organisation_id)  # people press twice
+    ctx.tx.organisations.lock(expect(person.organisation_id))  # people press twice
     if has_way_in(ctx.tx, person.id):
         return _end_question(ctx, person)
     ctx.propose(ctx.speech.words("Invite {person}?", person=person.name), yes=ctx.speech.words("Invite"))
