@@ -48,6 +48,28 @@ _ASKS_FIRST = frozenset(
 _AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
 """A button or form with which a released version asked whether somebody was sure."""
 
+_REFUSED_AT_ONCE = {
+    "Ask the room": "Lantern Meeting April 2027 is not under way",
+    "Cancel the meeting": "These votes depend on Lantern Meeting April 2027",
+    "Close a vote early": "Vote {number} is not open",
+    "Contester un résultat": "Phare du Ponant a déjà contesté ce résultat",
+    "Faire une objection": "l’appel au consensus {number} est clos",
+    "Make an objection": "consensus call {number} is closed",
+    "Object to a consensus call": "consensus call {number} is closed",
+    "Object to a consensus c…": "consensus call {number} is closed",
+    "Show a group here": "This works only in a channel",
+}
+"""Forms that a released version opened although it would refuse them, with that refusal."""
+
+
+def is_refused_at_once(row: Json, answer: str) -> bool:
+    """Whether the answer is the refusal that the old button's form would have got, about the same vote."""
+    title, _ = row["says"]
+    if title not in _REFUSED_AT_ONCE:
+        return False
+    number = re.search(r"\d+", " ".join(row["carries"]))
+    return _REFUSED_AT_ONCE[title].format(number=number and number[0]) in answer
+
 
 def agree(person: Person, act: Json | str, answer: str) -> str:
     """The answer after one press on its question, if this command may ask one and has not asked before."""
@@ -106,6 +128,8 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
         person = community.people[row["who"]]
         reader = f"{version.name} {row['who']} {line}"
         answer = again(person, row["act"])
+        if is_refused_at_once(row, answer):
+            continue
         if isinstance(person, SlackPerson) and "[More] [" in answer:
             answer = person.unfolds()
         if not is_same_card(person, row, answer, reader):
