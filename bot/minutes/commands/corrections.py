@@ -297,6 +297,7 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
     params=(_KEYS[0], Param("number", Takes.NUMBER, "Item", key=True), _KEYS[2], _TEXT, TRANSLATION),
     title="Correct the minutes",
     submit="Save the correction",
+    requires=_open_minutes,
 )
 def correct_passage(ctx: Context) -> Reply:
     """Opens the item's editor. The one box of a released form replaces its report and its discussion."""
