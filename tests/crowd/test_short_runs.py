@@ -26,7 +26,7 @@ pytestmark = pytest.mark.timeout(900)
 
 @pytest.mark.parametrize(
     "plan",
-    [Plan(2, timedelta(days=30), is_ordinary=True), Plan(5, timedelta(days=73), is_ordinary=True)],
+    [Plan(2, timedelta(days=30), is_ordinary=True), Plan(5, timedelta(days=90), is_ordinary=True)],
     ids=str,
 )
 def test_a_crowd_passes_a_meeting_with_its_reminders(plan: Plan) -> None:
