@@ -227,9 +227,9 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
     assert "Invitations: 0 of 1 sent" in secretary.press(shown, "Send invitations").text
     mail_site.sends_what_is_due()
 
-    assert host.recipients[1:] == ["lena@example.org"]
+    assert host.recipients[1:] == ["lena@example.org"] * 2  # the request to sign up is due as well
     assert "Invitations: 1 of 1 sent" in secretary.get("/desk").text
-    assert "Votre invitation" in host.received[-1]["Subject"]
+    assert sum("Votre invitation" in mail["Subject"] for mail in host.received) == 1
     assert "Invited, not here yet" in secretary.says("invitations").text
     lena = mail_site.visitor()
     assert "Lena Listed" in lena.press(lena.get(f"/sign-in?code={code(host)}"), "Sign in").text
@@ -281,7 +281,9 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
         return [mail for mail in host.received if mail["To"] == "ida@example.org"]
 
     number = mail_site.run(invite)
-    (invitation,) = list_mails()
+    by_subject = {mail["Subject"]: mail for mail in list_mails()}
+    del by_subject["Are you coming to the global meeting?"]  # it is due as well
+    (invitation,) = by_subject.values()
     link = invitation["List-Unsubscribe"].strip("<>").removeprefix("http://testing")
     reader = mail_site.visitor()
 
@@ -294,13 +296,13 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
     stopped = reader.post(link, {"List-Unsubscribe": "One-Click"})
     assert mail_site.run(lambda tx: find_obstacle(tx, tx.people.member(number))) is Unreachable.STOPPED
     mail_site.run(invite)
-    assert len(list_mails()) == 1
+    assert len(list_mails()) == 2
     mail_site.run(lambda tx: send_sign_in_link(tx, "ida@example.org"))
     assert list_mails()[-1]["Subject"] == "Your link to sign in"
     assert "You get mails again" in reader.press(stopped, "Get mails again").text
     mail_site.run(invite)
-    subjects = {mail["Subject"] for mail in list_mails()[2:]}
-    assert subjects == {invitation["Subject"], "Are you coming to the global meeting?"}
+    subjects = {mail["Subject"] for mail in list_mails()[3:]}
+    assert subjects == {invitation["Subject"]}
 
 
 def test_the_address_of_the_form_leads_to_its_page(mail_site: Website) -> None:
