@@ -23,6 +23,7 @@ def _commands(reply: Reply) -> list[str]:
 def test_the_five_things_that_help_names_are_done_as_they_are_typed(
     people: Office, name: str, language: str
 ) -> None:
+    people.does("secretary", "meeting new “Global meeting” date 2026-12-01")
     people.says(name, f"language {language}")
 
     commands = _commands(people.asks(name, "help", Args()))
