@@ -26,7 +26,7 @@ EXCEPTIONS = {
 """What is meant to be so, with the reason."""
 
 _FORMS_REFUSED_FOR_A_RIGHT = ("poll", "save-agenda", "save-roles")
-_FORMS_REFUSED_FOR_A_STATE = ("amend", "ask-room", "second", "translate")
+_FORMS_REFUSED_FOR_A_STATE = ("amend", "ask-room", "second", "translate", "translate-minutes")
 _LATE_CHECK = "The command checks this only after its form is sent, or its menu offers what it refuses."
 
 KNOWN_BREACHES = {
