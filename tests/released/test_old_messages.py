@@ -49,7 +49,7 @@ _AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
 """A button or form with which a released version asked whether somebody was sure."""
 
 _REFUSED_AT_ONCE = {
-    "Ask the room": "Lantern Meeting April 2027 is not under way",
+    "Ask the room": "Lantern Meeting April 2026 is not under way",
     "Cancel the meeting": "These votes depend on Lantern Meeting April 2027",
     "Close a vote early": "Vote {number} is not open",
     "Contester un résultat": "Phare du Ponant a déjà contesté ce résultat",
