@@ -93,7 +93,7 @@ def _must_survive_reload(reply: Reply, request: Request, command: Command | None
 
 
 def _adapt_to_text(reply: Reply, request: Request, line: str) -> Reply:
-    """Unlike a button, a typed message cannot open a form, and belongs to no message of ours."""
+    """A typed message cannot open a form, and there is no pressed message for its reply to replace."""
     if isinstance(reply.view, Form):
         return replace(reply, opens=reply.opens or _build_opener(request, line))
     if request.is_edit:  # the reply may replace our answer to the earlier version
