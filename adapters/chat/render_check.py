@@ -15,13 +15,15 @@ from bot.service.handler.fallback import build_fallback
 from bot.views import View
 
 
-def check_rendering(dispatch: Dispatch, render: Callable[[View], object], speeches: Speeches) -> Dispatch:
+def check_rendering(
+    dispatch: Dispatch, render: Callable[[View, Request], object], speeches: Speeches
+) -> Dispatch:
     """Wraps `dispatch`, so that it only returns replies that `render` can handle."""
 
     async def dispatch_and_check(request: Request) -> Reply:
         reply = await dispatch(request)
         try:
-            render(reply.view)
+            render(reply.view, request)
         except Exception as error:  # noqa: BLE001 - `build_fallback` logs it
             return build_fallback(reply, error, speeches)
         return reply

@@ -19,15 +19,13 @@ from adapters.slack.gate import OTHER_WORKSPACE, Gate, Payload, SlackConnections
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.messenger import SlackMessenger
-from adapters.slack.modals import render_modal
 from adapters.slack.payloads import find_connection
-from adapters.slack.render import render_message
 from adapters.slack.socket_mode import SocketMode
-from adapters.slack.spans import Json, Place
 from adapters.slack.workspace import Workspace
 from bot.phrases import Speeches
+from bot.requests import Request
 from bot.service.dispatch import Dispatch
-from bot.views import Form, View
+from bot.views import View
 
 DRAIN_SECONDS = 5.0
 
@@ -75,9 +73,8 @@ class SlackApp:
         }
         self._sockets: list[SocketMode] = []
 
-    def _render_view(self, view: View) -> Json:
-        place = Place("", self._speeches)
-        return render_modal(view, place, "") if isinstance(view, Form) else render_message(view, place)
+    def _render_view(self, view: View, request: Request) -> None:
+        self._workspaces[request.conversation.tenant].replies.prerender(view, request)
 
     def connect(self, connection: SlackConnection) -> SlackMessenger:
         """Serves another workspace, or a known one with a new token."""

@@ -35,6 +35,8 @@ ATTEMPTS = 3
 LONGEST_PAUSE = 30.0
 LONGEST_LOOK = 1.0
 """Seconds: Slack waits for three in all."""
+MOST_PRERENDERED = 250
+"""Enough for a hall that votes at once."""
 MOST_SPOKEN = 10_000
 """People whose language is remembered."""
 SLACK_HOSTS = frozenset({"hooks.slack.com", "hooks.slack-gov.com"})
@@ -62,6 +64,15 @@ class Replies:
         self.proposals = OpenProposals()
         self._spoken = BoundedDict[str, Language](MOST_SPOKEN)
         self._answers = BoundedDict[str, str](MOST_SPOKEN)
+        self._prerendered = BoundedDict[str, tuple[Card, Place, Json]](MOST_PRERENDERED)
+
+    def prerender(self, view: View, request: Request) -> None:
+        """Raises if the view cannot be rendered. Keeps a card's result, so that it is rendered only once."""
+        if isinstance(view, Form):
+            self.render_modal(view, request)
+            return
+        place = self._make_place(request)
+        self._prerendered[request.id] = (view, place, render_message(view, place))
 
     def render_message(self, reply: Reply, request: Request) -> Json:
         """Renders a reply for the whole conversation, or only for the person who asked."""
@@ -78,7 +89,8 @@ class Replies:
             opens = reply.opens or (request.command, *request.args.to_button())
             command, *args = self.openers.pack(opens, request.identity.user, card.command)
             card = build_opener_card(card, place, command, tuple(args))
-        return render_message(card, place)
+        kept = self._prerendered.pop(request.id, None)
+        return kept[2] if kept and kept[:2] == (card, place) else render_message(card, place)
 
     def get_speech(self, request: Request) -> Speech:
         """The language to use while the store is busy: the person's, or the last one used here."""

@@ -57,7 +57,9 @@ class TeamsApp:
         }
         self.shared: Messenger = Bots(bots)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared for bot in connections}
-        checked = check_rendering(dispatch, lambda view: render_view(view, Reader("UTC", ""), words), words)
+        checked = check_rendering(
+            dispatch, lambda view, _: render_view(view, Reader("UTC", ""), words), words
+        )
         self._handlers = Handlers(checked, now, words, bots, Profiles(clock), changes)
         self._loading: asyncio.Task[Turns] | None = None
         self._starting: asyncio.Task[None] | None = None
