@@ -11,8 +11,9 @@ from starlette.routing import Route
 from adapters.documents import MEDIA, Document
 from adapters.documents.workshop import Order, make_order
 from adapters.text.times import format_weekday
+from adapters.web.downloads import attach_file, say_missing_font
 from adapters.web.pages.meeting import build_own_part
-from adapters.web.site import NoSuchPage, Site, attach_file, say_missing_font
+from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update

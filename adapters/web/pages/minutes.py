@@ -11,8 +11,9 @@ from starlette.routing import Route
 from adapters.documents import MEDIA, Document
 from adapters.documents.workshop import Order, make_order
 from adapters.text.addresses import is_local
+from adapters.web.downloads import attach_file, name_file, say_missing_font
 from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
-from adapters.web.site import NoSuchPage, Site, attach_file, name_file, say_missing_font
+from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import HERE, Audience, Content
 from bot.domain.community import Logo, choose_name
 from bot.domain.expecting import expect

@@ -12,7 +12,8 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.downloads import attach_file
+from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.facts.own_data import collect_own_data

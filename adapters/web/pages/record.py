@@ -12,7 +12,8 @@ from starlette.routing import Route
 from adapters.files import write_zip
 from adapters.record import files
 from adapters.record.proofs import prove_receipt
-from adapters.web.site import NoSuchPage, Site, attach_file
+from adapters.web.downloads import attach_file
+from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.keys import Key

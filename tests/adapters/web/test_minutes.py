@@ -12,7 +12,7 @@ from urllib.parse import unquote
 import docx
 import pytest
 
-from adapters.web.site import attach_file, name_file
+from adapters.web.downloads import attach_file, name_file
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance

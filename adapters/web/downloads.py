@@ -1,0 +1,41 @@
+"""Names files, and sends them as downloads."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from urllib.parse import quote
+
+from starlette.responses import Response
+
+from bot.phrases import Speech
+
+LONGEST_NAME = 150
+"""Bytes of a title in the name of a file. File systems allow 255 in all."""
+
+
+def say_missing_font(speech: Speech) -> str:
+    return speech.words(
+        "This PDF shows boxes for some characters, because the server has no font for them. "
+        "You can read them on the page or in the Word file."
+    )
+
+
+def name_file(title: str, ending: str) -> str:
+    """A title in any script as the name of a file. It has only letters and digits, joined by hyphens."""
+    words = "".join(char if unicodedata.category(char)[0] in "LMN" else " " for char in title).split()
+    beginning = "-".join(words).encode()[:LONGEST_NAME].decode(errors="ignore")
+    return f"{beginning.rstrip('-')}-{ending}"
+
+
+def attach_file(content: bytes | memoryview, media: str, name: str) -> Response:
+    """Programs that only read ASCII names get one without accents and other scripts (RFC 6266)."""
+    unaccented = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode()
+    simple = "-".join(re.findall(r"[\w.]+", unaccented)).lstrip(".")
+    whole = "" if name == simple else f"; filename*=UTF-8''{quote(name)}"
+    headers = {
+        "content-type": media,
+        "content-disposition": f'attachment; filename="{simple}"{whole}',
+        "cache-control": "no-store",
+    }
+    return Response(content, 200, headers)
