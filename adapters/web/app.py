@@ -58,7 +58,7 @@ from adapters.web.slow_lane import SlowLane
 from bot.phrases import Speeches
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
-from bot.service.messages.button_check import FindRefused, refuse_none
+from bot.service.messages.button_check import FindRefused
 
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
@@ -90,7 +90,7 @@ class WebApp:
         mails: bool = False,
         installs: Installing | None = None,
         signer: Signer | None = None,
-        find_refused: FindRefused = refuse_none,
+        find_refused: FindRefused,
     ) -> None:
         self._hub = Hub()
         patient_store = RetryingStore(store)

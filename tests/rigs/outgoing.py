@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from unittest.mock import Mock
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
 from bot.ports.outgoing import Delivery
 from bot.prompts.kinds import render_prompt
+from bot.service.messages.button_check import ButtonCheck
 from bot.views import Card
-from tests.rigs.office import WORDS
+from tests.rigs.office import REGISTRY, WORDS
 
 HERE = (Platform.SLACK, "T1")
+_BUTTONS = ButtonCheck(REGISTRY, Mock(spec=()), WORDS)
+"""It has no keys: a precondition that used one would fail."""
 
 
 def claimed(tx: Transaction, limit: int = 1000, lease: timedelta = timedelta(minutes=1)) -> list[Delivery]:
@@ -36,5 +40,6 @@ def deliver(tx: Transaction, *, only: str = "", language: str = "") -> list[tupl
             tx.deliveries.mark_sent(delivery, reader.id, "")
             speech = WORDS(language or reader.language).fit(tx.community)
             if card := render_prompt(tx, delivery.prompt, reader, speech, ""):
-                messages.append((delivery.prompt.kind, reader.name, card))
+                refused = _BUTTONS.find_refused(tx, reader, card.buttons)
+                messages.append((delivery.prompt.kind, reader.name, card.drop_buttons(refused)))
     return messages

@@ -31,11 +31,6 @@ _ANY_ACCOUNT = IdentityKey(Platform.WEB, "", "")
 _PRIVATE_CHAT = ConversationKey(Platform.WEB, "", "", personal=True)
 
 
-def refuse_none(_tx: Transaction, _reader: Member, _buttons: Iterable[Button]) -> set[Button]:
-    """A `FindRefused` that keeps every button."""
-    return set()
-
-
 @dataclass(frozen=True, slots=True)
 class ButtonCheck:
     registry: Registry
