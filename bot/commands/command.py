@@ -58,6 +58,9 @@ class Takes(StrEnum):
     FLAG = "its keyword alone"
 
 
+_ENTERED = frozenset({Takes.TEXT, Takes.LINE, Takes.MOMENT})
+
+
 @dataclass(frozen=True, slots=True)
 class Param:
     """One parameter of a command. If it has `after`, people type that English keyword before its value."""
@@ -221,9 +224,13 @@ class Command:
 
     @cached_property
     def subject(self) -> Param | None:
-        """The parameter that the preconditions are about, such as a vote. By default it is the first."""
-        first = self.params[0] if self.params else None
-        return next((param for param in self.params if param.is_subject), first)
+        """The parameter that the preconditions are about, such as a vote.
+
+        By default it is the first, unless that is a new text or a date.
+        """
+        declared = [param for param in self.params if param.is_subject]
+        first = [one for one in self.params[:1] if one.key or one.options or one.takes not in _ENTERED]
+        return next(iter(declared or first), None)
 
     @cached_property
     def has_preconditions(self) -> bool:

@@ -10,7 +10,7 @@ from datetime import date
 
 from bot.commands.command import Command, Param, Saved, Takes
 from bot.commands.context import Context, Value
-from bot.commands.preconditions import filter_pickers
+from bot.commands.preconditions import filter_pickers, predict_refusal
 from bot.commands.proposals import EDIT
 from bot.commands.seen_values import SEEN, write_seen
 from bot.commands.values import replace_mentions, resolve_values
@@ -68,6 +68,8 @@ def _name_clock(ctx: Context, field: Input) -> Input:
 def open_other_form(ctx: Context, name: str, values: Mapping[str, str]) -> Form:
     """The form of the command `name`, as if a button had opened it with these values."""
     other = replace(ctx, command=ctx.commands[name], request=replace(ctx.request, args=Args()))
+    if refusal := predict_refusal(other, values):
+        raise refusal
     keys = {p.name: values[p.name] for p in other.command.params if p.key and p.name in values}
     return open_form(replace(other, values=resolve_values(other, keys), words=values), values)
 

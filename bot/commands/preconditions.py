@@ -15,6 +15,7 @@ from bot.views import Choice, Form, Input
 
 MOST_CHECKED = 200
 """A picker with more options keeps them all, because checking them would delay other requests."""
+_PICKED = frozenset({Takes.NUMBER, Takes.MEETING, Takes.PERSON})
 
 
 def predict_refusal(ctx: Context, words: Mapping[str, str]) -> Refusal | None:
@@ -54,6 +55,19 @@ def _resolve_subject(ctx: Context, words: Mapping[str, str]) -> dict[str, Value]
         return values if subject.optional else None
     is_misspelt_meeting = subject.takes is Takes.MEETING and not str(values[subject.name]).isdecimal()
     return None if is_misspelt_meeting else values
+
+
+def require_something_to_pick(ctx: Context, words: Mapping[str, str]) -> None:
+    """Refuses if the form would ask for its subject from an empty list, and offers the way to create one."""
+    subject = ctx.command.subject
+    if subject is None or subject.optional or words.get(subject.name) or subject.takes not in _PICKED:
+        return
+    if subject.options is None or subject.options(ctx):
+        return
+    refusal = _build_empty_refusal(ctx, Refusal)
+    if source := ctx.commands.get(subject.comes_from):
+        refusal.offer(source.title or source.summary, source.name)
+    raise refusal
 
 
 def filter_pickers(ctx: Context, form: Form, words: Mapping[str, str]) -> Form:
@@ -108,6 +122,9 @@ def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusa
     first, *others = despite_right or refusals
     if all(other.phrase == first.phrase for other in others):
         return first
+    return _build_empty_refusal(ctx, Refusal if despite_right else NotAllowed)
+
+
+def _build_empty_refusal(ctx: Context, kind: type[Refusal]) -> Refusal:
     title = ctx.speech.words(ctx.command.title or ctx.command.summary)
-    kind = Refusal if despite_right else NotAllowed
     return kind(marked("There is nothing to choose for “{label}” right now"), label=title)
