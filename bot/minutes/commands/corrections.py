@@ -23,7 +23,7 @@ from bot.minutes import earlier_versions
 from bot.minutes.cards import editors
 from bot.minutes.cards.parts import ORDER, TITLES, render_minutes_part
 from bot.minutes.commands.minutes import MEETING, find_minutes
-from bot.minutes.commands.saving import Editing, open_editing
+from bot.minutes.commands.saving import Editing, open_editing, require_editable
 from bot.minutes.commands.texts import LONGEST_BOX, PART_BOXES
 from bot.minutes.content import read_content
 from bot.minutes.references import read_decisions
@@ -65,6 +65,11 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return open_job_form(ctx, "correct-parts", shown)
 
 
+def _require_editable_draft(ctx: Context) -> None:
+    find_minutes(ctx)
+    require_editable(ctx)
+
+
 @router.command(
     "correct",
     Action.ADMINISTER,
@@ -74,6 +79,7 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Correct the minutes",
     submit="Save the correction",
     form=_choose_form,
+    requires=_require_editable_draft,
 )
 def correct(ctx: Context) -> Reply:
     """Takes one typed part, or a released form with a box for each part."""
@@ -186,6 +192,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the correction",
     stored=_read_saved,
     form=_build_form,
+    requires=_require_editable_draft,
 )
 def correct_parts(ctx: Context) -> Reply:
     fields = ctx.request.args.fields
@@ -297,7 +304,7 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
     params=(_KEYS[0], Param("number", Takes.NUMBER, "Item", key=True), _KEYS[2], _TEXT, TRANSLATION),
     title="Correct the minutes",
     submit="Save the correction",
-    requires=_open_minutes,
+    requires=_require_editable_draft,
 )
 def correct_passage(ctx: Context) -> Reply:
     """Opens the item's editor. The one box of a released form replaces its report and its discussion."""

@@ -102,13 +102,18 @@ class Editing:
         )
 
 
-def open_editing(ctx: Context) -> Editing:
+def require_editable(ctx: Context) -> None:
     """Refuses if the meeting has not begun, or if its minutes can no longer change."""
     meeting = find_minuted_meeting(ctx)
     refuse_before_start(ctx, meeting)
-    minutes = ctx.tx.minutes.get(meeting.id)
-    if minutes:
+    if minutes := ctx.tx.minutes.get(meeting.id):
         refuse_settled(ctx, minutes)
+
+
+def open_editing(ctx: Context) -> Editing:
+    require_editable(ctx)  # a form can be built without `requires`
+    meeting = find_minuted_meeting(ctx)
+    minutes = ctx.tx.minutes.get(meeting.id)
     return Editing(ctx, meeting, minutes, read_texts(ctx.tx, meeting.id, minutes, ctx.speech))
 
 

@@ -18,7 +18,7 @@ from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.text_limits import check_title, check_words
 from bot.minutes.cards import editors
 from bot.minutes.commands.minutes import MEETING
-from bot.minutes.commands.saving import Editing, open_editing
+from bot.minutes.commands.saving import Editing, open_editing, require_editable
 from bot.minutes.item_notes import add_discussion
 from bot.minutes.passages import NEW_ITEM, Passage
 from bot.minutes.texts import Kind, Original, digest_text
@@ -63,7 +63,11 @@ def _ask_for_keys(ctx: Context, values: Mapping[str, str]) -> Form | None:
     if all(ctx.text(param.name) for param in keys):
         return None
     if ctx.text("meeting"):
-        names = [(passage.key, passage.name) for passage in open_editing(ctx).list_passages()]
+        passages = open_editing(ctx).list_passages()
+        is_translating = _LANGUAGE in ctx.command.params
+        names = [(one.key, one.name) for one in passages if one.translatable or not is_translating]
+        if not names:
+            raise Refusal("There is nothing to translate here.")
         keys[1] = replace(keys[1], options=lambda _: names)
     params = (*(keys if ctx.text("meeting") else keys[:1]), *_BOXES)
     return build_form(ctx, replace(ctx.command, params=params), values)
@@ -119,6 +123,7 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the item",
     stored=_read_saved,
     form=_build_editor,
+    requires=require_editable,
 )
 def edit_minutes(ctx: Context) -> Reply:
     editing = open_editing(ctx)
@@ -209,6 +214,7 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Save the translation",
     stored=_read_saved_translation,
     form=_build_translation_form,
+    requires=require_editable,
 )
 def translate_minutes(ctx: Context) -> Reply:
     """A translation belongs to the original that its form has shown, which may have changed since."""
