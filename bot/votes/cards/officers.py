@@ -14,10 +14,9 @@ from bot.domain.votes.history import (
     awaits_lot,
     find_challenge_deadline,
     list_open_challenges,
-    may_run_again,
 )
 from bot.domain.votes.quorum import Past, list_usual_voters
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState, can_be_resumed
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -56,8 +55,7 @@ def render_no_result(
         return None
     title = speech.words("No result: vote {number}", number=vote.id)
     buttons = [speech.button("See result", "result", str(vote.id))]
-    is_asked = prompt.unit == ASKED and is_among(member, list_openers(tx, vote))
-    if is_asked and may_run_again(vote, is_rerun=tx.vote_history.rerun_of(vote.id) is not None):
+    if prompt.unit == ASKED and is_among(member, list_openers(tx, vote)):
         buttons.insert(0, speech.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
     return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), *buttons)
 
@@ -104,7 +102,7 @@ def render_suspended(
     if vote is None or vote.state is not VoteState.SUSPENDED or not is_among(member, list_openers(tx, vote)):
         return None
     buttons = (
-        *([speech.button("Let it go on", "resume", str(vote.id))] if can_be_resumed(vote, tx.now) else ()),
+        speech.button("Let it go on", "resume", str(vote.id)),
         speech.button("Cancel a vote", "void", str(vote.id)),
     )
     hint = speech.text(

@@ -150,6 +150,19 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_form(ctx, command, values)
 
 
+def _require_askable_group(ctx: Context) -> None:
+    ctx.authorise(Action.BASICS)
+    group = ctx.optional_group()
+    if group is None:
+        return
+    has_straw_polls = any(profile.straw for profile in list_profiles(ctx.tx, group))
+    if has_straw_polls and not _asks_as_member(ctx, group):
+        ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+        require_active(group, ctx.language)
+    else:
+        check_may_ask(ctx, group)
+
+
 @router.command(
     "poll",
     Action.BASICS,
@@ -168,20 +181,18 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Start the poll",
     form=_build_form,
     never_asks=True,
+    requires=_require_askable_group,
 )
 def poll(ctx: Context) -> Reply:
     """Asks the people of this conversation at once, or drafts a straw poll of a group's organisations."""
     group = ctx.optional_group() or _find_group_asked_here(ctx)
     if group and _looks_for_date(ctx):
-        ctx.authorise(Action.BASICS)
         return ask_people(ctx, *read_question(ctx), group if _is_led_by_reader(ctx, group) else None)
     profile = next((p for p in list_profiles(ctx.tx, group) if p.straw), None) if group else None
     if group and profile and _fits_flags(ctx, profile) and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-    else:
-        ctx.authorise(Action.BASICS)
-        if group is not None or ctx.request.conversation.personal:
-            return _choose_group(ctx, group)
+    elif group is not None or ctx.request.conversation.personal:
+        return _choose_group(ctx, group)
     typed = {**ctx.words, "group": group.slug if group else ""}
     if not ctx.text("question"):
         return Reply(open_form(ctx, typed))
@@ -240,6 +251,7 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Start the poll",
     form=_build_group_form,
     never_asks=True,
+    requires=lambda ctx: check_may_ask(ctx, ctx.group()),
 )
 def ask_group(ctx: Context) -> Reply:
     group = ctx.group()

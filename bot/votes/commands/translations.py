@@ -49,6 +49,9 @@ def _read_translation(ctx: Context) -> Saved:
 
 def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Names the language in its title, and asks for options only if the draft has its own."""
+    if not (ctx.text("vote") or ctx.text("language")):  # the choice of languages depends on the draft
+        others = tuple(param for param in ctx.command.params if param.name != "language")
+        return build_form(ctx, replace(ctx.command, params=others), values)
     if not (ctx.text("vote") and ctx.text("language")):
         return build_form(ctx, ctx.command, values)
     vote = _find_translatable(ctx)
