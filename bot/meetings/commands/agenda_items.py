@@ -20,15 +20,16 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.elections.stages import hold_at_item
-from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_as_listed
+from bot.facts.agenda import can_edit_agenda, list_agenda_items
 from bot.facts.meetings import find_current_meeting, read_meeting
-from bot.facts.proceedings import find_current_item, read_progress
+from bot.facts.proceedings import read_progress
 from bot.facts.routine import wake_routine
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.cards.course import build_start_button
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.course import show_progress
+from bot.meetings.item_choice import find_item
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.meetings.routine import open_at_item
 from bot.minutes.cards.item_names import name_item
@@ -41,7 +42,6 @@ router = Router()
 STEPS = ("accept", "order", "drop", "now")
 _MOVES = ("start", "next")
 """Steps that only buttons send. “Start this item” goes anywhere; “Next” only works while its item is next."""
-_AT_ITEM = "at-item"
 _NUMBER = r"#?\d{1,9}"
 AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
 
@@ -383,34 +383,3 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
         sessions[item.id] = items[ctx.number("place") - 1].session_id
         place_items(ctx.tx, meeting, {item_id: sessions[item_id] for item_id in order})
         ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=ctx.number("place"))
-
-
-def is_typed(ctx: Context) -> bool:
-    """Whether the values are a person's own words, and not those of a button or form."""
-    return bool(ctx.request.args.line) or ctx.request.is_guess
-
-
-def find_item_at_hand(
-    ctx: Context, meeting_id: int | None, named: rules.Item | None = None
-) -> rules.Item | None:
-    """The `named` item, or the one that the room is at. A proposal keeps it, because the chair may go on."""
-    proposed = ctx.request.args.by_name.get(_AT_ITEM)
-    item = ctx.tx.agenda.get(read_number(proposed)) if proposed else named
-    if item is None or item.meeting_id != meeting_id:
-        item = find_current_item(ctx.tx, meeting_id)
-    if item:
-        ctx.exact[_AT_ITEM] = str(item.id)
-    return item
-
-
-def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
-    """Typed numbers are places on the agenda of `meeting`. Buttons and forms send the item's id."""
-    number = read_number(words)
-    if is_typed(ctx):
-        items = list_agenda_items(ctx.tx, meeting) if meeting else []
-        item = items[number - 1] if 0 < number <= len(items) else None
-    else:
-        item = ctx.tx.agenda.get(number)
-    if item is None:
-        raise Refusal("I cannot find item {number}.", number=words).offer("Agenda", "agenda")
-    return read_as_listed(ctx.tx, item)

@@ -21,7 +21,8 @@ from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
-from bot.meetings.commands.agenda_items import add_item, find_item, refuse_closed
+from bot.meetings.commands.agenda_items import add_item, refuse_closed
+from bot.meetings.item_choice import find_item
 from bot.meetings.meeting_choice import find_meeting, require_planned
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import marked

@@ -70,6 +70,11 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_form(ctx, ctx.command, shown)
 
 
+def _require_room_in_calendar(ctx: Context) -> None:
+    if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
+        raise Refusal("You can plan at most {count} meetings ahead.", count=MOST_AHEAD)
+
+
 @router.command(
     "plan-meeting",
     Action.ADMINISTER,
@@ -94,6 +99,7 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     ),
     submit="Plan the meeting",
     form=_build_plan_form,
+    requires=_require_room_in_calendar,
 )
 def add_meeting(ctx: Context) -> Reply:
     title = check_session_title(ctx.text("title"))
@@ -102,8 +108,6 @@ def add_meeting(ctx: Context) -> Reply:
     with name_parameter("days"):
         sittings = [repeat_sitting(sitting, day) for day in range(check_days(ctx.text("days"), sitting))]
     starts_at = sitting.starts_at
-    if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
-        raise Refusal("You can plan at most {count} meetings ahead.", count=MOST_AHEAD)
     key = join_key("single", fold_text(title), starts_at)  # planned twice, it is the same meeting
     added = ctx.tx.meetings.add(title, starts_at, sittings[-1].ends_at, sitting.zone, key, sittings)
     added = save_details(ctx, added, {name: text for name, text in details.items() if text})

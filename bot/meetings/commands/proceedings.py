@@ -38,7 +38,7 @@ from bot.views import Form, Strong
 from bot.votes.cards.drafts import render_secrecy_warning
 from bot.votes.commands.motions import OPTIONS, QUESTION, SECRET, find_room_profile, read_rule
 from bot.votes.drafting import create_draft
-from bot.votes.opening import open_vote
+from bot.votes.opening import list_units, open_vote, require_voters
 
 router = Router()
 
@@ -151,9 +151,12 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _require_room(ctx: Context) -> None:
     item = _find_item(ctx)
-    if not list_room_profiles(ctx.tx):
+    profiles = list_room_profiles(ctx.tx)
+    if not profiles:
         raise Refusal("This community does not use that.")
     _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
+    usual = profiles[0]
+    require_voters(list_units(ctx.tx, ctx.tx.groups.plenary.id, item.meeting_id, usual), usual)
 
 
 @router.command(
@@ -192,6 +195,14 @@ def _require_under_way(ctx: Context, meeting: Meeting) -> None:
         raise Refusal("{meeting} is not under way.", meeting=meeting)
 
 
+def _find_meeting_to_end(ctx: Context) -> Meeting:
+    at_hand = find_current_meeting(ctx.tx) or ctx.tx.meetings.next()
+    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(at_hand)
+    if meeting.adjourned_at is None:
+        _require_under_way(ctx, meeting)
+    return meeting
+
+
 @router.command(
     "end-meeting",
     Action.DECIDE,
@@ -199,14 +210,13 @@ def _require_under_way(ctx: Context, meeting: Meeting) -> None:
     summary="End the meeting",
     example="end the meeting 1",
     params=(replace(ANY_MEETING, key=True, optional=True),),
+    requires=_find_meeting_to_end,
 )
 def end_meeting(ctx: Context) -> Reply:
     """Ends the running session now, and cancels the later ones."""
-    at_hand = find_current_meeting(ctx.tx) or ctx.tx.meetings.next()
-    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(at_hand)
+    meeting = _find_meeting_to_end(ctx)
     ctx.exact["meeting"] = str(meeting.id)
     if meeting.adjourned_at is None:
-        _require_under_way(ctx, meeting)
         _adjourn(ctx, meeting)
     return ctx.done("The meeting has ended")
 

@@ -95,7 +95,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(replace(MEETING, key=True), *_FIELDS),
     submit="Add the session",
     form=_build_new_form,
-    requires=find_coming_meeting,
+    requires=lambda ctx: _refuse_full(ctx, find_coming_meeting(ctx)),
 )
 def add_session(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
@@ -111,9 +111,13 @@ def read_new_sitting(ctx: Context, meeting: Meeting, title: str) -> Sitting:
     )
 
 
-def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
-    if len(ctx.tx.sessions.of_meeting(before.id)) >= rules.MOST_SESSIONS:
+def _refuse_full(ctx: Context, meeting: Meeting) -> None:
+    if len(ctx.tx.sessions.of_meeting(meeting.id)) >= rules.MOST_SESSIONS:
         raise Refusal("A meeting has at most {count} sessions.", count=rules.MOST_SESSIONS)
+
+
+def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
+    _refuse_full(ctx, before)
     with announce_changes(ctx, before):
         added = ctx.tx.sessions.add(before.id, sitting)
     meeting = _follow_change(ctx, before, added)
@@ -182,10 +186,11 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Change a session",
     example="change-session 1 1 date 2027-04-20 14:00",
-    params=(replace(MEETING, key=True, optional=True), _SESSION, *_FIELDS),
+    params=(replace(MEETING, key=True, optional=True), replace(_SESSION, is_subject=True), *_FIELDS),
     submit="Save the session",
     stored=_read_saved,
     form=_build_change_form,
+    requires=_find_session,
 )
 def change_session(ctx: Context) -> Reply:
     meeting, session = _find_session(ctx)
