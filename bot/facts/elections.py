@@ -228,9 +228,3 @@ def list_contested_seats(tx: Transaction) -> set[str]:
 
 def is_vacant(tx: Transaction, slug: str) -> bool:
     return any(seat.slug == slug and seat.holder_id is None for seat in tx.seats.all())
-
-
-def can_offer(tx: Transaction, seat: Seat) -> bool:
-    """Whether a seat is vacant and has a runner-up who can be asked now."""
-    is_free = seat.holder_id is None and find_asked_runner_up(tx, seat) is None
-    return is_free and find_next_runner_up(tx, seat) is not None

@@ -130,7 +130,7 @@ def render_candidacy(tx: Transaction, prompt: Prompt, _member: Member, speech: S
     return render_election(tx, _read_election(tx, tx.elections.candidate(prompt.subject_id)), speech)
 
 
-def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_answer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
     candidate = tx.elections.candidate(prompt.subject_id)
     election = _read_election(tx, candidate)
     person = tx.people.member(candidate.member_id)
@@ -142,9 +142,7 @@ def render_answer(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     if answer is None:
         return None
     buttons = [build_see_button(election, speech)]
-    seat = next((seat for seat in tx.seats.all() if seat.slug == prompt.unit), None)
-    may_offer = seat and "secretary" in member.community_roles and facts.can_offer(tx, seat)
-    if may_offer and candidate.consent is Consent.DECLINED:
+    if prompt.unit and candidate.consent is Consent.DECLINED:
         buttons.insert(0, speech.button("Ask the next person", "offer", prompt.unit, style=Style.PRIMARY))
     return speech.card(name_election(tx, election, speech), answer, *buttons)
 

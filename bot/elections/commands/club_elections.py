@@ -128,6 +128,15 @@ def _read_meeting(ctx: Context) -> Meeting | None:
     return meeting
 
 
+def _require_early_end(ctx: Context) -> None:
+    election = find_election(ctx, lock=True)
+    if election.state is ElectionState.NOMINATING and not election.office:
+        raise Refusal(
+            "These nominations cannot end early.",
+            remedy=phrase("Nominations close {at}.", at=election.closes_at),
+        )
+
+
 @router.command(
     "close-nominations",
     Action.ADMINISTER,
@@ -136,15 +145,11 @@ def _read_meeting(ctx: Context) -> Meeting | None:
     example="close-nominations 3",
     params=(ELECTION_KEY,),
     title="End nominations",
+    requires=_require_early_end,
 )
 def close_nominations(ctx: Context) -> Reply:
     election = find_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING:
-        if not election.office:
-            raise Refusal(
-                "These nominations cannot end early.",
-                remedy=phrase("Nominations close {at}.", at=election.closes_at),
-            )
         candidates = ctx.tx.elections.candidates(election.id)
         end_nominations(ctx.tx, election, ctx.speeches, ctx.seals, opens=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
