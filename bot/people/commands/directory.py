@@ -195,11 +195,11 @@ def rename(ctx: Context) -> Reply:
     title="End a membership",
     submit="End membership",
     is_offered=has_organisations,
+    requires=lambda ctx: refuse_ending(ctx.tx, expect(ctx.organisation())),
 )
 def end_membership(ctx: Context) -> Reply:
     """Shows what ends, and ends it after a confirmation."""
     organisation = expect(ctx.organisation())
-    refuse_ending(ctx.tx, organisation)
     _confirm_ending(ctx, organisation)
     end_organisation(ctx.tx, organisation, ctx.speeches, ctx.member.id)
     return ctx.show(

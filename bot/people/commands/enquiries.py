@@ -7,6 +7,7 @@ from datetime import timedelta
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
@@ -21,6 +22,11 @@ MOST_A_DAY = 5
 """Unanswered messages of one person. People who are not confirmed can write too."""
 
 
+def _require_secretary(ctx: Context) -> None:
+    if not list_secretary_ids(ctx.tx):
+        raise Refusal("Nobody runs the secretariat at the moment.")
+
+
 @router.command(
     "contact",
     Action.BASICS,
@@ -29,13 +35,12 @@ MOST_A_DAY = 5
     params=(Param("text", Takes.TEXT, "Message"),),
     submit="Send the message",
     never_asks=True,
+    requires=_require_secretary,
 )
 def contact(ctx: Context) -> Reply:
     with name_parameter("text"):
         text = check_text(ctx.text("text"))
     secretaries = list_secretary_ids(ctx.tx)
-    if not secretaries:
-        raise Refusal("Nobody runs the secretariat at the moment.")
     recent = ctx.tx.enquiries.list_since(ctx.member.id, ctx.now - timedelta(days=1))
     waiting = [enquiry.text for enquiry in recent if enquiry.replied_by is None]
     if text not in waiting:
@@ -54,6 +59,14 @@ def contact(ctx: Context) -> Reply:
     )
 
 
+def _require_unanswered(ctx: Context) -> None:
+    enquiry = ctx.tx.enquiries.get(ctx.number("message"))
+    if enquiry is None or not enquiry.text:
+        raise Refusal("I do not have this message any more.")
+    if enquiry.replied_by is not None:
+        raise Refusal("{person} has already replied.", person=ctx.tx.people.member(enquiry.replied_by).name)
+
+
 @router.command(
     "reply",
     Action.ADMINISTER,
@@ -63,13 +76,10 @@ def contact(ctx: Context) -> Reply:
     params=(Param("message", Takes.NUMBER, "Number", key=True), Param("text", Takes.TEXT, "Reply")),
     submit="Send the reply",
     never_asks=True,
+    requires=_require_unanswered,
 )
 def reply(ctx: Context) -> Reply:
-    enquiry = ctx.tx.enquiries.get(ctx.number("message"))
-    if enquiry is None or not enquiry.text:
-        raise Refusal("I do not have this message any more.")
-    if enquiry.replied_by is not None:
-        raise Refusal("{person} has already replied.", person=ctx.tx.people.member(enquiry.replied_by).name)
+    enquiry = expect(ctx.tx.enquiries.get(ctx.number("message")))
     with name_parameter("text"):
         text = check_text(ctx.text("text"))
     writer = ctx.tx.people.member(enquiry.member_id)

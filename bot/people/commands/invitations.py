@@ -25,7 +25,6 @@ from bot.facts.people import find_account_owner
 from bot.people.cards.closed_accounts import ask_for_address
 from bot.people.cards.unreachable import invite_next
 from bot.people.code_mails import send_invitation
-from bot.people.leaving import can_report_leaving
 from bot.people.signing_in import is_only_listed, make_code
 from bot.people.unreachable import list_next_unreached
 from bot.requests import Args, Reply
@@ -184,9 +183,7 @@ def _find_former(ctx: Context, organisation: Organisation, mail: str) -> Member 
                 organisation=ctx.tx.organisations.get(member.organisation_id).name,
                 remedy="If they have left it, say so first.",
             )
-            if can_report_leaving(ctx.tx, ctx.actor, member):
-                refusal.offer("They have left it", "left", f"#{member.id}")
-            raise refusal
+            raise refusal.offer("They have left it", "left", f"#{member.id}")
         accounts = ctx.tx.accounts.of_member(member.id)
         if not accounts:  # nobody can act as them before the code is used
             ctx.tx.people.set(member.id, organisation_id=organisation.id)

@@ -62,6 +62,15 @@ def show_exports(ctx: Context) -> Reply:
     )
 
 
+def _require_erasable(ctx: Context) -> None:
+    person = _find_person(ctx)
+    erasure = ctx.tx.erasures.get(person.id)
+    if erasure and erasure.done_at:
+        raise Refusal("This person is forgotten already.")
+    if erasure is None:
+        refuse_last_secretary(ctx.tx, person)
+
+
 @router.command(
     "forget",
     Action.BASICS,
@@ -71,13 +80,12 @@ def show_exports(ctx: Context) -> Reply:
     params=(SOMEBODY, I_AM_SURE),
     title="Forget me",
     submit="Go on",
+    requires=_require_erasable,
 )
 def forget(ctx: Context) -> Reply:
     """Asks first, and leaves some days to change one's mind. The secretariat can do it for others."""
     person = _find_person(ctx)
     erasure = ctx.tx.erasures.get(person.id)
-    if erasure and erasure.done_at:
-        raise Refusal("This person is forgotten already.")
     if erasure is None:
         _confirm_erasure(ctx, person)
     due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
@@ -99,7 +107,6 @@ def _find_person(ctx: Context) -> Member:
 
 
 def _confirm_erasure(ctx: Context, person: Member) -> None:
-    refuse_last_secretary(ctx.tx, person)
     ends = leaving.list_endings(ctx.tx, person, ctx.speech) if person.organisation_id is not None else ()
     ctx.confirm(
         ctx.speech.words("Erase the data of {person}?", person=person.name),
