@@ -7,7 +7,7 @@ from starlette.routing import Route
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, can_be_joined
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group
 from bot.domain.groups.memberships import find_represented
 from bot.elections.cards.seats import render_seats
 from bot.facts.groups import find_lead
@@ -49,6 +49,6 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
         "call": speech.say("Next call: {at}.", at=call.starts_at) if call else (),
         "is_own": is_own,
         "is_wished": is_wished,
-        "can_join": visit.member is not None and can_be_joined(group) and not (is_own or is_wished),
+        "can_join": visit.member is not None and not (is_own or is_wished),
         "seats": render_seats(tx, group, speech, persons=visit.sees),
     }

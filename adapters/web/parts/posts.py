@@ -13,7 +13,6 @@ from bot.domain.groups.updates import Update
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.spelling import read_number
 from bot.domain.votes.remarks import Remark
-from bot.facts.reports import can_be_edited
 from bot.groups.cards import updates as cards
 from bot.groups.cards.update_lists import fit_content
 from bot.ports import Transaction
@@ -85,8 +84,7 @@ def describe_post(
         "author": tx.people.member(update.member_id).name,
         "about": " · ".join(filter(None, about)),
         "is_shown": is_shown,
-        "edits": is_own and can_be_edited(tx, actor, update),
-        "withdraws": is_own,
+        "is_own": is_own,
         "hides": not is_own and is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id)),
     }
 

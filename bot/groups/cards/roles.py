@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import timedelta
 
-from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, Group, Role, can_be_joined
+from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, Group, Role
 from bot.domain.groups.memberships import find_represented
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.people import Member
@@ -54,7 +54,7 @@ def render_unrepresented(
     lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
     names = {"organisation": organisation.name, "group": group.name_in(speech.language)}
     buttons = [speech.button("Show {group}", "show", group.slug, group=group)]
-    if member.organisation_id == organisation.id and can_be_joined(group):
+    if member.organisation_id == organisation.id:
         buttons.insert(0, speech.button("Represent it", "join", group.slug, style=Style.PRIMARY))
     until = next((lapse.unrepresented_until for lapse in lapsed if lapse.unrepresented_until), None)
     if until is None:

@@ -290,6 +290,11 @@ _MOVES: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
 }
 
 
+def _require_outdated_mandates(ctx: Context) -> None:
+    if not list_outdated_groups(ctx.tx):
+        raise Refusal("No mandate waits for this.", remedy="Each group’s page shows when its mandate ends.")
+
+
 @router.command(
     "prolong",
     Action.ADMINISTER,
@@ -300,12 +305,11 @@ _MOVES: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
     submit="Extend the mandates",
     hidden=True,
     is_offered=uses_mandates,
+    requires=_require_outdated_mandates,
 )
 def prolong(ctx: Context) -> Reply:
     """Nobody gets a message, because nothing changes for the members."""
     groups = list_outdated_groups(ctx.tx)
-    if not groups:
-        raise Refusal("No mandate waits for this.", remedy="Each group’s page shows when its mandate ends.")
     day = _read_later_day(ctx, date.min)
     decision = ctx.speech.words("Extended by the secretariat")
     in_force = ctx.tx.mandates.all_current()

@@ -52,7 +52,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
     else:
         body = _describe(ctx, group)
     active = group.state in ACTIVE_STATES
-    if can_be_joined(group) and not mine:
+    if not mine:
         buttons.append(ctx.button("Join", "join", group.slug, style=Style.PRIMARY))
     if group in list_postable(ctx):
         buttons.append(ctx.button("Write an update", "update", group.slug))

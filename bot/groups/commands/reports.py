@@ -67,6 +67,13 @@ def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return open_report_form(ctx, group, text, state)
 
 
+def _require_writable_report(ctx: Context) -> None:
+    """Only for the form. Without it, the command can also show a report."""
+    group = ctx.optional_group()
+    if group and ctx.needs_form:
+        find_open_meeting(ctx, group)
+
+
 @router.command(
     "report",
     Action.SEE,
@@ -79,6 +86,7 @@ def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_typed_form,
     is_heading=lambda ctx, words: _split_state(ctx, words)[0] is not None,
     never_asks=True,
+    requires=_require_writable_report,
 )
 def open_report(ctx: Context) -> Reply:
     """Opens the form, unless state and text are typed. Those who may not write the report get to read it."""
