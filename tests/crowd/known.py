@@ -25,14 +25,7 @@ EXCEPTIONS = {
 }
 """What is meant to be so, with the reason."""
 
-_FORMS_REFUSED_FOR_A_RIGHT = ("poll", "save-agenda", "save-roles")
-_FORMS_REFUSED_FOR_A_STATE = ("amend", "ask-room", "second", "translate", "translate-minutes")
-_LATE_CHECK = "The command checks this only after its form is sent, or its menu offers what it refuses."
-
-KNOWN_BREACHES = {
-    **{f"law 3: form refused for a right: {name}": _LATE_CHECK for name in _FORMS_REFUSED_FOR_A_RIGHT},
-    **{f"law 3: form refused for a state: {name}": _LATE_CHECK for name in _FORMS_REFUSED_FOR_A_STATE},
-}
+KNOWN_BREACHES: dict[str, str] = {}
 """Faults of Plenary that are not mended yet, with their cause. Delete an entry when its fault is mended."""
 
 

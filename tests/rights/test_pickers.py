@@ -1,8 +1,9 @@
-"""No picker offers something that its command then refuses for a right or a state. All commands are tried."""
+"""No form or picker offers something that is then refused for a right or a state. All commands are tried."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 import pytest
 
@@ -18,7 +19,19 @@ from bot.views import Choice, Form, Input, Line
 from tests.rights.world import World
 from tests.rigs.office import REGISTRY, read_untouched
 
-PICKERS = ("group", "vote", "meeting", "session", "item", "election", "call", "update")
+PICKERS = (
+    "group",
+    "vote",
+    "meeting",
+    "session",
+    "item",
+    "election",
+    "call",
+    "update",
+    "seat",
+    "entry",
+    "action",
+)
 WORDS = "Bakotuwick depot"
 VALUES = {"person": "me", "day": "2026-12-01", "moment": "2026-12-01 10:00", "period": "2026-12-01 10:00"}
 """What to enter, by the format of an input."""
@@ -33,7 +46,6 @@ CAUSED_BY_ANOTHER_INPUT = {
     ("delegate", "Which organisation?"),
     ("end role", "{person} is not {role} of {group}."),
     ("group", "{group} is {state} now, so this step cannot be taken."),
-    ("translate", "“{language}” is not a language to translate this draft into."),
     # These need the number of a preview.
     *((name, "I no longer have this text.") for name in ("post-update", "join-and-post", "edit-preview")),
     # A secretary without an organisation can still keep the report of an empty group as a draft.
@@ -69,15 +81,18 @@ class Sender:
         form = self.send(command, Args.from_names({EDIT: "yes"})).view
         if not isinstance(form, Form):
             return
-        for picker in form.inputs:
-            if isinstance(picker, Choice) and picker.name in PICKERS:
-                for value, _ in picker.options:
-                    if refusal := self.pick(form, picker.name, value):
-                        yield f"{command} {picker.name}={value}: {refusal}"
+        pickers = [field for field in form.inputs if isinstance(field, Choice) and field.name in PICKERS]
+        choices = [(picker.name, value) for picker in pickers for value, _ in picker.options]
+        declared = self.world.commands[command]
+        if not choices and declared.subject is None and not (declared.hidden or declared.reads):
+            choices = [("", "")]
+        for name, value in choices:
+            if refusal := self.pick(form, name, value):
+                yield f"{command} {name}={value}: {refusal}"
 
     def pick(self, form: Form, name: str, value: str) -> Refusal | None:
         self.tried += 1
-        answer = self.send(form.command, Args.from_form(fill_in(form) | {name: value})).view
+        answer = self.send(form.command, Args.from_form(fill_in(form) | ({name: value} if name else {}))).view
         if isinstance(answer, Form) and not self.refusals:  # the picker was only the first step
             self.send(answer.command, Args.from_form(fill_in(answer)))
         return next((one for one in self.refusals if not is_about_input(form.command, name, one)), None)
@@ -116,12 +131,22 @@ def test_no_option_is_refused_for_a_right_or_a_state(
     world: World, role: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sender = Sender(world, role, monkeypatch)
-    commands = [one for one in world.commands.values() if any(param.name in PICKERS for param in one.params)]
+    commands = [one for one in world.commands.values() if one.params and not one.is_for_ballot]
 
     refused = [line for command in commands for line in sender.list_refused_options(command.name)]
 
     assert sender.tried > 20
     assert not refused, "\n".join(refused)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+@pytest.mark.parametrize("days", [61, 64], ids=["during", "after"])
+def test_nor_is_an_option_refused_during_or_after_the_meeting(
+    world: World, days: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(world, "now", world.now + timedelta(days=days))
+    test_no_option_is_refused_for_a_right_or_a_state(world, "secretary", monkeypatch)
 
 
 def test_the_group_on_which_a_right_depends_is_the_first_parameter() -> None:

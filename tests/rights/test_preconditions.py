@@ -1,0 +1,65 @@
+"""A form that could only be refused does not open."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.requests import Args, split_command
+from bot.views import Choice
+from tests.rigs.office import Office, as_card, as_form, read_untouched
+
+
+@pytest.fixture
+def team(office: Office) -> Office:
+    office.member("sol", "secretary")
+    office.member("ana")
+    office.add_voting_lead("lea")
+    return office
+
+
+@pytest.mark.parametrize(
+    ("name", "line", "reason"),
+    [
+        ("ana", "organisation", "You belong to Blue Ridge Relief"),
+        ("ana", "second", "There is nothing to choose"),
+        ("ana", "askgroup training", "You are not in Training"),
+        ("lea", "motion procurement", "can do that"),
+        ("sol", "reply 7", "I do not have this message"),
+        ("sol", "prolong", "No mandate waits"),
+        ("sol", "vacate sag-ngo-1", "vacant already"),
+        ("sol", "confirm", "There is nothing to choose"),
+    ],
+)
+def test_the_refusal_comes_before_the_form(team: Office, name: str, line: str, reason: str) -> None:
+    reply = team.asks(name, *split_command(line))
+
+    assert reply.refused
+    assert reason in str(as_card(reply.view))
+
+
+def test_nobody_is_asked_for_a_message_to_a_secretariat_that_does_not_exist(office: Office) -> None:
+    office.member("ana")
+
+    assert "Nobody runs the secretariat" in office.chats("ana", "contact").title
+
+
+@pytest.mark.parametrize("command", ["edit-minutes", "translate-minutes"])
+def test_no_editor_opens_before_the_meeting(team: Office, command: str) -> None:
+    begins = team.now + timedelta(days=9)
+    team.do(lambda tx: tx.meetings.add("Autumn", begins, begins + timedelta(hours=2), "UTC", "autumn"))
+
+    assert "nothing to write up yet" in team.says("sol", f"{command} 1")
+
+
+def test_a_draft_cannot_be_translated_into_its_own_language(team: Office) -> None:
+    team.says("lea", "motion training “Rome?”")
+    team.says("lea", "motion training “Lima?”")
+
+    first = as_form(team.chats_form("lea", "translate"))
+    second = team.asks("lea", first.command, Args.from_form(read_untouched(first) | {"vote": "1"}))
+
+    (languages,) = as_form(second.view).inputs
+    assert isinstance(languages, Choice)
+    assert [code for code, _ in languages.options] == ["fr", "es"]
