@@ -29,5 +29,9 @@ class Enquiries(Subject):
         own = select(enquiries).where(enquiries.c.member_id == member_id, enquiries.c.at >= since)
         return self._list(_read_enquiry, own.order_by(enquiries.c.id))
 
+    def list_unanswered(self) -> Sequence[Enquiry]:
+        waiting = select(enquiries).where(enquiries.c.replied_by.is_(None), enquiries.c.text != "")
+        return self._list(_read_enquiry, waiting.order_by(enquiries.c.id))
+
     def add_reply(self, enquiry_id: int, reply: str, member_id: int) -> None:
         self._sql.update(enquiries, enquiry_id, reply=reply, replied_by=member_id)

@@ -65,7 +65,8 @@ def require_something_to_pick(ctx: Context, words: Mapping[str, str]) -> None:
     if subject.options is None or subject.options(ctx):
         return
     refusal = _build_empty_refusal(ctx, Refusal)
-    if source := ctx.commands.get(subject.comes_from):
+    source = ctx.commands.get(subject.comes_from)
+    if source and source.is_open_to(ctx.actor):
         refusal.offer(source.title or source.summary, source.name)
     raise refusal
 

@@ -45,9 +45,21 @@ def read_profile(ctx: Context) -> Profile:
     )
 
 
+def _needs_meeting(profile: Profile) -> bool:
+    return profile.body is Body.PLENARY and (profile.roll is not Roll.EVERYBODY or profile.from_meeting)
+
+
+def require_meeting(ctx: Context) -> None:
+    """Refuses if all rules for elections need a meeting, and none is planned."""
+    profiles = [profile for profile in ctx.tx.community.profiles if profile.election]
+    if profiles and all(map(_needs_meeting, profiles)) and not ctx.tx.meetings.upcoming():
+        refusal = Refusal("No meeting is planned, and this vote needs one.")
+        raise refusal.offer("Plan a meeting", "plan-meeting")
+
+
 def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> Meeting | None:
     """The first meeting that ends after nominations close, if the vote or its voters depend on one."""
-    if profile.body is not Body.PLENARY or (profile.roll is Roll.EVERYBODY and not profile.from_meeting):
+    if not _needs_meeting(profile):
         return None
     meeting = next((m for m in ctx.tx.meetings.upcoming() if m.ends_at > closes_at), None)
     if meeting is None:

@@ -8,7 +8,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import list_agenda_items, read_as_listed
+from bot.facts.meetings import read_meeting
 from bot.facts.proceedings import find_current_item
+from bot.meetings.meeting_choice import find_meeting
 
 _AT_ITEM = "at-item"
 
@@ -42,3 +44,10 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
     if item is None:
         raise Refusal("I cannot find item {number}.", number=words).offer("Agenda", "agenda")
     return read_as_listed(ctx.tx, item)
+
+
+def find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tuple[rules.Item, Meeting]:
+    """An item of the meeting that was named, of the one `at_hand`, or of the next."""
+    at_hand = at_hand or ctx.tx.meetings.next() or ctx.tx.meetings.last()
+    item = find_item(ctx, number, find_meeting(ctx) if ctx.text("meeting") else at_hand)
+    return item, read_meeting(ctx.tx, item.meeting_id)

@@ -44,10 +44,8 @@ def refuse_last_secretary(tx: Transaction, person: Member) -> None:
 
 
 def _build_last_refusal() -> Refusal:
-    return Refusal(
-        "The last secretary cannot leave before another is named.",
-        remedy="Ask the operator for a code that makes somebody else a secretary too.",
-    )
+    refusal = Refusal("The last secretary cannot leave before another is named.")
+    return refusal.offer("Name a secretary", "office", "as", "secretary")
 
 
 def leave_organisation(

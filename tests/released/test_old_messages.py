@@ -58,6 +58,7 @@ _REFUSED_AT_ONCE = {
     "Object to a consensus call": "consensus call {number} is closed",
     "Object to a consensus c…": "consensus call {number} is closed",
     "Show a group here": "This works only in a channel",
+    "Mon organisation": "Vous appartenez à Saltmarsh Trust",
 }
 """Forms that a released version opened although it would refuse them, with that refusal."""
 

@@ -42,7 +42,6 @@ ANSWERS = {
 }
 """What to enter for the commands that refuse the usual values."""
 CAUSED_BY_ANOTHER_INPUT = {
-    ("call-election", "These seats are not alike, and each kind has its own election: {seats}."),
     ("delegate", "Which organisation?"),
     ("end role", "{person} is not {role} of {group}."),
     ("group", "{group} is {state} now, so this step cannot be taken."),

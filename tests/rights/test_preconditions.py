@@ -27,6 +27,12 @@ def team(office: Office) -> Office:
         ("ana", "askgroup training", "You are not in Training"),
         ("lea", "motion procurement", "can do that"),
         ("sol", "reply 7", "I do not have this message"),
+        ("sol", "reply", "There is nothing to choose"),
+        ("sol", "call-election", "No meeting is planned"),
+        ("sol", "report", "No meeting is planned"),
+        ("sol", "forget me", "Name a secretary"),
+        ("ana", "nominate", "No election takes nominations"),
+        ("ana", "item-step 1", "I cannot find item"),
         ("sol", "prolong", "No mandate waits"),
         ("sol", "vacate sag-ngo-1", "vacant already"),
         ("sol", "confirm", "There is nothing to choose"),
@@ -63,3 +69,10 @@ def test_a_draft_cannot_be_translated_into_its_own_language(team: Office) -> Non
     (languages,) = as_form(second.view).inputs
     assert isinstance(languages, Choice)
     assert [code for code, _ in languages.options] == ["fr", "es"]
+
+
+def test_a_plain_member_can_only_say_that_they_have_left_themselves(team: Office) -> None:
+    (people,) = as_form(team.chats_form("ana", "left")).inputs
+
+    assert isinstance(people, Choice)
+    assert [name for _, name in people.options] == ["ana"]

@@ -135,6 +135,8 @@ def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
         )
     if not groups:
         raise Refusal("No group has a report to write.").offer("See groups", "groups")
+    if _list_reported_groups(ctx):  # each button would lead to a form
+        _find_next_meeting(ctx, None)
     buttons = (Button(g.name_in(ctx.language), "report", (g.slug, *filter(None, [text]))) for g in groups)
     return ctx.done("The report of which group?", Actions(tuple(buttons), ctx.speech.words("Choose a group")))
 
@@ -168,8 +170,14 @@ def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     """The meeting for which the reader can write a group's report now."""
     ctx.authorise(Action.REPORT, Target(group_id=group.id))
     _require_reporting(ctx, group)
+    return _find_next_meeting(ctx, group)
+
+
+def _find_next_meeting(ctx: Context, group: Group | None) -> Meeting:
     for meeting in list_coming_meetings(ctx.tx):
         return meeting
+    if ctx.tx.meetings.upcoming():
+        raise suggest_writing(ctx, Refusal("The meeting has begun, and the next is not planned yet."), group)
     raise suggest_writing(ctx, Refusal("No meeting is planned."), group)
 
 

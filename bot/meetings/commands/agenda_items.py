@@ -21,7 +21,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.elections.stages import hold_at_item
 from bot.facts.agenda import can_edit_agenda, list_agenda_items
-from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import wake_routine
 from bot.meetings.agenda import place_items
@@ -29,7 +29,7 @@ from bot.meetings.cards import agenda as cards
 from bot.meetings.cards.course import build_start_button
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.course import show_progress
-from bot.meetings.item_choice import find_item
+from bot.meetings.item_choice import find_with_meeting
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.meetings.routine import open_at_item
 from bot.minutes.cards.item_names import name_item
@@ -215,7 +215,7 @@ ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_
     params=(ITEM, AT),
 )
 def show_one_item(ctx: Context) -> Reply:
-    return show_item(ctx, *_find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx)))
+    return show_item(ctx, *find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx)))
 
 
 def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
@@ -233,6 +233,38 @@ _ACTS = {
 }
 
 
+def _read_step(ctx: Context) -> str:
+    step = ctx.text("step")
+    if step in _MOVES:
+        return step
+    return ctx.choose("item step", STEPS, step, marked("I do not understand “{word}” here."))
+
+
+def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:
+    item, meeting = find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
+    ctx.authorise(Action.DECIDE)
+    if not rules.is_under_way(meeting, ctx.now):
+        raise Refusal(
+            "{meeting} is not under way.",
+            meeting=meeting,
+            remedy="Its items begin with its first session.",
+        ).offer("Agenda", "agenda", str(meeting.id))
+    return item, meeting
+
+
+def _find_items_to_change(ctx: Context, step: str) -> list[tuple[rules.Item, Meeting]]:
+    numbers = ctx.text("item").split(",") if step == "accept" else [ctx.text("item")]
+    return [find_to_handle(ctx, number) for number in numbers]
+
+
+def _require_possible_step(ctx: Context) -> None:
+    step = _read_step(ctx) if ctx.text("step") else ""
+    if step in (*_MOVES, "now"):
+        _find_item_to_start(ctx)
+    else:
+        _find_items_to_change(ctx, step)
+
+
 @router.command(
     "item-step",
     Action.SEE,
@@ -248,16 +280,14 @@ _ACTS = {
         replace(AT, key=True),
     ),
     submit="Change the agenda",
+    requires=_require_possible_step,
 )
 def take_step(ctx: Context) -> Reply:
     """Accepts, orders, drops or starts an item, or accepts several. Repeating a step does no harm."""
-    step = ctx.text("step")
-    if step not in _MOVES:
-        step = ctx.choose("item step", STEPS, step, marked("I do not understand “{word}” here."))
+    step = _read_step(ctx)
     if step in (*_MOVES, "now"):
         return _go_to_item(ctx, step)
-    numbers = ctx.text("item").split(",") if step == "accept" else [ctx.text("item")]
-    found = [find_to_handle(ctx, number) for number in numbers]
+    found = _find_items_to_change(ctx, step)
     propose_change(ctx, [item for item, _ in found], step)
     for item, meeting in found:
         if step == "order":
@@ -281,14 +311,7 @@ def take_step(ctx: Context) -> Reply:
 
 def _go_to_item(ctx: Context, step: str) -> Reply:
     """Makes an item the current one. Starting it again does not change its start."""
-    item, meeting = _find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
-    ctx.authorise(Action.DECIDE)
-    if not rules.is_under_way(meeting, ctx.now):
-        raise Refusal(
-            "{meeting} is not under way.",
-            meeting=meeting,
-            remedy="Its items begin with its first session.",
-        ).offer("Agenda", "agenda", str(meeting.id))
+    item, meeting = _find_item_to_start(ctx)
     ctx.exact["item"] = str(item.id)
     act = build_start_button(ctx.tx, item, ctx.speech).label
     ctx.propose(ctx.speech.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.speech), yes=act)
@@ -332,20 +355,13 @@ def confirm_change(ctx: Context, item: rules.Item) -> Reply:
 
 def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
     """An item that the reader may change, with its meeting."""
-    item, meeting = _find_with_meeting(ctx, number, None)
+    item, meeting = find_with_meeting(ctx, number, None)
     if can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         ctx.authorise(Action.DECIDE)
     else:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
         refuse_closed(ctx, meeting)
     return item, meeting
-
-
-def _find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tuple[rules.Item, Meeting]:
-    """An item of the meeting that was named, of the one `at_hand`, or of the next."""
-    at_hand = at_hand or ctx.tx.meetings.next() or ctx.tx.meetings.last()
-    item = find_item(ctx, number, find_meeting(ctx) if ctx.text("meeting") else at_hand)
-    return item, read_meeting(ctx.tx, item.meeting_id)
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:

@@ -59,6 +59,11 @@ def contact(ctx: Context) -> Reply:
     )
 
 
+def _list_unanswered(ctx: Context) -> list[tuple[str, str]]:
+    waiting = ctx.tx.enquiries.list_unanswered() if ctx.is_allowed(Action.ADMINISTER) else ()
+    return [(str(one.id), f"{one.id} · {ctx.tx.people.member(one.member_id).name}") for one in waiting]
+
+
 def _require_unanswered(ctx: Context) -> None:
     enquiry = ctx.tx.enquiries.get(ctx.number("message"))
     if enquiry is None or not enquiry.text:
@@ -73,7 +78,10 @@ def _require_unanswered(ctx: Context) -> None:
     hidden=True,
     summary="Reply",
     example="reply 3 Your delegate can confirm you.",
-    params=(Param("message", Takes.NUMBER, "Number", key=True), Param("text", Takes.TEXT, "Reply")),
+    params=(
+        Param("message", Takes.NUMBER, "Message", key=True, options=_list_unanswered),
+        Param("text", Takes.TEXT, "Reply"),
+    ),
     submit="Send the reply",
     never_asks=True,
     requires=_require_unanswered,
