@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Insert, Select, Update, bindparam, case, delete, func, select, update
+from sqlalchemy import Insert, Select, Update, bindparam, case, delete, func, or_, select, update
 
 from bot.domain.votes.quick_polls import Answers, QuickPoll, count_answers
 from store.schema.people import members
@@ -28,6 +28,7 @@ class QuickPolls(Subject):
         *,
         conversation_id: int,
         several: bool = False,
+        most_choices: int | None = None,
         anonymous: bool = False,
         dates: bool = False,
         group_id: int | None = None,
@@ -39,6 +40,7 @@ class QuickPolls(Subject):
             "question": question,
             "options": list(options),
             "several": several,
+            "most_choices": most_choices,
             "anonymous": anonymous,
             "dates": dates,
             "opened_at": self._sql.now,
@@ -63,6 +65,20 @@ class QuickPolls(Subject):
         ends_at = func.coalesce(quick_polls.c.closed_at, quick_polls.c.closes_at)
         asked = select(quick_polls).where(quick_polls.c.group_id.in_(group_ids), ends_at > since)
         return self._list(_read_poll, asked.order_by(quick_polls.c.id.desc()))
+
+    def list_latest(
+        self, member_id: int, conversation_id: int, group_ids: Collection[int], limit: int
+    ) -> Sequence[QuickPoll]:
+        """The latest polls by a member, in a conversation, or to these groups."""
+        polls = quick_polls.c
+        is_near = or_(
+            polls.member_id == member_id,
+            polls.conversation_id == conversation_id,
+            polls.group_id.in_(group_ids),
+        )
+        return self._list(
+            _read_poll, select(quick_polls).where(is_near).order_by(polls.id.desc()).limit(limit)
+        )
 
     def close(self, poll_id: int) -> None:
         """Ends a poll now, unless it has ended."""

@@ -201,6 +201,7 @@ quick_polls = table(
     instant("closes_at"),
     instant_if_any("closed_at"),
     Column("group_id", Id, index=True),
+    Column("most_choices", Integer),
     numbered=True,
 )
 

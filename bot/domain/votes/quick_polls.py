@@ -40,6 +40,8 @@ class QuickPoll:
     closed_at: datetime | None = None
     group_id: int | None = None
     """the group whose people are asked, in its channels and on the web"""
+    most_choices: int | None = None
+    """how many options one person may choose, if `several` has a limit"""
 
     def is_open(self, now: datetime) -> bool:
         return self.closed_at is None and now < self.closes_at
@@ -92,7 +94,13 @@ def change_answer(poll: QuickPoll, before: Sequence[int], option: int, now: date
         raise Refusal("This date has passed.")
     if poll.dates and not {*before, option} <= poll.instants.keys():  # “none of these” excludes the dates
         return (option,)
-    return tuple(sorted({*before, option})) if poll.several else (option,)
+    chosen = tuple(sorted({*before, option})) if poll.several else (option,)
+    if poll.most_choices and len(chosen) > poll.most_choices:
+        refusal = Refusal(
+            "You can choose up to {most}.", most=poll.most_choices, remedy="Your answer stays as it is."
+        )
+        raise refusal.offer("Take back my answer", "unanswer", str(poll.id))
+    return chosen
 
 
 def count_answers(poll: QuickPoll, answers: Iterable[Sequence[int]]) -> tuple[int, ...]:

@@ -70,6 +70,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], speech: 
             _build_options(values, speech),
             _build_closes(plain(speech.say("Otherwise open for {time}.", time=OPEN_FOR)), values, speech),
             _build_box("several", speech.words("Several answers allowed"), values),
+            Line("limit", speech.words("Most answers per person"), values.get("limit", ""), optional=True),
             _build_box("anonymous", speech.words("Show no names"), values),
         ),
         speech.words("Ask"),
@@ -79,7 +80,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], speech: 
                 "The group sees it at once. For a decision, ask the lead or the secretariat.", Style.MUTED
             ),
         ),
-        folded=tuple(name for name in ("several", "anonymous") if not values.get(name)),
+        folded=tuple(name for name in ("several", "limit", "anonymous") if not values.get(name)),
     )
 
 

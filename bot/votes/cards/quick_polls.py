@@ -41,7 +41,7 @@ def render_poll(
     if poll.dates:
         body.append(_render_dates(poll, speech))
     if poll.is_open(tx.now):
-        if poll.dates and poll.several:
+        if poll.dates and poll.several and not poll.most_choices:
             body.append(speech.text("Choose every date that suits you."))
         body += _render_buttons(tx, poll, reader, speech, is_charted=people > 0)
         numbers = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
@@ -281,7 +281,12 @@ def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: views.Person, speech:
 
 
 def _render_footer(tx: Transaction, poll: QuickPoll, people: int, speech: Speech) -> views.Text:
-    spans: list[views.Span] = [*_say_who_asks(tx, poll, mention(tx, poll.asker_id), speech)]
+    spans: list[views.Span] = []
+    if poll.most_choices:
+        spans += [speech.words("Choose up to {most}", most=poll.most_choices), " · "]
+    if poll.anonymous:
+        spans += [speech.words("Anonymous"), " · "]
+    spans += _say_who_asks(tx, poll, mention(tx, poll.asker_id), speech)
     if people:
         spans += [" · ", *speech.count("{count} answer", "{count} answers", people)]
     spans += [" · ", *speech.say("until {at}", at=poll.closes_at)]

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll, change_answer
-from bot.facts.groups import is_in_poll
+from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
 from bot.votes.closing import close_poll
@@ -17,6 +19,27 @@ from bot.votes.commands.quick_polls import check_may_ask, find_conversation, pos
 router = Router()
 
 POLL = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
+MOST_OFFERED = 20
+
+
+def _list_latest(ctx: Context) -> list[QuickPoll]:
+    here = ctx.tx.conversations.get(ctx.request.conversation)
+    groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
+    group_ids = [group.id for group in groups]
+    return [*ctx.tx.quick_polls.list_latest(ctx.member.id, here.id if here else 0, group_ids, MOST_OFFERED)]
+
+
+def _describe(poll: QuickPoll) -> tuple[str, str]:
+    return str(poll.id), f"{poll.id}: {poll.question}"
+
+
+def _list_visible(ctx: Context) -> list[tuple[str, str]]:
+    return [_describe(poll) for poll in _list_latest(ctx)]
+
+
+def _list_closable(ctx: Context) -> list[tuple[str, str]]:
+    own = (poll for poll in _list_latest(ctx) if poll.asker_id == ctx.member.id)
+    return [_describe(poll) for poll in own if poll.is_open(ctx.now)]
 
 
 def _find_poll(ctx: Context) -> QuickPoll:
@@ -32,7 +55,8 @@ def _may_see(ctx: Context, poll: QuickPoll) -> bool:
         return True
     if poll.group_id is not None and ctx.request.conversation.personal and not ctx.is_allowed(Action.SEE):
         return False
-    return poll.conversation_id == find_conversation(ctx) or is_in_poll(ctx.tx, poll, ctx.member)
+    here = ctx.tx.conversations.get(ctx.request.conversation)
+    return (here is not None and poll.conversation_id == here.id) or is_in_poll(ctx.tx, poll, ctx.member)
 
 
 def _find_open(ctx: Context) -> QuickPoll:
@@ -100,7 +124,10 @@ def unanswer(ctx: Context) -> Reply:
     Action.BASICS,
     summary="See who answered a quick poll",
     example="answers 3",
-    params=(POLL, Param("own", Takes.FLAG, "Only my own", optional=True, after="own")),
+    params=(
+        replace(POLL, options=_list_visible),
+        Param("own", Takes.FLAG, "Only my own", optional=True, after="own", key=True),
+    ),
     title="Poll",
     effect=Effect.READS,
     hidden=True,
@@ -116,8 +143,8 @@ def answers(ctx: Context) -> Reply:
     Action.BASICS,
     summary="Close a quick poll of yours",
     example="endpoll 3",
-    params=(POLL,),
-    title="Poll",
+    params=(replace(POLL, options=_list_closable),),
+    title="Close the poll",
     effect=Effect.REPEATS,
     hidden=True,
     submit="Close the poll",
@@ -128,6 +155,11 @@ def endpoll(ctx: Context) -> Reply:
     if poll.asker_id != ctx.member.id:
         raise Refusal("Only {person} can close this poll.", person=ctx.tx.people.member(poll.asker_id).name)
     close_poll(ctx.tx, poll.id)
+    ctx.propose(
+        ctx.speech.words("Close this poll?"),
+        ctx.speech.paragraph(poll.question),
+        yes=ctx.speech.words("Close the poll"),
+    )
     return _show_again(ctx, ctx.tx.quick_polls.get(poll.id) or poll)
 
 
@@ -155,6 +187,7 @@ def repoll(ctx: Context) -> Reply:
         ctx.now + (before.closes_at - before.opened_at),
         conversation_id=find_conversation(ctx),
         several=before.several,
+        most_choices=before.most_choices,
         anonymous=before.anonymous,
         group_id=before.group_id,
     )

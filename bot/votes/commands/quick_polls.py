@@ -57,12 +57,18 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     with name_parameter("options"):
         checked = check_options(dates or options)
     here, group_id = find_conversation(ctx), group.id if group else None
-    several = bool(ctx.text("several")) or are_dates(ctx, options)
+    limit = _read_limit(ctx)
+    several = limit > 1 if limit else bool(ctx.text("several")) or are_dates(ctx, options)
+    most_choices = limit if 1 < limit < len(checked) else None
     anonymous = bool(ctx.text("anonymous"))
     closes_at = _read_close(ctx, options)
     for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
-        has_flags = (earlier.several, earlier.anonymous) == (several, anonymous)
+        has_flags = (earlier.several, earlier.most_choices, earlier.anonymous) == (
+            several,
+            most_choices,
+            anonymous,
+        )
         is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
         if earlier.is_open(ctx.now) and is_alike and content == (question, checked, group_id, here):
             return Reply(cards.render_poll(ctx.tx, earlier, ctx.speech), posted=True)
@@ -73,6 +79,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         closes_at,
         conversation_id=here,
         several=several,
+        most_choices=most_choices,
         anonymous=anonymous,
         dates=bool(dates),
         group_id=group_id,
@@ -85,10 +92,20 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         else ctx.speech.words("Ask this as a quick poll?"),
         ctx.speech.paragraph(Strong(question)),
         ctx.speech.paragraph(" · ".join(options)),
+        ctx.muted("Choose up to {most}", most=most_choices) if most_choices else None,
+        ctx.muted("Anonymous") if anonymous else None,
         ctx.muted("It closes {at}.", at=closes_at),
         yes=ctx.speech.words("Start the poll"),
     )
     return post_poll(ctx, poll)
+
+
+@name_parameter("limit")
+def _read_limit(ctx: Context) -> int:
+    """How many options one person may choose; 0 if the request does not say."""
+    if "limit" in ctx.values and not ctx.number("limit"):
+        raise Refusal("The limit must be a number, at least 1.")
+    return ctx.number("limit")
 
 
 @name_parameter("group")
@@ -133,6 +150,7 @@ def _is_led_by_reader(ctx: Context, group: Group) -> bool:
 
 
 SEVERAL = Param("several", Takes.FLAG, "Several answers allowed", optional=True, after="--several", rare=True)
+LIMIT = Param("limit", Takes.WORD, "Most answers per person", optional=True, after="--limit", rare=True)
 ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after="--anonymous", rare=True)
 
 
@@ -140,10 +158,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """The form for the people of this conversation, or for a straw poll if it has a group."""
     if not values.get("group"):
         return build_form(
-            ctx, replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, SEVERAL, ANONYMOUS)), values
+            ctx, replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, SEVERAL, LIMIT, ANONYMOUS)), values
         )
     options = replace(OPTIONS, optional=not values.get("question"))
-    flags = (flag for flag in (SEVERAL, ANONYMOUS) if values.get(flag.name))
+    flags = (flag for flag in (SEVERAL, LIMIT, ANONYMOUS) if values.get(flag.name))
     command = replace(
         ctx.command, params=(GROUP, QUESTION, options, CLOSES, *flags), submit=marked("Preview")
     )
@@ -175,6 +193,7 @@ def _require_askable_group(ctx: Context) -> None:
         OPTIONS,
         CLOSES,
         SEVERAL,
+        LIMIT,
         ANONYMOUS,
     ),
     title="Ask quickly",
@@ -226,7 +245,7 @@ def _looks_for_date(ctx: Context) -> bool:
 
 def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequence[str]) -> list[Button]:
     """The button that asks the group's people in place of a draft, if a button can hold the words."""
-    settings = {p.name: ctx.text(p.name) for p in (CLOSES, SEVERAL, ANONYMOUS) if ctx.text(p.name)}
+    settings = {p.name: ctx.text(p.name) for p in (CLOSES, SEVERAL, LIMIT, ANONYMOUS) if ctx.text(p.name)}
     values = {"group": group.slug, "question": question, "options": "\n".join(options), **settings}
     if sum(map(len, values.values())) > LONGEST_ARGUMENT:
         return []
@@ -245,7 +264,7 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.SEE,
     summary="Ask the people of a group something quickly",
     example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
-    params=(GROUP, QUESTION, OPTIONS, CLOSES, SEVERAL, ANONYMOUS),
+    params=(GROUP, QUESTION, OPTIONS, CLOSES, SEVERAL, LIMIT, ANONYMOUS),
     title="Ask quickly",
     hidden=True,
     submit="Start the poll",
@@ -285,7 +304,7 @@ def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
 
 def _fits_flags(ctx: Context, straw: Profile) -> bool:
     """Whether a straw poll under these rules does what the flags ask for. A quick poll always does."""
-    if ctx.text("anonymous") and straw.secrecy is Secrecy.OPEN:
+    if ctx.text("limit") or (ctx.text("anonymous") and straw.secrecy is Secrecy.OPEN):
         return False
     return not ctx.text("several") or straw.kind is Kind.APPROVAL
 

@@ -1,0 +1,13 @@
+"""Stores how many options a person may choose in a quick poll."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0069"
+down_revision = "0068"
+
+
+def upgrade() -> None:
+    op.add_column("quick_polls", sa.Column("most_choices", sa.Integer, nullable=True))
