@@ -90,6 +90,8 @@ class Param:
     """whether it is a group whose name could also be the first word of the text that follows it"""
     is_common_word: bool = False
     """whether its keyword could also be a word of a question or a title: “Keep it secret”, “Fuel for Goma”"""
+    is_preposition: bool = False
+    """whether an unquoted title keeps its keyword: “Future of training”. After a colon, it keeps all"""
     rare: bool = False
     """whether few people need it, so that a form folds it away"""
     typed_only: bool = False

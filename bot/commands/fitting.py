@@ -97,9 +97,10 @@ class Fitter:
     def try_command(self, text: str) -> Attempt | None:
         """None if the text begins with no command."""
         command, args = self.registry.resolve(*split_command(text))
-        if command is None:
-            return None
-        command = self.ctx.commands[command.name]
+        return self.fit(self.ctx.commands[command.name], args) if command else None
+
+    def fit(self, command: Command, args: Args) -> Attempt:
+        """Assigns words to the command's parameters, and notes those that do not fit."""
         values, left = self.place(command, args)
         given = tuple(param for param in command.params if param.name in values)
         unfit = (param for param in given if not self.accepts(command, param, values[param.name]))

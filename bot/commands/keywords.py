@@ -49,6 +49,7 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
     In “follow training in en fr” the second “in” is a language.
     """
     by_keyword = {p.after: p for p in command.params if p.after}
+    in_title = _list_title_words(command, args)
     placed: list[Keyword] = []
     for at in places:
         token = args.tokens[at]
@@ -61,11 +62,21 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
         if is_value or args.is_quoted(at) or not any(map(str.isalnum, token)):  # French “pompe ? jusqu’à”
             continue
         for size, phrase in list_openings(args.tokens[at : min(at + 3, places.stop)]):
+            if not placed and keywords.get(phrase) in in_title:
+                break
             if param := by_keyword.pop(keywords.get(phrase, ""), None):
                 placed.append(Keyword(at, at + size, param))
                 break
     ends = {len(args.tokens), places.stop, *(keyword.at for keyword in placed)}
     return [one for one in placed if not one.param.is_common_word or _is_set_apart(args, one, ends)]
+
+
+def _list_title_words(command: Command, args: Args) -> set[str]:
+    """The keywords that do not end an unquoted title."""
+    prepositions = {param.after for param in command.params if param.is_preposition}
+    if not (prepositions and args.tokens) or args.is_quoted(0):
+        return set()
+    return {param.after for param in command.params} if args.follows_colon else prepositions
 
 
 def _is_set_apart(args: Args, keyword: Keyword, ends: Container[int]) -> bool:

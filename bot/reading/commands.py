@@ -35,7 +35,7 @@ def is_marked(line: Line, attempt: Attempt) -> bool:
 
     It is marked if it follows `/wg` or a mention of Plenary, follows a colon, or is in quotation marks.
     """
-    if _may_begin_with_group(line, attempt) or _is_no_name(line, attempt):
+    if _may_begin_with_group(line, attempt) or _is_no_name(line, attempt) or _is_one_word(line, attempt):
         return False
     if line.is_addressed:  # a number alone more likely names something: “update 12”
         return not (attempt.is_only_text and "".join(attempt.free_texts).isdecimal())
@@ -98,6 +98,17 @@ def _is_no_name(line: Line, attempt: Attempt) -> bool:
     return line.has("staff") or (name[0].islower() and line.vocabulary.is_known(split_texts(name)[0]))
 
 
+def _is_one_word(line: Line, attempt: Attempt) -> bool:
+    """Whether an update has only one word, which is more likely an instruction: “update latest”."""
+    words = attempt.values.get("text", "").split()
+    if len(words) != 1 or not any(param.leads_text for param in attempt.command.params):
+        return False
+    if line.ctx.means("update", "nothing to report", words[0]):  # « RAS »
+        return False
+    before = line.text.rpartition(words[0])[0]
+    return ":" not in before and not attempt.args.is_quoted(len(attempt.args.tokens) - 1)
+
+
 def _may_begin_with_group(line: Line, attempt: Attempt) -> bool:
     """Whether the first word of the text could also be meant as its group."""
     lacks_group = any(param.leads_text and param not in attempt.given for param in attempt.command.params)
@@ -106,7 +117,8 @@ def _may_begin_with_group(line: Line, attempt: Attempt) -> bool:
     words = attempt.args.tokens
     names = line.fitter.names[Takes.GROUP]
     is_slight = line.vocabulary.is_slight(fold_text(words[0]), in_text=True)
-    return bool(names.measure(words)) or (names.resembles(words[0]) and not is_slight)
+    may_be_misspelt = names.resembles(words[0]) and not is_slight
+    return bool(names.measure(words)) or may_be_misspelt
 
 
 def _try_mended(text: str, line: Line) -> Attempt | None:

@@ -97,7 +97,7 @@ def _require_open_agenda(ctx: Context) -> None:
     example="item “Sharing warehouses” of {group} lasts 20 for discussion",
     params=(
         Param("title", Takes.LINE, "Title"),
-        Param("group", Takes.GROUP, "Group", optional=True, after="of"),
+        Param("group", Takes.GROUP, "Group", optional=True, after="of", is_preposition=True),
         Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
         Param(
             "kind",
@@ -105,6 +105,7 @@ def _require_open_agenda(ctx: Context) -> None:
             "Purpose",
             optional=True,
             after="for",
+            is_preposition=True,
             options=offer_names("item kind", rules.ItemKind),
         ),
         replace(AT, rare=True, is_subject=True),
