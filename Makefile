@@ -80,8 +80,10 @@ mutate: .venv/.development
 	$(BIN)/python -P tests/mutate.py --sample $(SAMPLE) --seed $(SEED) $(ARGS)
 
 # What the code says and the catalogues lack is added to them untranslated; what nobody says any more goes.
+# It also writes the tables of docs/commands.md.
 texts: .venv/.development
 	$(BIN)/python -m tests.texts
+	$(BIN)/python -m tests.command_reference
 
 # Newest versions: make lock ARGS=--upgrade
 LOCK := $(UV) pip compile --quiet --universal --python-version 3.11 --generate-hashes \

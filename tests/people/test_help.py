@@ -20,16 +20,17 @@ def _commands(reply: Reply) -> list[str]:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("name", ["newcomer", "member", "voter", "lead", "secretary"])
-def test_the_five_things_that_help_names_are_done_as_they_are_typed(
+def test_the_commands_that_help_names_are_done_as_they_are_typed(
     people: Office, name: str, language: str
 ) -> None:
     people.does("secretary", "meeting new “Global meeting” date 2026-12-01")
     people.says(name, f"language {language}")
 
     commands = _commands(people.asks(name, "help", Args()))
+    for_role = _commands(people.asks(name, "help", Args.from_button("my-role")))
 
-    assert len(commands) == 5
-    for command in commands:
+    assert len(commands) >= 5
+    for command in dict.fromkeys((*commands, *for_role)):
         reply = people.asks(name, *split_command(command))
         if command == WORDS(language).name("verb", "certify"):  # no result waits for it here
             assert f"{reply.view.title}." == WORDS(language).words("There is no vote for this right now.")
@@ -38,10 +39,10 @@ def test_the_five_things_that_help_names_are_done_as_they_are_typed(
 
 
 def test_a_command_lists_its_other_names_if_it_has_any(people: Office) -> None:
-    assert "Also called" not in people.says("member", "help agenda")
+    assert "Also called" not in people.says("member", "help freeze")
 
     people.says("member", "language fr")
-    shown = people.says("member", "aide agenda")
+    shown = str(people.presses("member", people.chats("member", "aide agenda"), "Détails"))
     assert "Aussi appelée" in shown
     assert "agenda, odj" in shown
 

@@ -10,9 +10,9 @@ from itertools import islice
 from bot.commands.command import Command, Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import list_own_groups, shorten_name, write_example
+from bot.commands.params import shorten_name, write_example
 from bot.commands.registry import Router
-from bot.domain.groups.groups import Group, can_be_joined
+from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase, to_type
@@ -23,7 +23,9 @@ from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim, find_voted_for
 from bot.facts.to_do import list_waiting_votes
 from bot.facts.usage import uses_outputs
+from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
+from bot.home.grammar import NOUNS
 from bot.home.listed_commands import is_in_use, is_listed, list_params
 from bot.phrases import Speech, marked
 from bot.requests import Reply
@@ -34,6 +36,9 @@ router = Router()
 
 AT_MOST = 5
 """How many things the short help names."""
+_MY_ROLE = "my-role"
+_COMMAND = "command"
+"""Before a word that is both a noun and a command, it asks for the command."""
 SOON = timedelta(days=7)
 
 
@@ -44,7 +49,8 @@ def _list_topics(ctx: Context) -> list[tuple[str, str]]:
         if is_in_use(ctx.tx, command)
         for word in ctx.list_spellings("verb", command.name)
     ]
-    return [*named, *(("all", word) for word in ctx.list_spellings("choice", "all"))]
+    named += [(noun, word) for noun in NOUNS for word in ctx.list_spellings("noun", noun)]
+    return [*named, (_MY_ROLE, _MY_ROLE), *(("all", word) for word in ctx.list_spellings("choice", "all"))]
 
 
 SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
@@ -70,6 +76,12 @@ def show_help(ctx: Context) -> Reply:
         return _show_short(ctx)
     if about in ctx.list_spellings("choice", "form"):
         return Reply(open_form(ctx, {}))
+    if about == _MY_ROLE:
+        return _show_role(ctx) or _show_short(ctx)
+    if noun := ctx.find_spelled("noun", NOUNS, about):
+        return _show_noun(ctx, noun, about)
+    if about.startswith(f"{_COMMAND} "):
+        return _show_command(ctx, about.removeprefix(_COMMAND).strip())
     everything, _, subject = about.partition(" ")
     if everything in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECTS):
         return _show_subject(ctx, subject) if subject else _show_all(ctx)
@@ -77,10 +89,22 @@ def show_help(ctx: Context) -> Reply:
 
 
 def _show_short(ctx: Context) -> Reply:
-    everything = ctx.button("Details", "help", "all")
+    everything = ctx.button("All commands", "help", "all")
     mine = ctx.button("My to-do list", "home")
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, everything)
+    if not ctx.is_allowed(Action.SEE):
+        has_claimed = bool(find_claim(ctx.tx, ctx.member))
+        return ctx.done("What you can do", *_advise_newcomer(ctx.speech)[has_claimed:], mine, everything)
+    for_role = ctx.button("For my role", "help", _MY_ROLE) if _show_role(ctx) else None
+    return ctx.done("What you can do", *render_main_commands(ctx), mine, for_role, everything)
+
+
+def _show_role(ctx: Context) -> Reply | None:
+    """The advice for a secretary, a lead or a voter. None if the reader has no such role."""
+    everything = ctx.button("All commands", "help", "all")
+    if not ctx.is_allowed(Action.SEE):
+        return None
     if ctx.is_allowed(Action.ADMINISTER):
         see = ctx.button("See what is missing", "desk")
         return ctx.done("You run the secretariat", *_advise_secretariat(ctx.speech), see, everything)
@@ -90,15 +114,21 @@ def _show_short(ctx: Context) -> Reply:
         return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
     if voted_for := find_voted_for(ctx.tx, ctx.member):
         title = ctx.speech.words("You vote for {organisation}", organisation=voted_for.name)
+        mine = ctx.button("My to-do list", "home")
         return ctx.show(title, *islice(_advise_voter(ctx), AT_MOST), mine, everything)
-    if ctx.is_allowed(Action.TAKE_PART):
-        return ctx.done("What you can do", *islice(_advise_member(ctx), AT_MOST), mine, everything)
-    return ctx.done(
-        "What you can do",
-        *_advise_newcomer(ctx.speech)[bool(find_claim(ctx.tx, ctx.member)) :],
-        mine,
-        everything,
-    )
+    return None
+
+
+def _show_noun(ctx: Context, noun: str, word: str) -> Reply:
+    """If the word is also a command of its own, a button leads to that command's parameters."""
+    card = render_noun_help(ctx, noun)
+    command = _find_command(ctx, word)
+    details = ctx.button("Details", "help", _COMMAND, command.name) if command else None
+    return ctx.show(card.title, *card.body, details, ctx.button("All commands", "help", "all"))
+
+
+def _find_command(ctx: Context, word: str) -> Command | None:
+    return next((command for command in ctx.commands.values() if ctx.means("verb", command.name, word)), None)
 
 
 def _name_group(ctx: Context, group: Group) -> str:
@@ -113,19 +143,6 @@ def _advise_newcomer(speech: Speech) -> list[Text]:
         speech.text("Change the language: {command}", command=to_type("language")),
         speech.text("See what is kept about you: {command}", command=to_type("my data")),
     ]
-
-
-def _advise_member(ctx: Context) -> Iterator[Text]:
-    speech, mine = ctx.speech, list_own_groups(ctx)
-    groups = ctx.tx.groups.all()
-    yield speech.text("Read updates: {command}", command=to_type("updates"))
-    for group in [g for g in groups if g.id in mine][:1]:
-        yield speech.text("Write one: {command}", command=to_type("update", _name_group(ctx, group)))
-    for group in [g for g in groups if g.id not in mine and can_be_joined(g)][:1]:
-        yield speech.text("Join a group: {command}", command=to_type("join", _name_group(ctx, group)))
-    yield speech.text("See the next meeting: {command}", command=to_type("meetings"))
-    yield speech.text("See all votes: {command}", command=to_type("votes"))
-    yield speech.text("Find a decision: {command}", command=to_type("find"))
 
 
 def _advise_voter(ctx: Context) -> Iterator[Text]:
@@ -214,7 +231,7 @@ def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
 
 
 def _show_command(ctx: Context, about: str) -> Reply:
-    command = next((c for c in ctx.commands.values() if ctx.means("verb", c.name, about)), None)
+    command = _find_command(ctx, about)
     if command is None or not command.is_offered(ctx.tx):
         return _search(ctx, about)
     example = Typed(write_example(ctx.speech, command, ctx.tx.community))

@@ -18,14 +18,17 @@ from bot.home.reading.labels import read_label
 from bot.meetings.reading import read_new_date
 from bot.people.start_codes import START_LINE
 from bot.reading.commands import read_command
+from bot.reading.forms import read_unknown_flag
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args
 from bot.service.parser.alternatives import offer_to_post_or_search
 from bot.service.parser.command_lines import read_command_line
 from bot.service.parser.message import Message, prepare_message
+from bot.service.parser.nouns_and_verbs import read_noun_and_verb
 from bot.service.parser.sentences import read_sentence
 from bot.service.parser.short_answers import read_courtesy, read_short_answer, read_text_answer
+from bot.votes.reading.polls import read_poll_line
 from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_reply
 
@@ -39,7 +42,10 @@ _CODES = {
 
 def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
     message = prepare_message(text, ctx, registry)
-    meaning = _read_special_line(message) or _read_ordinary_line(message)
+    as_reply = read_under_notice(text, ctx)  # it quotes “Ana replied to your update”
+    if as_reply is None and (slash_command := _read_slash_command(message)):
+        return slash_command
+    meaning = as_reply or _read_special_line(message) or _read_ordinary_line(message)
     if isinstance(meaning, Reading) and meaning.is_certain:
         if not _has_stray_question_mark(meaning, message.line):
             return meaning
@@ -47,11 +53,20 @@ def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
     return offer_to_post_or_search(meaning, message)
 
 
+def _read_slash_command(message: Message) -> Understood | None:
+    """The grammar of docs/commands.md, where it goes beyond a command's own name and parameters."""
+    line = message.line
+    return (
+        read_noun_and_verb(line)  # “poll close 3”
+        or read_poll_line(line)  # “poll "Lunch?" "Pizza" "Curry" anonymous”
+        or read_unknown_flag(line)  # “update --group training …”
+    )
+
+
 def _read_special_line(message: Message) -> Understood | None:
     """These parsers come first, whatever the line begins with."""
     return (
-        read_under_notice(message.text, message.ctx)  # a reply to “Ana replied to your update”
-        or read_courtesy(message.line)  # “thanks”, “ok”
+        read_courtesy(message.line)  # “thanks”, “ok”
         or _read_quotation(message)
         or _read_reply_to_vote(message)
         or _read_pasted_code(message.text)

@@ -2,31 +2,37 @@
 
 from __future__ import annotations
 
+import re
+
 from bot.commands.command import Takes
 from bot.commands.proposals import EDIT
 from bot.domain.typed_words import split_texts
 from bot.reading.line import Line
 from bot.reading.readings import Reading
-from bot.reading.wishes import read_text
+from bot.reading.wishes import find_wished, read_text
 from bot.requests import Args, split_command
-from bot.votes.choices import build_motion_reader
+from bot.views import NO_OPINION
 from bot.votes.new_votes import list_offers
-from bot.votes.reading.ballots import find_likely_vote
+from bot.votes.reading.ballots import read_ballot
 
-_SHORTEST = 3
-"""Words of a question that begins in lower case. “vote pizza?” may be a ballot."""
+_ASKS = re.compile(r"\S\s?\?")
 
 
 def read_new_question(line: Line) -> Reading | None:
-    """The form of a new vote, unless the words may be a ballot or a question for Plenary."""
+    """The form of a new vote, unless the line is a ballot or only names a vote."""
     word, args = split_command(line.text)
-    if "?" not in args.source or not _is_vote(word, line):
+    if not _ASKS.search(args.source) or not _is_vote(word, line):
         return None
+    is_marked = args.follows_colon and args.source[:1].isalpha()
+    if not is_marked and (_is_ballot(args, line) or _asks_plenary(args, line)):
+        return None
+    return read_motion(args, line)
+
+
+def read_motion(args: Args, line: Line) -> Reading:
+    """The form of a new vote, with the group, the question and the settings in `args`."""
     count = line.fitter.names[Takes.GROUP].measure(args.tokens) if args.tokens[0].islower() else 0
-    text = args.join(range(count, len(args.tokens)))
-    if not (args.follows_colon and text[:1].isalpha()) and not _is_for_others(text, line):
-        return None
-    values = _read_values(text, line)
+    values = _read_values(args.join(range(count, len(args.tokens))), line)
     group = " ".join(args.tokens[:count]) or values.get("group") or _find_everybody(line)
     return Reading("motion", Args.from_names({**values, "group": group, EDIT: "yes"}), line.is_addressed)
 
@@ -45,18 +51,27 @@ def _is_vote(word: str, line: Line) -> bool:
     return command is not None and command.name == "vote"
 
 
-def _is_for_others(text: str, line: Line) -> bool:
-    """Whether it begins like a sentence of its own, or has words that say nothing about Plenary's votes."""
-    words = split_texts(text)
-    if not words or words[0].isdecimal():
-        return False
-    is_choice = bool(build_motion_reader(line.ctx).read(words[0], alone=False).choice)
-    is_about_plenary = all(word.isdecimal() or line.vocabulary.is_word(word) for word in words[is_choice:])
-    if not text.lstrip("¿ ")[:1].islower():
-        return not (is_about_plenary and (is_choice or len(words) == 1))
-    if is_choice or is_about_plenary or len(words) < _SHORTEST or not line.is_addressed:
-        return False
-    return find_likely_vote(line, may_be_only=False) is None
+def _is_ballot(args: Args, line: Line) -> bool:
+    """Whether it is a vote's number, a choice, or both. A ranking or a reason may have a question mark."""
+    words = split_texts(args.source)
+    if len(words) < 2 and not "".join(words).isalpha():
+        return True
+    is_numbered = words[0].isdecimal()
+    if is_numbered and NO_OPINION in args.tokens[:-1]:
+        return True
+    choice = line.before_reason or line
+    return read_ballot(Line(choice.text.replace("?", "").replace("¿", ""), line.fitter)) is not None
+
+
+def _asks_plenary(args: Args, line: Line) -> bool:
+    """Whether it only asks how a vote is going: “vote 12 still open?”."""
+    words = split_texts(args.source)
+    own = line.vocabulary.words("asking", "small", "it", "vote", "deadline")
+    wished = find_wished(line, line.vocabulary.wants)
+    asking = {
+        line.texts[at] for name in ("vote", "votes", "result") for one in wished.get(name, ()) for at in one
+    }
+    return all(word.isdecimal() or word in own or word in asking for word in words)
 
 
 def _find_everybody(line: Line) -> str:

@@ -1,0 +1,185 @@
+"""Turns `NOUN VERB …` into a command, by the table in `bot/home/grammar.py`.
+
+Such a line never changes anything at once. It shows something, opens a form, or asks for confirmation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.commands.command import Takes
+from bot.commands.context import Context
+from bot.commands.preconditions import predict_refusal
+from bot.domain.policy import Action
+from bot.domain.spelling import read_number
+from bot.domain.typed_words import split_texts
+from bot.home.cards.help import render_noun_help
+from bot.home.grammar import NOUNS, Route, Verb, list_usable
+from bot.reading import wishes
+from bot.reading.line import Line
+from bot.reading.readings import Reading, Understood
+from bot.requests import TYPED, Args, Reply, split_command
+from bot.service.parser.new_things import read_new_thing, read_whole_update
+from bot.service.parser.pairs import Pair, find_pair, find_verb
+from bot.views import Button, Style
+
+_LONGEST_QUOTE = 90
+
+
+def read_noun_and_verb(line: Line) -> Understood | None:
+    """None if the line has no such pair, or is rather a sentence that begins with one."""
+    pair = find_pair(line.text, line.fitter.registry)
+    if pair is None or line.ctx.request.is_edit:
+        return _read_verb_without_noun(line)
+    if _has_own_meaning(pair, line) or _is_prose(pair, line):
+        return None
+    if pair.noun == "update" and pair.is_noun_first and not _names_only_a_thing(pair, line):
+        return read_whole_update(pair, line)
+    return _follow_route(pair, line) or _explain_rest(pair, line)
+
+
+def _read_verb_without_noun(line: Line) -> Reading | None:
+    """`list` alone lists the groups, and `help` works after every command: `join --help`."""
+    registry = line.fitter.registry
+    verb = find_verb(line.text.strip(), registry)
+    if verb is Verb.LIST:
+        return Reading("groups", Args(), is_certain=True)
+    if verb is Verb.HELP and not line.text.strip().isalpha() and line.is_addressed:
+        return Reading("help", Args(), is_certain=True)
+    command, args = registry.resolve(*split_command(line.text))
+    if command is None or args.follows_colon or args.source == "?":
+        return None
+    is_searched = command.searches and args.source.isalpha()  # “find help”
+    if is_searched or find_verb(args.source, registry) is not Verb.HELP:
+        return None
+    return _read_as_help(command.name)
+
+
+def _has_own_meaning(pair: Pair, line: Line) -> bool:
+    """Whether it is a command already: “cancel call”, “new poll: Lunch?”, “meeting new … date …”."""
+    if not pair.is_noun_first and pair.verb is Verb.NEW and pair.rest.follows_colon and pair.noun == "poll":
+        return True
+    if not pair.is_noun_first and pair.noun != "poll" and wishes.read_text(line):
+        return True
+    attempt = line.attempt
+    if attempt is None:
+        return False
+    if attempt.command.name == "meeting" and attempt.values.keys() & {"date", "drop"}:
+        has_meeting = attempt.command.params[0] in {*attempt.given} - {*attempt.wrong}
+        return has_meeting and line.ctx.is_allowed(Action.ADMINISTER)
+    is_its_name = len(attempt.args.tokens) <= len(pair.rest.tokens)
+    shows_group = attempt.command.name == "show" and attempt.fits  # a group may be called “Action Plan”
+    return is_its_name or (shows_group and bool(pair.rest.tokens))
+
+
+def _is_prose(pair: Pair, line: Line) -> bool:
+    """Whether it begins with a verb and goes on like a sentence: “New group members arrive on Monday”."""
+    is_lower_case = pair.rest.source[:1].islower() and not (pair.rest.follows_colon or line.has_quotes)
+    return pair.verb is Verb.NEW and is_lower_case and not (pair.is_noun_first or line.is_addressed)
+
+
+def _names_only_a_thing(pair: Pair, line: Line) -> bool:
+    """Whether the verb is followed by no more than a number or a group, and a quoted text."""
+    rest = pair.rest
+    if rest.follows_colon or not rest.tokens:
+        return True
+    named = 1 if read_number(rest.tokens[0]) else line.fitter.names[Takes.GROUP].measure(rest.tokens)
+    return all(map(rest.is_quoted, range(named, len(rest.tokens))))
+
+
+def _follow_route(pair: Pair, line: Line) -> Understood | None:
+    """None if the words after the pair fit no command."""
+    first = NOUNS[pair.noun].get(pair.verb)
+    if first is None:
+        is_short = len(pair.rest.tokens) < 2 and "?" not in pair.rest.source
+        return _read_as_help(pair.noun) if is_short and (pair.is_noun_first or line.is_addressed) else None
+    routes = list_usable(line.ctx, first) or [first]  # its refusal says who may
+    if pair.verb is Verb.NEW and not routes[0].things:
+        return read_new_thing(line.ctx.commands[routes[0].command], pair.rest, line)
+
+    for route in routes:
+        things = _list_fitting(route, pair.rest, line.ctx)
+        if len(things) == 1:
+            is_numbered = bool(pair.rest.tokens) and read_number(pair.rest.tokens[0])
+            return _run(route, pair, pair.rest.source if is_numbered else things[0], line)
+        if things:
+            return _offer_choice(route, pair, line)
+    if pair.rest.tokens:
+        return _run(routes[0], pair, pair.rest.source, line)
+    return _offer_choice(routes[0], pair, line)
+
+
+def _list_fitting(route: Route, rest: Args, ctx: Context) -> list[str]:
+    """The things with this number or with these words in their name. Without any, all that can be used."""
+    command = ctx.commands[route.command]
+    trial = replace(ctx, command=command)
+    things = _list_things(route, trial, is_named=bool(rest.tokens))
+    if rest.tokens and (number := read_number(rest.tokens[0])):
+        return [value for value, _ in things if value == str(number)]
+    if "?" in rest.source and not rest.is_quoted(0):
+        return []
+    words = set(split_texts(rest.source))
+    named = [value for value, label in things if words.issubset(split_texts(label))]
+    if len(named) < 2:
+        return named
+    return [value for value in named if not predict_refusal(trial, {command.params[0].name: value})]
+
+
+def _list_things(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tuple[str, str]]:
+    """A command with an optional first parameter has its own default, such as the next meeting."""
+    if route.things:
+        return route.things(ctx)
+    first = next(iter(ctx.command.params), None)
+    if first is None or first.options is None or (first.optional and not is_named):
+        return ()
+    return first.options(ctx) if ctx.command.is_open_to(ctx.actor) else ()
+
+
+def _run(route: Route, pair: Pair, words: str, line: Line) -> Reading | None:
+    """The command with these words, if they fit it."""
+    command = line.ctx.commands[route.command]
+    args = Args.from_text(f"{words} {route.suffix}".strip(), line.text)
+    attempt = line.fitter.fit(command, args)
+    only_shows = pair.verb in (Verb.LIST, Verb.SHOW)
+    says_more = len(attempt.given) > (2 if route.suffix else 1)
+    lacks_thing = bool(words) and attempt.given[:1] != command.params[:1]
+    if not attempt.fits or lacks_thing or (only_shows and says_more and not command.reads):
+        return None
+    return Reading(command.name, args, is_certain=only_shows)
+
+
+def _offer_choice(route: Route, pair: Pair, line: Line) -> Reading | None:
+    """The command's own picker. If it has none, the list of the noun shows the numbers."""
+    command = line.ctx.commands[route.command]
+    if not (command.required or route.things):
+        return _run(route, pair, "", line)
+    first = command.params[0]
+    if first.options is None and first.takes is not Takes.GROUP:
+        return _follow_route(replace(pair, verb=Verb.LIST, rest=Args()), line)
+    flags = {
+        param.name: param.after for param in command.params if route.suffix and param.after == route.suffix
+    }
+    return Reading(command.name, Args.from_names(flags) if flags else Args(line=line.text), command.reads)
+
+
+def _explain_rest(pair: Pair, line: Line) -> Understood | None:
+    """The noun's help, unless the line may be a sentence for Plenary, or a question for a poll or a vote."""
+    if not pair.is_noun_first:
+        return None
+    asks = "?" in pair.rest.source
+    if pair.noun == "poll" and asks:  # “poll close the shop? Yes, No”
+        return read_new_thing(line.ctx.commands["poll"], split_command(line.text)[1], line)
+    if (pair.noun == "vote" and asks) or not line.is_addressed:
+        return None
+    speech = line.ctx.speech
+    words = speech.excerpt(pair.rest.source, _LONGEST_QUOTE)
+    notice = speech.text("I do not understand “{words}” here.", Style.NOTICE, words=words)
+    card = render_noun_help(line.ctx, pair.noun)
+    bare = f"{speech.name('noun', pair.noun)} {speech.name('noun verb', pair.verb)}"
+    retry = Button(bare.capitalize(), TYPED, (bare,)) if pair.verb in NOUNS[pair.noun] else None
+    return Reply(speech.card(card.title, notice, *card.body, retry), refused=True)
+
+
+def _read_as_help(topic: str) -> Reading:
+    return Reading("help", Args.from_button(topic), is_certain=True)

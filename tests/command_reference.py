@@ -1,0 +1,61 @@
+"""Writes the tables of docs/commands.md from the grammar and the commands. `make texts` runs it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from bot.home.commands.help import SUBJECTS
+from bot.home.grammar import NOUNS, Route, Verb, write_line
+from tests.rigs.office import REGISTRY, WORDS
+
+PAGE = Path(__file__).parents[1] / "docs" / "commands.md"
+_GENERATED = re.compile(r"(?<=writes this part\. -->)\n.*?(?=<!-- End of)", re.DOTALL)
+_LANGUAGES = ("en", "fr", "es")
+_NAMES = {"group": "training", "seat": "sag-ngo-1", "body": "sag"}
+
+
+def write_page() -> str:
+    parts = iter((_write_grammar(), _write_commands()))
+    return _GENERATED.sub(lambda _: "\n\n" + "\n".join(next(parts)) + "\n", PAGE.read_text("utf-8"))
+
+
+def _write_table(header: tuple[str, ...], rows: Iterable[Iterable[str]]) -> str:
+    return "".join(f"| {' | '.join(row)} |\n" for row in (header, ["---"] * len(header), *rows))
+
+
+def _write_words(context: str, keys: Iterable[str]) -> str:
+    rows = ([", ".join(WORDS(code).names(context, key)) for code in _LANGUAGES] for key in keys)
+    return _write_table(("English", "French", "Spanish"), rows)
+
+
+def _name_commands(route: Route) -> str:
+    own = f"`{route.command} … {route.suffix}`" if route.suffix else f"`{route.command}`"
+    return f"{own}, or else {_name_commands(route.otherwise)}" if route.otherwise else own
+
+
+def _write_grammar() -> Iterator[str]:
+    rows = (
+        (f"`{write_line(noun, verb, route, _NAMES['group'], WORDS('en'))}`", _name_commands(route))
+        for noun, routes in NOUNS.items()
+        for verb, route in routes.items()
+    )
+    yield _write_table(("example", "leads to the command"), rows)
+    yield "These verbs mean the same:\n"
+    yield _write_words("noun verb", Verb)
+    yield "So do these nouns:\n"
+    yield _write_words("noun", NOUNS)
+
+
+def _write_commands() -> Iterator[str]:
+    listed = [command for _, command in sorted(REGISTRY.commands.items()) if not command.hidden]
+    for folder, title in SUBJECTS.items():
+        own = (command for command in listed if command.handler.__module__.split(".")[1] == folder)
+        yield f"### {title}\n"
+        rows = ((f"`{command.example.format(**_NAMES)}`", command.summary) for command in own)
+        yield _write_table(("example", "purpose"), rows)
+
+
+if __name__ == "__main__":
+    PAGE.write_text(write_page(), "utf-8")
