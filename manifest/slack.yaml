@@ -16,7 +16,7 @@ features:
     - command: /wg
       url: PLENARY_URL/slack/events
       description: Groups, updates, votes and meetings
-      usage_hint: help
+      usage_hint: join | update | poll | vote | meetings | help
       # People and channels come as ids, so that nobody is mistaken for a person with the same name.
       should_escape: true
   shortcuts:
