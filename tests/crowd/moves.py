@@ -9,6 +9,7 @@ from bot.commands.access import Asker
 from bot.commands.command import Command
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, can_be_allowed
+from bot.home.grammar import NOUNS, Verb
 from bot.ports import Transaction
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.dice import Dice, NoChoice
@@ -162,6 +163,14 @@ def type_command(sitting: Sitting) -> Act:
     return _type(sitting, _choose_command(sitting))
 
 
+def type_noun_and_verb(sitting: Sitting) -> Act:
+    noun = sitting.dice.choice([*NOUNS])
+    verb = sitting.dice.choice([*Verb])
+    if sitting.person.platform == "mail":
+        sign_in(sitting)
+    return sitting.type(f"{noun} {verb}", _choose_channel(sitting, 0.3))
+
+
 def _type(sitting: Sitting, command: Command, thing: str = "") -> Act:
     """Types all of a command, or only so much that its form opens."""
     line = sitting.writer.write_command(command) if sitting.dice.happens(0.6) else f"{command.name} {thing}"
@@ -257,6 +266,7 @@ def list_beginnings(sitting: Sitting, *, is_meeting: bool) -> Iterator[tuple[flo
     yield 2, scroll_back
     yield 3, return_to_answer
     yield 30, type_command
+    yield 4, type_noun_and_verb
     yield 3, write_sentence
     yield 3, write_news
     yield 2, ask_question
