@@ -29,6 +29,21 @@ class Saved:
     text: str
     note: str = ""
     """how the file was read, if there was another possibility"""
+    sheets: str = ""
+    """the names of the sheets that `read_all_sheets` has read, if the file has several"""
+
+
+def read_all_sheets(source: bytes) -> Saved:
+    """Like `read_table_text`, and appends the later sheets that have the same headings."""
+    saved = read_table_text(source)
+    if not source.startswith(spreadsheets.ZIP):
+        return saved
+    sheets = spreadsheets.find_sheets_like(source, saved.text)
+    if not sheets:
+        return saved
+    names = ", ".join(name for name, _ in sheets)
+    text = "\n".join(text for _, text in sheets)
+    return Saved(text, f"these sheets are read, with any hidden rows: {names}", names)
 
 
 def read_table_text(source: bytes) -> Saved:

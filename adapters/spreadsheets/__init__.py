@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import csv
 import re
 import zlib
 from collections.abc import Iterator, Sequence
-from io import BytesIO
+from io import BytesIO, StringIO
+from itertools import islice
 from xml.etree.ElementTree import ParseError
 from zipfile import BadZipFile, ZipFile
 
@@ -13,7 +15,7 @@ from adapters.spreadsheets import ods, xlsx
 from adapters.spreadsheets.parts import LARGEST, NeverCalculated, Row, Sheet, TooLarge
 from bot.domain.counting.choices import write_option_key
 from bot.domain.refusal import Phrase, phrase
-from bot.domain.spelling import quote_text
+from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import ListRefused, Problem
 
 ZIP = b"PK\x03\x04"
@@ -35,6 +37,8 @@ _SUMMARY = re.compile(r"\s*[^\n]*Numbers[^\n]*Excel")
 """How the list of sheets begins that Apple Numbers puts in front, in every language."""
 _MOST = 20
 """hidden rows that are listed"""
+_TOP = 10
+"""rows in which the headings can be"""
 _TO_QUOTE = re.compile(r'[,;\t"\r\n]')
 
 
@@ -49,9 +53,7 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
         with ZipFile(BytesIO(source)) as file:
             if other := _name_format(file):
                 raise ListRefused([Problem(0, *other)])
-            return _choose_sheet(
-                ods.read_sheets(file) if "content.xml" in file.namelist() else xlsx.read_sheets(file)
-            )
+            return _choose_sheet(_read_sheets(file))
     except UNREADABLE:
         pass
     except TooLarge:
@@ -60,6 +62,36 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
         what = phrase("formulas without results")
         remedy = phrase("open it in a spreadsheet and save it again")
     raise ListRefused([Problem(0, what, remedy)])
+
+
+def find_sheets_like(source: bytes, first: str) -> list[tuple[str, str]]:
+    """The name and CSV of each sheet with the headings of `first`. Empty if only one sheet is filled."""
+    alike: list[tuple[str, str]] = []
+    size = 0
+    try:
+        headings = _find_headings(first)
+        with ZipFile(BytesIO(source)) as file:
+            for sheet in _read_sheets(file):
+                text, _ = _write_csv(sheet.rows)
+                if _find_headings(text) == headings:
+                    alike.append((sheet.name, text))
+                size += len(text)
+                if size > LARGEST:
+                    break
+    except (*UNREADABLE, csv.Error, TooLarge, NeverCalculated):
+        return alike  # a later sheet must not stop the list; the preview names those that were read
+    return alike if size > len(first) else []
+
+
+def _find_headings(text: str) -> dict[int, str]:
+    """The folded cells of the first row that is as full as any at the top, by their places."""
+    top = islice(csv.reader(StringIO(text, newline="")), _TOP)
+    rows = [{at: fold_text(cell) for at, cell in enumerate(cells) if cell} for cells in top]
+    return max(rows, key=len, default={})
+
+
+def _read_sheets(file: ZipFile) -> Iterator[Sheet]:
+    return ods.read_sheets(file) if "content.xml" in file.namelist() else xlsx.read_sheets(file)
 
 
 def _name_format(file: ZipFile) -> tuple[Phrase, Phrase] | None:
