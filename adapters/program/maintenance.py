@@ -16,7 +16,7 @@ from adapters.program.organisation_lists import ListOptions, describe_plan, list
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.record.files import Files, find_scope, sign_files, write_record
-from adapters.text_files import read_table_text
+from adapters.text_files import read_all_sheets, read_table_text
 from bot.domain.people.list_plans import Plan
 from bot.domain.people.list_tables import LARGEST, TOO_LARGE
 from bot.domain.people.organisation_import import OrganisationList
@@ -73,7 +73,7 @@ class Maintenance:
             content = source.read(LARGEST + 1)
         if len(content) > LARGEST:
             raise ListRefused([TOO_LARGE])
-        table = read_table_text(content)
+        table = read_all_sheets(content) if options.joins_sheets else read_table_text(content)
         listed, plan = run(_load_list(settings, table.text, options))
         lines = list(describe_plan(file.name, listed, plan, is_done=not options.is_dry_run))
         if table.note:

@@ -52,6 +52,7 @@ class ListOptions:
     is_dry_run: bool = False
     lines: Sequence[str] = ()
     has_terminal: bool = False
+    joins_sheets: bool = False
 
     @property
     def stops_at_similar(self) -> bool:
@@ -169,7 +170,8 @@ def suggest_options(unclear: ListUnclear) -> str:
     """The options that may solve the problems of a list."""
     wrong = {problem.column for problem in unclear.problems}
     options = [f'--{subject} "WORD={subject.upper()}"' for subject in ("class", "role") if subject in wrong]
-    options += ['--column "HEADING=MEANING"', *(["--skip-problems"] if unclear.can_skip else ())]
+    meaning = "person" if unclear.lacks_names else "MEANING"
+    options += [f'--column "HEADING={meaning}"', *(["--skip-problems"] if unclear.can_skip else ())]
     headings = ", ".join(quote_text(column.label) for column in unclear.columns)
     return f"Nothing was changed. These options may help: {', '.join(options)}. The headings: {headings}."
 
@@ -195,6 +197,9 @@ def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: b
     if not any(column.heading for column in listed.columns):
         read = (f"{one.number}={_name_meaning(one.meaning)}" for one in listed.columns if one.meaning)
         yield f"The list has no headings. Its columns are read as {', '.join(read)}."
+    for column in listed.columns:
+        if column.is_inferred:
+            yield f"The addresses are from the column {quote_text(column.label)}."
     if listed.unread:
         yield f"Columns left out: {', '.join(map(quote_text, listed.unread))}."
     yield from (str(place_problem(file, note)) for note in plan.notes.collect())

@@ -29,3 +29,8 @@ def load(office: Office, text: str) -> str:
 
 def read(form: Form) -> str:
     return "\n".join(plain(part.spans) for part in form.intro if isinstance(part, Text))
+
+
+def list_people(office: Office) -> dict[str, str]:
+    everybody = office.do(lambda tx: tx.people_lists.list_everybody())
+    return {member.name: member.mail for member in everybody if member.name != "clerk"}

@@ -88,3 +88,12 @@ def test_the_list_of_people_to_fill_in_can_be_loaded_as_it_is(forker: Forker, tm
     (tmp_path / "list.csv").write_text(server.cli("organisations", "sample", "--people"), "utf-8")
 
     assert "Added 2 groups and 3 roles" in server.cli("organisations", "load", "list.csv")
+
+
+def test_the_operator_asks_for_further_sheets(forker: Forker, tmp_path: Path) -> None:
+    server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
+    file = Path(__file__).with_name("layouts") / "22c-sheet-per-group.xlsx"
+    load = ("organisations", "load", str(file), "--class", "=ngo", "--dry-run")
+
+    assert "only the sheet" in server.cli(*load)
+    assert "Would add 3" in server.cli(*load, "--all-sheets")

@@ -187,9 +187,9 @@ def test_a_newcomer_is_confirmed_unless_another_organisation_gives_the_address(
 
 def test_the_secretary_says_which_column_is_which_and_what_words_mean(staffed: Office) -> None:
     refused = show(staffed, "Who,Works at,Sort,Job\nAda Alder,Otter,National NGO,Boss")
-    columns = {"Column “Who”": "person", "Column “Works at”": "name", "Column “Sort”": "class"}
+    columns = {"Full name": "1", "Organisation": "2", "Class": "3"}
 
-    words = as_form(send(staffed, refused, {**columns, "Column “Job”": "role"}).view)
+    words = as_form(send(staffed, refused, {**columns, "Role": "4"}).view)
     preview = as_form(send(staffed, words, {"“Boss” means": "delegate"}).view)
 
     assert count_people(staffed) == 1
@@ -200,7 +200,7 @@ def test_the_secretary_says_which_column_is_which_and_what_words_mean(staffed: O
 
 
 def test_a_column_can_be_left_out_in_the_preview(staffed: Office) -> None:
-    again = as_form(send(staffed, show(staffed, LIST), {"Column “Email”": "none"}).view)
+    again = as_form(send(staffed, show(staffed, LIST), {"Mail address": "none"}).view)
 
     assert "Columns left out: Email" in read(again)
     assert count_people(staffed) == 1

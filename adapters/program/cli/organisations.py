@@ -39,6 +39,9 @@ ReadingsOption = Annotated[
 AllNewOption = Annotated[bool, typer.Option("--all-new", help="All other similar names are new.")]
 SkipOption = Annotated[bool, typer.Option("--skip-problems", help="Leave out the lines with problems.")]
 DryRunOption = Annotated[bool, typer.Option("--dry-run", help="Print what it would add, and load nothing.")]
+SheetsOption = Annotated[
+    bool, typer.Option("--all-sheets", help="Also read the other sheets with the same headings.")
+]
 PeopleOption = Annotated[bool, typer.Option("--people", help="A list with one line per person.")]
 
 
@@ -57,6 +60,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         all_new: AllNewOption = False,
         skip_problems: SkipOption = False,
         dry_run: DryRunOption = False,
+        all_sheets: SheetsOption = False,
     ) -> None:
         """Load organisations, or people with their groups, from a spreadsheet or a CSV file."""
         from adapters.file_problems import place_problem
@@ -74,6 +78,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
             dry_run,
             lines=line or (),
             has_terminal=sys.stdin.isatty() and sys.stdout.isatty(),
+            joins_sheets=all_sheets,
         )
         try:
             loaded, warnings = program.load_organisations(file, options)

@@ -12,7 +12,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.chat.asgi import Refused, read_body
-from adapters.text_files import read_table_text
+from adapters.text_files import read_all_sheets
 from adapters.web import forms, session
 from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
@@ -23,7 +23,7 @@ from bot.domain.people.list_samples import ORGANISATIONS_HEADER
 from bot.domain.people.list_tables import LARGEST, TOO_LARGE
 from bot.domain.tables import ListRefused
 from bot.people.cards import organisation_import
-from bot.people.commands.organisation_import import PAGE
+from bot.people.commands.organisation_import import PAGE, SHEETS
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
 from bot.requests import Args, Reply
@@ -44,12 +44,14 @@ def routes(site: Site) -> list[Route]:
         try:
             form, content = await _read_upload(request)
             session.refuse_forged(form.get("token", ""), visit.token)
-            saved = await asyncio.to_thread(read_table_text, content)
+            saved = await asyncio.to_thread(read_all_sheets, content)
         except ListRefused as refused:
             wrong = organisation_import.render_problems(refused.problems, visit.speech)
             card = visit.speech.card(visit.speech.words("Load a list"), *wrong)
             return await redirect_to_answer(site, visit, Answer(Reply(card, refused=True)))
-        args = Args.from_form({"list": forms.clean_text(saved.text), PAGE: "yes"})
+        args = Args.from_form(
+            {"list": forms.clean_text(saved.text), PAGE: "yes", SHEETS: forms.clean_text(saved.sheets)}
+        )
         asked = visit.request(forms.request_id(form), "load", args)
         return await carry_out(site, request, visit, asked)
 

@@ -12,7 +12,9 @@ Chosen = tuple[tuple[str, str], ...]
 """The names of choices (see `name_choice`), and the value that was chosen."""
 
 COLUMN = "column"
-"""The subject of a choice that says what a column contains."""
+"""The subject of a choice that says what a column contains: `--column`, or a form of 0.2.0."""
+FIELD = "field"
+"""The subject of a choice that says which column holds a field, such as the first name."""
 SAME = "same"
 """The subject of a choice that says which known name a similar one means."""
 LINE = "line"
@@ -26,7 +28,7 @@ SKIP = "all_skip"
 """The choice to leave out the lines with problems."""
 ALL_NEW = "all_new"
 """The choice that all similar names without an answer are new."""
-_SUBJECTS = ("all", COLUMN, LINE, SAME, "class", "language", "parent", "role", "votes")
+_SUBJECTS = ("all", COLUMN, FIELD, LINE, SAME, "class", "language", "parent", "role", "votes")
 
 
 @lru_cache(maxsize=1024)

@@ -13,9 +13,11 @@ from bot.domain.people.organisation_columns import (
     EMPLOYER,
     NAME_PARTS,
     Table,
+    count_cells,
     find_columns,
     fits_column,
     fold_heading,
+    has_named_addresses,
 )
 from bot.domain.people.recipients import read_recipients
 from bot.domain.refusal import phrase
@@ -69,7 +71,8 @@ def _split_rows(rows: Sequence[Row], called: Mapping[str, str], words: Words) ->
     unanswered = [at for at in top if not answers[at]]
     if known := [at for at in unanswered if _are_headings(rows[at][1], called, words)]:
         return _split_at(rows, max(known, key=lambda at: len(_list_known(rows[at][1], called))))
-    first = next((at for at in top if sum(map(bool, map(read_cell, rows[at][1]))) > 1), 0)
+    widths = [count_cells(rows[at]) for at in top]
+    first = next((at for at in top if widths[at] > max(1, max(widths) / 2)), 0)
     if first in unanswered and _is_unlike_entries(rows[first:], called, words):
         return _split_at(rows, first, is_certain=False)
     return Table((), None, (), rows)
@@ -101,10 +104,15 @@ def _is_unlike_entries(rows: Sequence[Row], called: Mapping[str, str], words: Wo
     (_, first), *others = rows
     if not others or any("@" in cell for cell in first):
         return False
-    for column in find_columns(Table((), None, (), rows), called, words):
+    table = Table((), None, (), rows)
+    for column in find_columns(table, called, words):
         at = column.number - 1
         cell = read_cell(first[at]) if at < len(first) else ""
-        is_odd = _list_known([cell], called) or not fits_column(column.meaning, cell, words)
+        needs_address = (
+            column.meaning == "person" and count_cells(rows[0]) > 1 and has_named_addresses(table, at)
+        )
+        meaning = "mail" if needs_address else column.meaning
+        is_odd = _list_known([cell], called) or not fits_column(meaning, cell, words)
         if cell and is_odd and not any(first[at] in cells for _, cells in others if cells != first):
             return True
     return False

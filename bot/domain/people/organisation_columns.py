@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from difflib import SequenceMatcher
 from itertools import islice
 
 from bot.domain import tables
-from bot.domain.people.list_choices import COLUMN, LEFT_OUT, name_choice
-from bot.domain.people.list_lines import Words, ask_if_meant, find_kind, fold_role, read_cell
-from bot.domain.people.mail import split_address
+from bot.domain.people.list_choices import COLUMN, FIELD, LEFT_OUT, join_cells, name_choice
+from bot.domain.people.list_lines import Words, find_kind, fold_role, read_cell
+from bot.domain.people.mail import read_address, split_address
 from bot.domain.refusal import phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Problem
@@ -26,7 +26,7 @@ COLUMNS = (*dict.fromkeys((*ORGANISATION_COLUMNS, *PERSON_COLUMNS)), EMPLOYER)
 _ORGANISATION = "organi"
 """How the word begins in each language."""
 _LOOKED_AT = 50
-"""How many rows show what a column without a known heading contains."""
+"""How many rows show what a column without a heading contains."""
 _RANKS = ("delegate", "alternate")
 _NO_NAME = frozenset({"acronym", "code", "funder", "id", "role", "url"})
 
@@ -41,6 +41,8 @@ class Column:
     meaning: str = ""
     """empty if it is left out"""
     is_chosen: bool = False
+    is_inferred: bool = False
+    """True if it is read as the addresses, although its heading is unknown"""
 
     @property
     def label(self) -> str:
@@ -69,6 +71,27 @@ class Table:
     def first_line(self) -> int:
         return (self.header or self.body[0])[0]
 
+    @property
+    def layout(self) -> str:
+        """The headings, or otherwise the first line with several cells."""
+        full = (row for row in self.body if count_cells(row) > 1)
+        _, cells = self.header or next(full, self.body[0])
+        return join_cells(cells)
+
+
+def count_cells(row: tables.Row) -> int:
+    return sum(1 for cell in row[1] if read_cell(cell))
+
+
+def name_field_choice(layout: str, meaning: str) -> str:
+    """The name of a field's menu. Its answer no longer applies if somebody edits the headings."""
+    return name_choice(FIELD, f"{meaning} {layout}")
+
+
+def write_numbers(columns: Iterable[Column], meaning: str) -> str:
+    """The value of a field's menu: "2", "2+3" for two surnames, or `LEFT_OUT`."""
+    return "+".join(str(column.number) for column in columns if column.meaning == meaning) or LEFT_OUT
+
 
 def list_meanings(*, is_of_people: bool) -> tuple[str, ...]:
     """What a column can mean in a community of people, or in one of organisations."""
@@ -86,7 +109,39 @@ def has_letters(cell: str) -> bool:
 
 
 def find_columns(table: Table, called: Mapping[str, str], words: Words) -> tuple[Column, ...]:
-    """All columns up to the last heading, each with the meaning that was chosen, or else a guess."""
+    """All columns up to the last heading, with their meanings. A changed menu wins over a heading."""
+    columns = _propose_columns(table, called, words)
+    answers = _read_menus(table, words)
+    changed = {field: value for field, value in answers.items() if value != write_numbers(columns, field)}
+    picked = {number: field for field, value in changed.items() for number in value.split("+")}
+    picked.pop(LEFT_OUT, None)
+    replaced = set(changed)
+    if "person" in picked.values():
+        replaced |= {"first-name", "last-name"}
+    elif {"first-name", "last-name"} <= set(picked.values()):
+        replaced.add("person")
+
+    def apply_menus(column: Column) -> Column:
+        field = picked.get(str(column.number), "")
+        if field or column.meaning in replaced:
+            return replace(column, meaning=field, is_chosen=True, is_inferred=False)
+        return column
+
+    return tuple(map(apply_menus, columns))
+
+
+def _read_menus(table: Table, words: Words) -> dict[str, str]:
+    """The value of each field's menu that has one. If names and addresses share a column, it is the names."""
+    layout = table.layout
+    names = {one: name_field_choice(layout, one) for one in list_meanings(is_of_people=words.is_of_people)}
+    answers = {field: words.chosen[name] for field, name in names.items() if name in words.chosen}
+    if "mail" in answers and answers["mail"] in (answers.get("person"), answers.get("delegate")):
+        answers["mail"] = LEFT_OUT
+    return answers
+
+
+def _propose_columns(table: Table, called: Mapping[str, str], words: Words) -> tuple[Column, ...]:
+    """The columns as their headings and the choices by column describe them."""
     chosen, is_of_people = words.chosen, words.is_of_people
     columns = list(_list_columns(table))
     allowed = list_meanings(is_of_people=is_of_people)
@@ -95,8 +150,17 @@ def find_columns(table: Table, called: Mapping[str, str], words: Words) -> tuple
     guesses = _recognise(columns, table, called)
     guesses = [answer or guess for answer, guess in zip(answers, guesses, strict=True)]
     _settle_names(guesses, columns, answers, is_of_people=is_of_people)
-    if {"name", *NAME_PARTS}.isdisjoint(guesses):
-        _guess_from_cells(guesses, table, words)
+    _drop_empty_names(guesses, columns)
+    inferred = _find_addresses(guesses, answers, table)
+    has_names = not {"name", *NAME_PARTS}.isdisjoint(guesses)
+    if inferred is not None and not has_names and has_named_addresses(table, inferred):
+        guesses[inferred] = "person"
+    elif inferred is not None:
+        guesses = ["" if guess == "mail" else guess for guess in guesses]
+        guesses[inferred] = "mail"
+        columns[inferred] = replace(columns[inferred], is_inferred=bool(table.header))
+    if not table.header and {"name", *NAME_PARTS}.isdisjoint(guesses):
+        _read_bare_list(guesses, table, words)
     meanings: list[str] = []
     for answer, guess in zip(answers, guesses, strict=True):
         may_repeat = guess in ORGANISATION_COLUMNS or guess == "last-name"
@@ -172,7 +236,9 @@ def _settle_names(
         for at in plain:
             guesses[at] = "" if has_person else lacking[0] if is_half_a_name else "person"
     unwanted: tuple[str, ...] = ("first-name", "last-name") if "person" in guesses else ()
-    if not any(part in answers or (part in guesses and not names_delegates) for part in NAME_PARTS):
+    names_people = any(part in answers or (part in guesses and not names_delegates) for part in NAME_PARTS)
+    names_organisations = not is_of_people and ("name" in guesses or names_delegates)
+    if names_organisations and not names_people:
         unwanted = (*NAME_PARTS, "group", "role")
     guesses[:] = ["" if guess in unwanted else guess for guess in guesses]
 
@@ -190,37 +256,63 @@ def fits_column(meaning: str, cell: str, words: Words) -> bool:
             return True
 
 
-def _guess_from_cells(guesses: list[str], table: Table, words: Words) -> None:
-    """Finds addresses, classes, roles and names by their cells, if no heading says where the names are."""
+def _drop_empty_names(guesses: list[str], columns: Sequence[Column]) -> None:
+    """Leaves out empty columns for names if an unknown one may hold them, as “Your name” next to “Name”."""
+    if any(has_letters(column.sample) for at, column in enumerate(columns) if not guesses[at]):
+        for at, column in enumerate(columns):
+            if not column.sample and guesses[at] in ("name", *NAME_PARTS):
+                guesses[at] = ""
+
+
+def _list_cells(table: Table, at: int) -> Iterator[str]:
+    return filter(None, (read_cell(cells[at]) for _, cells in table.body if at < len(cells)))
+
+
+def _find_addresses(guesses: Sequence[str], answers: Sequence[str], table: Table) -> int | None:
+    """The leftmost unknown column with the most addresses; None if a heading or a choice names one.
+
+    A heading does not count above other words: Microsoft Forms writes “anonymous” under “Email”.
+    """
+    names = (at for at, guess in enumerate(guesses) if guess in ("person", "delegate"))
+    if any(has_named_addresses(table, at) for at in names):
+        return None
+    for at in (at for at, guess in enumerate(guesses) if guess == "mail"):
+        has_other_words = any(_list_cells(table, at)) and _lacks_addresses(table.body, at)
+        if answers[at] or not has_other_words:
+            return None
+    counts = Counter(
+        at
+        for _, cells in table.body
+        for at, cell in enumerate(cells[: len(guesses)])
+        if "@" in cell and not guesses[at] and read_address(cell)
+    )
+    return max(sorted(counts), key=counts.__getitem__, default=None)
+
+
+def has_named_addresses(table: Table, at: int) -> bool:
+    """Whether a column has cells such as “Ana Reyes <ana@example.org>”."""
+    cells = islice(_list_cells(table, at), _LOOKED_AT)
+    return _are_most([cell.endswith((">", ")")) and all(split_address(cell)) for cell in cells])
+
+
+def _read_bare_list(guesses: list[str], table: Table, words: Words) -> None:
+    """Reads a list without headings, if only one column can hold the names. Files for 0.2.0 need this."""
     texts: dict[int, list[str]] = {}
-    for at in (at for at, guess in enumerate(guesses) if not guess):
-        column = (read_cell(cells[at]) for _, cells in table.body if at < len(cells))
-        cells = list(islice(filter(None, column), _LOOKED_AT))
-        meaning = _recognise_cells(cells, words)
-        if meaning == "text":
+    for at, guess in enumerate(guesses):
+        cells = [] if guess else list(islice(_list_cells(table, at), _LOOKED_AT))
+        needs_class = not words.is_of_people and "class" not in guesses
+        if needs_class and _are_most([fits_column("class", cell, words) for cell in cells]):
+            guesses[at] = "class"
+        elif _are_most([has_letters(cell) for cell in cells]):
             texts[at] = cells
-        elif meaning not in guesses:
-            guesses[at] = meaning
-    if not texts:
+    if len(texts) != 1:
         return
-    first = min(texts)
-    if words.is_of_people:
-        is_split = first + 1 in texts and _are_most([" " not in cell for cell in texts[first]])
-        parts = ["first-name", "last-name"] if is_split else ["person"]
-        guesses[first : first + len(parts)] = parts
-    elif len(texts) == 1 and not table.header:  # of two texts, either may be the organisation
-        has_addresses = "mail" in guesses or "@" in texts[first][0]
-        guesses[first] = "person" if has_addresses and "class" not in guesses else "name"
-
-
-def _recognise_cells(cells: Sequence[str], words: Words) -> str:
-    """The meaning that most cells have: "text" for any other words, and "" for numbers."""
-    if _are_most([bool(address) and not name for name, address in map(split_address, set(cells))]):
-        return "mail"
-    for meaning in ("role",) if words.is_of_people else ("class", "role"):
-        if _are_most([fits_column(meaning, cell, words) for cell in cells]):
-            return meaning
-    return "text" if _are_most([has_letters(cell) for cell in cells]) else ""
+    at, cells = texts.popitem()
+    has_addresses = "mail" in guesses or "@" in cells[0]
+    may_be_groups = has_addresses and 2 * len(set(cells)) <= len(cells)
+    if not may_be_groups:
+        is_person = words.is_of_people or (has_addresses and "class" not in guesses)
+        guesses[at] = "person" if is_person else "name"
 
 
 def _are_most(truths: Sequence[bool]) -> bool:
@@ -231,35 +323,14 @@ def _lacks_addresses(body: Iterable[tables.Row], at: int) -> bool:
     return not any("@" in cell for _, cells in body for cell in cells[at : at + 1])
 
 
-def check_headings(
-    table: Table, columns: Sequence[Column], called: Mapping[str, str], words: Words
-) -> Iterator[Problem]:
-    """Finds two columns with one meaning, and headings with a slip."""
+def check_columns(table: Table, columns: Sequence[Column]) -> Iterator[Problem]:
+    """Finds two columns for one field."""
     meanings = [column.meaning for column in columns]
-    checked = set(ORGANISATION_COLUMNS) & set(list_meanings(is_of_people=words.is_of_people)) - set(meanings)
-    missing = {word: meaning for word, meaning in called.items() if meaning in checked}
     for column in columns:
         word = quote_text(column.label)
         if column.meaning not in ("", "last-name") and meanings.count(column.meaning) > 1:
             what = phrase("{word} is one of two columns for {column}", word=word, column=column.meaning)
             yield Problem(table.first_line, what, phrase("keep one"))
-        elif not (column.meaning or column.is_chosen) and (near := _find_misspelt(column.heading, missing)):
-            yield Problem(table.first_line, phrase("an unknown column {word}", word=word), ask_if_meant(near))
-
-
-def _find_misspelt(cell: str, missing: Mapping[str, str]) -> str | None:
-    """The missing column of which a header is a slip. “Notes” and “Region” only resemble ours."""
-    name = fold_heading(cell)
-    for word, column in missing.items():
-        least = 0.8 if column in ("name", "class") else 0.88
-        is_other_form = name in (word, f"{word}s")
-        if (
-            abs(len(name) - len(word)) < 2
-            and not is_other_form
-            and SequenceMatcher(None, name, word).ratio() >= least
-        ):
-            return word
-    return None
 
 
 def fold_heading(cell: str) -> str:

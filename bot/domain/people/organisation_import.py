@@ -9,28 +9,19 @@ from functools import lru_cache
 from itertools import takewhile
 
 from bot.domain.community import OrganisationKind, OrganisationRow
-from bot.domain.people.list_choices import LOAD, SKIP, Chosen, name_choice
+from bot.domain.people.list_choices import LOAD, SKIP, Chosen
 from bot.domain.people.list_entries import Verdict, judge_rows
-from bot.domain.people.list_lines import LONGEST_CELL, Line, Names, Problems, Words, ask_if_meant
+from bot.domain.people.list_lines import LONGEST_CELL, Line, Names, Problems, Words, ask_if_meant, read_cell
+from bot.domain.people.list_questions import find_missing, find_unknown_words, lacks_names
 from bot.domain.people.list_samples import ORGANISATIONS_HEADER, write_people_header
-from bot.domain.people.list_tables import TOO_LARGE, read_table
-from bot.domain.people.mail import split_address
-from bot.domain.people.organisation_columns import (
-    NAME_PARTS,
-    Column,
-    Table,
-    check_headings,
-    find_columns,
-    has_letters,
-    has_people,
-)
+from bot.domain.people.list_tables import read_table
+from bot.domain.people.mail import read_address, split_address
+from bot.domain.people.organisation_columns import Column, check_columns, find_columns, has_people
 from bot.domain.people.people_lists import PersonLine, read_people
 from bot.domain.refusal import phrase
 from bot.domain.spelling import find_nearest, fold_text, quote_text
 from bot.domain.tables import ListRefused, Problem
 
-MOST_PEOPLE = 5_000
-"""Lines of a list of people. Everybody else waits while they are loaded."""
 _MOST_FAULTS = 500
 """After so many different ones, the rest of a list is not read."""
 _NEIGHBOURS = 8
@@ -54,6 +45,8 @@ class OrganisationList:
     """what is not read, and why"""
     doubts: tuple[Verdict, ...]
     """the rows that may be meant in another way"""
+    layout: str
+    """see `Table.layout`"""
 
     @property
     def unread(self) -> tuple[str, ...]:
@@ -72,12 +65,16 @@ class ListUnclear(ListRefused):
         problems: Iterable[Problem],
         columns: Sequence[Column],
         doubts: Sequence[Verdict],
+        layout: str,
         *,
-        can_skip: bool,
+        can_skip: bool = False,
+        lacks_names: bool = False,
     ) -> None:
         super().__init__(problems)
         self.columns = columns
         self.doubts = doubts
+        self.layout = layout
+        self.lacks_names = lacks_names
         self.can_skip = can_skip
         """whether it helps to leave out the lines with problems"""
 
@@ -109,11 +106,11 @@ def read_list(
     columns = find_columns(table, called, words)
     verdicts = list(judge_rows(table, columns, words))
     doubts = tuple(verdict for verdict in verdicts if verdict.is_doubtful)
-    if problems := [
-        *check_headings(table, columns, called, words),
-        *_find_missing(table, columns, words, header),
-    ]:
-        raise ListUnclear(problems, columns, doubts, can_skip=False)
+    if problems := [*check_columns(table, columns), *find_missing(table, columns, words, header)]:
+        asks_names = lacks_names(table, columns, words)
+        if asks_names:
+            problems += find_unknown_words(verdicts, columns, words)
+        raise ListUnclear(problems, columns, doubts, table.layout, lacks_names=asks_names)
     reading = _Reading(words, columns)
     for verdict in takewhile(lambda _: reading.goes_on, verdicts):
         reading.take(verdict)
@@ -122,31 +119,8 @@ def read_list(
         reading.settle_classes({fold_text(name) for name in (*known, *former)})
         reading.settle_parents(known)
     if reading.problems:
-        raise ListUnclear(reading.problems.collect(), columns, doubts, can_skip=can_skip)
-    return reading.finish(doubts)
-
-
-def _find_missing(table: Table, columns: Sequence[Column], words: Words, header: str) -> Iterator[Problem]:
-    """Finds the columns that the list needs and lacks, and refuses too many people."""
-    line = table.first_line
-    meanings = {column.meaning for column in columns}
-    begin = phrase("the first line is {header}", header=header)
-    is_unread = any(
-        not (column.meaning or column.is_chosen) and has_letters(column.sample) for column in columns
-    )
-    if has_people(columns) and not (is_unread and meanings.isdisjoint(NAME_PARTS)):
-        if len(table.body) > MOST_PEOPLE:
-            yield Problem(0, phrase("more than {limit} lines", limit=MOST_PEOPLE), TOO_LARGE.remedy)
-        return
-    if "name" not in meanings:
-        yield Problem(line, phrase("no column {word}", word="`name`"), begin)
-    elif meanings & {"group", "role"}:
-        what = phrase("no column {word}", word="`person`")
-        yield Problem(line, what, phrase("groups and roles belong to a person"))
-    has_class = "class" in meanings or name_choice("class", "") in words.chosen
-    if not (has_class or words.is_of_people) and len(words.kinds) > 1:
-        remedy = phrase("add it; known here: {words}", words=", ".join(kind.slug for kind in words.kinds))
-        yield Problem(line, phrase("no column {word}", word="`class`"), remedy, column="class")
+        raise ListUnclear(reading.problems.collect(), columns, doubts, table.layout, can_skip=can_skip)
+    return reading.finish(doubts, table.layout)
 
 
 @dataclass
@@ -167,6 +141,7 @@ class _Reading:
     def __post_init__(self) -> None:
         self._read = [(column.number - 1, column.meaning) for column in self.columns if column.meaning]
         self._has_people = has_people(self.columns)
+        self._is_mail_inferred = any(column.is_inferred for column in self.columns)
         is_classed = any(column.meaning == "class" for column in self.columns)
         self._only_kind = self.words.kinds[0] if len(self.words.kinds) == 1 and not is_classed else None
 
@@ -174,7 +149,7 @@ class _Reading:
     def goes_on(self) -> bool:
         return len(self.problems) < _MOST_FAULTS
 
-    def finish(self, doubts: tuple[Verdict, ...]) -> OrganisationList:
+    def finish(self, doubts: tuple[Verdict, ...], layout: str) -> OrganisationList:
         return OrganisationList(
             tuple(row for _, row in self.rows),
             tuple(line for line, _ in self.rows),
@@ -183,6 +158,7 @@ class _Reading:
             tuple((column, *use) for (column, _), use in self.words.used.items()),
             self.notes.collect(),
             doubts,
+            layout,
         )
 
     def take(self, verdict: Verdict) -> None:
@@ -199,6 +175,11 @@ class _Reading:
             if at < len(cells) and cells[at]:  # two columns may hold surnames
                 cell = f"{written[meaning]} {cells[at]}" if meaning in written else cells[at]
                 written[meaning] = cell[: LONGEST_CELL + 1]
+        mail = read_cell(written.get("mail", ""))
+        if self._is_mail_inferred and mail and not read_address(mail):  # an unknown column stops no list
+            what = phrase("{word} is no mail address", word=quote_text(mail))
+            self.notes.add(Problem(number, what, phrase("the address is left out")))
+            del written["mail"]
         line = Line(number, written, self.words)
         if any(cell.strip() for cell in cells[width:]):
             what = phrase("{cells} cells under {columns} columns", cells=len(cells), columns=width)

@@ -43,9 +43,7 @@ def read_people(line: Line) -> list[PersonLine]:
     if mail and not name:
         name = _split_name(line.read("mail"))[0] or mail
     groups = tuple(filter(None, map(read_cell, _BETWEEN_GROUPS.split(line.written.get("group", "")))))
-    person = PersonLine(
-        line.number, name, organisation, mail, line.read_language(), groups, _read_roles(line)
-    )
+    person = PersonLine(line.number, name, organisation, mail, line.read_language(), groups, read_roles(line))
     if not fold_text(name) and (name or mail or not organisation):
         line.refuse(phrase("no name"), phrase("write the person’s name"))
     if len(name) > LONGEST_NAME:
@@ -65,7 +63,7 @@ def _split_name(cell: str) -> tuple[str, str]:
     return (name, address) if address else (cell, "")
 
 
-def _read_roles(line: Line) -> tuple[str, ...]:
+def read_roles(line: Line) -> tuple[str, ...]:
     known = line.words.roles
     roles: dict[str, None] = {}
     for word in filter(None, map(read_cell, _BETWEEN_ROLES.split(line.written.get("role", "")))):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -23,29 +24,59 @@ from bot.domain.people.list_choices import (
 from bot.domain.people.list_entries import Verdict
 from bot.domain.people.list_lines import guess_kind
 from bot.domain.people.list_plans import Plan, SimilarName
-from bot.domain.people.organisation_columns import Column, list_meanings
+from bot.domain.people.organisation_columns import (
+    Column,
+    has_letters,
+    list_meanings,
+    name_field_choice,
+    write_numbers,
+)
 from bot.domain.people.organisation_import import ListUnclear, OrganisationList
 from bot.domain.tables import ListRefused, Problem
 from bot.facts.organisations import list_classes
-from bot.phrases import Speech
+from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Choice, Input, Several
 
 MOST_CHOICES = 20
-MOST_COLUMNS = 30
+MANY_COLUMNS = 20
+"""A wider list gets fewer and shorter menus, because a card in Teams holds only 28 KB."""
 MOST_SHOWN = 60
 """characters of a word from the list in a label"""
+_FIELDS = {
+    "person": marked("Full name"),
+    "first-name": marked("First name"),
+    "last-name": marked("Last name"),
+    "mail": marked("Mail address"),
+    "name": marked("Organisation"),
+    "class": marked("Class"),
+    "group": marked("Groups"),
+    "role": marked("Role"),
+    "delegate": marked("Delegate"),
+    "alternate": marked("Alternate"),
+    "parent": marked("Part of"),
+    "votes": marked("Has a vote"),
+    "language": marked("Language"),
+}
+_RARE_FIELDS = ("parent", "votes", "language")
 
 
 def build_corrections(tx: Transaction, refused: ListRefused, speech: Speech) -> tuple[Input, ...]:
-    """A choice of the right value for each wrong one that is not free text, and one for each column."""
+    """A choice of the right value for each wrong one that is not free text, and a menu for each field."""
     choosable = (problem for problem in refused.problems if problem.value or problem.column == "class")
     wrong = {name_choice(problem.column, problem.value): problem for problem in choosable}
     inputs: list[Input] = [_build_correction(tx, one, speech) for one in [*wrong.values()][:MOST_CHOICES]]
     if isinstance(refused, ListUnclear):
         if refused.can_skip:
             inputs.append(_build_tick(SKIP, speech.words("Leave out the lines with problems")))
-        inputs += _build_columns(tx, refused.columns, speech)
+        if name_choice("class", "") not in wrong:
+            inputs += _offer_class(tx, refused.columns, speech)
+        menus = _build_menus(tx, refused.columns, refused.layout, speech)
+        if refused.lacks_names:
+            full_name, *others = menus
+            inputs = [replace(full_name, value="", optional=True), *others, *inputs]
+        else:
+            inputs += menus
         # A preselected reading would outlast a correction of the columns, on which it depends.
         inputs += (replace(one, value="", optional=True) for one in _build_lines(refused.doubts, speech))
     return tuple(inputs)
@@ -61,7 +92,10 @@ def build_choices(
     questions: list[Input] = [_build_question(one, speech) for one in [*similar.values()][:MOST_CHOICES]]
     if len(plan.open_questions) > MOST_CHOICES:
         questions.append(_build_tick(ALL_NEW, speech.words("All other similar names are new")))
-    columns = _build_columns(tx, listed.columns, speech)
+    columns = [
+        *_build_menus(tx, listed.columns, listed.layout, speech),
+        *_offer_class(tx, listed.columns, speech),
+    ]
     words = [
         Choice(name_choice(column, word), _label_word(word, speech), _list_values(tx, column, speech), value)
         for column, word, value in listed.meanings[:MOST_CHOICES]
@@ -72,11 +106,6 @@ def build_choices(
     return (*questions, *columns, *lines, *words), tuple(choice.name for choice in folded)
 
 
-def name_meaning(meaning: str, speech: Speech) -> str:
-    """What a column contains, in words. The heading “name” alone could also mean a person."""
-    return speech.words("Organisation").lower() if meaning == "name" else speech.name("column", meaning)
-
-
 def name_role(role: Role | Rank, speech: Speech) -> str:
     return speech.name("rank" if isinstance(role, Rank) else "role", role.value)
 
@@ -85,22 +114,49 @@ def _build_tick(name: str, label: str) -> Several:
     return Several(name, label, (("yes", label),), optional=True)
 
 
-def _build_columns(tx: Transaction, columns: Sequence[Column], speech: Speech) -> list[Choice]:
-    """A choice for each column with a heading or a cell. Of too many, those that are read are offered."""
-    meanings = list_meanings(is_of_people=tx.community.is_of_people)
-    options = (*((one, name_meaning(one, speech)) for one in meanings), (LEFT_OUT, speech.words("left out")))
-    filled = (column for column in columns if column.heading or column.sample)
-    offered = sorted(filled, key=lambda column: not column.meaning)[:MOST_COLUMNS]
-    return [
-        Choice(
-            column.choice,
-            speech.words("Column “{word}”", word=(column.heading or column.sample)[:MOST_SHOWN]),
-            options,
-            column.meaning or LEFT_OUT,
-            hint=column.sample[:MOST_SHOWN] if column.heading else "",
-        )
-        for column in sorted(offered, key=lambda column: column.number)
-    ]
+def _build_menus(tx: Transaction, columns: Sequence[Column], layout: str, speech: Speech) -> list[Choice]:
+    """A menu of the columns for each field, the full name first."""
+    offered = [column for column in columns if column.meaning or column.sample]
+    fields = set(list_meanings(is_of_people=tx.community.is_of_people))
+    if len(offered) > MANY_COLUMNS:
+        offered = [column for column in offered if column.meaning or has_letters(column.sample)]
+        fields -= set(_RARE_FIELDS) - {column.meaning for column in columns}
+    labels = _label_columns(offered)
+    return [_build_menu(field, offered, labels, layout, speech) for field in _FIELDS if field in fields]
+
+
+def _label_columns(columns: Sequence[Column]) -> dict[str, str]:
+    """The heading or first cell of each column, by its number. Equal ones also show the number."""
+    longest = MOST_SHOWN // 2 if len(columns) > MANY_COLUMNS else MOST_SHOWN
+    labels = {str(one.number): (one.heading or one.sample or one.label)[:longest] for one in columns}
+    counts = Counter(labels.values())
+    return {number: f"{label} ({number})" if counts[label] > 1 else label for number, label in labels.items()}
+
+
+def _build_menu(
+    field: str, columns: Sequence[Column], labels: dict[str, str], layout: str, speech: Speech
+) -> Choice:
+    read = [column for column in columns if column.meaning == field]
+    value = write_numbers(read, field)
+    options = {LEFT_OUT: speech.words("No column"), **labels}
+    if field == "last-name":
+        options.setdefault(value, " + ".join(labels[str(column.number)] for column in read))
+    return Choice(
+        name_field_choice(layout, field),
+        speech.words(_FIELDS[field]),
+        tuple(options.items()),
+        value if value in options else "",
+        hint=join_cells(column.sample for column in read if column.heading)[:MOST_SHOWN],
+    )
+
+
+def _offer_class(tx: Transaction, columns: Sequence[Column], speech: Speech) -> list[Choice]:
+    """Asks for a class while the column of organisations can still be chosen, to save a second form."""
+    has_classes = not tx.community.is_of_people and len(tx.community.kinds) > 1
+    if not has_classes or any(column.meaning in ("name", "class") for column in columns):
+        return []
+    classes = _list_values(tx, "class", speech)
+    return [Choice(name_choice("class", ""), _label_word("", speech), classes, optional=True)]
 
 
 def _build_lines(doubts: Sequence[Verdict], speech: Speech) -> list[Choice]:

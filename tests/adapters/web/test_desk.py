@@ -8,6 +8,8 @@ from zipfile import ZipFile
 
 import pytest
 
+from bot.domain.people.list_choices import name_choice
+from bot.domain.people.organisation_columns import name_field_choice
 from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
 from bot.ports import Transaction
 from tests.adapters.spreadsheets.writers import xlsx
@@ -151,6 +153,39 @@ def test_an_old_spreadsheet_is_refused_with_what_helps(secretary: Browser) -> No
     page = uploads(secretary, b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500))
 
     assert "The file: an old Excel file (.xls); in the spreadsheet: File, Save as, " in page.text
+
+
+@pytest.mark.parametrize(("heading", "sheets", "count"), [("class", "Notes, List", 2), ("fee", "Notes", 1)])
+def test_sheets_with_the_same_headings_are_read_and_named(
+    secretary: Browser, heading: str, sheets: str, count: int
+) -> None:
+    row = '<row><c t="str"><v>{}</v></c><c t="str"><v>{}</v></c></row>'.format
+    content = xlsx(
+        row("name", heading) + row("Ibis", "ngo"), before=row("name", "class") + row("Otter", "ngo")
+    )
+
+    shown = uploads(secretary, content)
+
+    assert f"I have read these: {sheets} {count} organisation" in shown.text
+    assert f"{count} organisation" in secretary.press(shown, "Load them").text
+
+
+def test_a_page_asks_for_the_columns_once(site: Website, secretary: Browser) -> None:
+    asked = uploads(secretary, b"Who,At,Contact\nAda Alder,Otter,ada@example.org")
+    form = asked.form("field-list")
+    answers = {
+        f"field-{name_field_choice('Who, At, Contact', field)}": number
+        for field, number in (("person", "1"), ("name", "2"))
+    }
+    answers[f"field-{name_choice('class', '')}"] = "ngo"
+
+    shown = secretary.post(form.action, {**form.fields, **answers})
+    loaded = secretary.post(form.action, {**shown.form("field-list").fields, **answers})
+
+    assert "Which column has the names?" in asked.text
+    assert "ada@example.org" in shown.text
+    assert "1 person is added" in loaded.text
+    assert "Otter" in names(site)
 
 
 def test_a_spreadsheet_may_hold_pictures(secretary: Browser) -> None:

@@ -351,11 +351,10 @@ def test_a_circle_of_parents_is_told_once() -> None:
 @pytest.mark.parametrize(
     ("header", "what", "remedy"),
     [
-        ("name,klass", "an unknown column `klass`", "did you mean `class`?"),
+        ("name,klass", "no column `class`", "add it"),
         ("name,parent", "no column `class`", "add it; known here: ngo, red-cross, private"),
         ("name,class,name", "`name` is one of two columns for name", "keep one"),
         ("Organization,class,Organisation", "`Organisation` is one of two columns for name", "keep one"),
-        ("nom,catégorie,supléance", "an unknown column `supléance`", "did you mean `suppleance`?"),
         ("Who,class", "no column `name`", f"the first line is `{HEADER}`"),
     ],
 )
@@ -454,7 +453,8 @@ def test_the_list_to_fill_in_can_be_loaded_as_it_is() -> None:
 @pytest.mark.parametrize(
     "column",
     ["Region", "Notes", "Address", "Adresse", "Date", "Partner", "Status", "Mailing address", "Languages",
-     "Phone", "Website", "Contact", "Alternative", "Country", "Title", "Category", "Acronym", "Main office"],
+     "Phone", "Website", "Contact", "Alternative", "Country", "Title", "Category", "Acronym", "Main office",
+     "Categories", "supléance"],
 )  # fmt: skip
 def test_an_ordinary_column_is_left_out_and_named(column: str) -> None:
     listed = organisation_import.read_list(f"name,class,{column}\nHeron,ngo,Sahel", COMMUNITY.kinds, NAMES)
