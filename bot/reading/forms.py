@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from itertools import takewhile
 
 from bot.commands.command import Command
 from bot.commands.proposals import EDIT, SAID
@@ -12,15 +13,21 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.reading.commands import has_marks
 from bot.reading.line import Line
 from bot.reading.readings import Reading
+from bot.reading.wishes import read_text
 from bot.requests import Args
 
 FLAG = re.compile(r"(?:--|[–—])(?=[^\W\d_])")
 """Phones turn two hyphens into a long dash."""
+_ANY_FLAG = re.compile(rf"(?<!\S)(?:{FLAG.pattern}|-[a-z](?!\S))")
 
 
 def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Reading:
     """The form with these values, and the typed line above it if a button can carry both."""
     filled = {name: value for name, value in values.items() if value}
+    if "options" in filled and len(typed) < LONGEST_ARGUMENT // 2:  # the line above the form shows the rest
+        filled["options"] = "\n".join(
+            takewhile(lambda one: not _ANY_FLAG.match(one), filled["options"].splitlines())
+        )
     has_room = len(typed) + sum(map(len, filled.values())) <= LONGEST_ARGUMENT
     said = {SAID: typed} if has_room else {}
     return Reading(command, Args.from_names({**filled, **said, EDIT: "yes"}), is_certain=True)
@@ -29,19 +36,27 @@ def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Reading
 def list_unknown_flags(command: Command, args: Args, keywords: Mapping[str, str]) -> list[int]:
     """The places of the flags that the command does not have."""
     own = {param.after for param in command.params}
-    flags = (at for at, word in enumerate(args.tokens) if FLAG.match(word) and not args.is_quoted(at))
+    flags = (at for at, word in enumerate(args.tokens) if _ANY_FLAG.match(word) and not args.is_quoted(at))
     return [at for at in flags if keywords.get(fold_text(args.tokens[at])) not in own]
 
 
 def read_unknown_flag(line: Line) -> Reading | None:
     """The form for a line such as “update --group procurement …”, whose flag would become text."""
-    attempt = line.attempt if FLAG.search(line.text) else None
+    if line.ctx.request.is_edit or not _ANY_FLAG.search(line.text):
+        return None
+    keywords = line.fitter.registry.keywords
+    opened = read_text(line)  # “tell Training: …”
+    if opened and opened.is_certain:
+        flags = list_unknown_flags(line.ctx.commands[opened.command], Args.from_text(line.text), keywords)
+        return read_as_form(opened.command, opened.args.named, line.text) if flags else None
+
+    attempt = line.attempt
     if attempt is None or attempt.command.answers_questions or attempt.command.is_for_ballot:
         return None
     is_command = line.is_addressed or line.text[:1].islower() or (attempt.fits and has_marks(line, attempt))
-    if line.ctx.request.is_edit or not (is_command and attempt.command.params):
+    if not (is_command and attempt.command.params):
         return None
-    if not list_unknown_flags(attempt.command, attempt.args, line.fitter.registry.keywords):
+    if not list_unknown_flags(attempt.command, attempt.args, keywords):
         return None
     values = {param.name: attempt.values[param.name] for param in attempt.given if param not in attempt.wrong}
     if any(param.name == "group" for param in attempt.wrong) and len(line.groups) == 1:

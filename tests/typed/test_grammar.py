@@ -81,8 +81,15 @@ def test_every_example_reaches_its_command(team: Office, language: str) -> None:
         ("Mia", "Poll Help", "Help: poll"),
         ("Mia", "poll ?", "Help: poll"),
         ("Mia", "join -h", "Help"),
+        ("Mia", "group show #training", "Training"),
         ("Mia", "list", "Working groups"),
         ("Mia", "update undo", "Withdraw update 1?"),
+        ("Mia", "update Delete 1", "Withdraw update 1?"),
+        ("Mia", "update delete my last", "Withdraw update 1?"),
+        ("Mia", "updates list --last 5", "Help: update"),
+        ("Mia", "poll create --help", "Help: poll"),
+        ("Mia", "poll start Lunch? Pizza, Curry", "Ask this as a quick poll?"),
+        ("Mia", "action done 1", "Is this done?"),
         ("Mia", "action close", "Is this done?"),
         ("Mia", "vote status", "Vote 1: Training"),
         ("Lea", "call cancel training", "Cancel the call?"),
@@ -109,7 +116,7 @@ def test_a_leads_new_meeting_is_a_call(team: Office) -> None:
     typed = slash(team, "Lea", 'meeting create "Review" tomorrow 2pm')
 
     assert typed.command == "call"
-    assert typed.fields.items() >= {"topic": "Review", "date": "2026-09-02 14:00"}.items()
+    assert typed.fields.items() >= {"topic": "Review", "date": "2026-09-02 14:00-15:00"}.items()
 
 
 def test_the_meetings_include_the_readers_next_call(team: Office) -> None:
@@ -125,6 +132,7 @@ def test_the_meetings_include_the_readers_next_call(team: Office) -> None:
         ("update New trucks have arrived", "training", "New trucks have arrived"),
         ("update #procurement two bids came in", "procurement", "two bids came in"),
         ("update procurement Two bids came in", "procurement", "Two bids came in"),
+        ("update start of the rains", "training", "start of the rains"),
         ("update: list", "training", "list"),
         ('update "help"', "training", "help"),
         ("update Prices rose — again", "training", "Prices rose — again"),
@@ -144,7 +152,8 @@ def test_a_clear_update_is_posted_whole(team: Office, line: str, group: str, tex
         "update new trucks have arrived",
         "update change 1 tyre per truck",
         "update end of the strike",
-        "update Zakwe",
+        "update done",
+        "update post Finished the draft",
         "update proc Two bids came in",
         "update procurement WFP bids came in",
         "update: procurement Two bids came in",
@@ -158,7 +167,9 @@ def test_a_doubtful_text_is_previewed_whole(team: Office, line: str) -> None:
     assert line.replace("agenda add", "item").partition(" ")[2] in str(typed.reply.view.body[:-1])
 
 
-@pytest.mark.parametrize("text", ['--group procurement --text "Two bids"', "Two bids came in —urgent"])
+@pytest.mark.parametrize(
+    "text", ['--group procurement --text "Two bids"', "Two bids came in —urgent", "-g procurement Bids"]
+)
 def test_an_unknown_flag_opens_the_form_with_the_whole_text(team: Office, text: str) -> None:
     assert slash(team, "Mia", f"update {text}").fields["text"].replace("\\", "") == text
 
@@ -228,11 +239,13 @@ def test_a_quoted_poll_takes_its_settings(team: Office, line: str, settings: tup
         ('poll weekly "Lunch?" "In" "Out"', "Lunch?"),
         ('poll Secret Santa? "In" "Out"', "Secret Santa?"),
         ("poll anonymous Lunch? In, Out", "anonymous Lunch?"),
+        ("poll Lunch? In, Out (anonymous)", "Lunch?"),
+        ('vote start "Lunch" "In" "Out" --duration 3d', "Lunch"),
         ("quick poll: Lunch (anonymous)? In, Out", "Lunch (anonymous)?"),
     ],
 )
 def test_a_doubtful_poll_opens_the_form_below_its_line(team: Office, line: str, question: str) -> None:
-    typed = slash(team, "Mia", line)
+    typed = slash(team, "Lea", line)
 
     assert (typed.fields["question"], typed.fields["options"]) == (question, "In\nOut")
     assert typed.reply.view.intro[0].spans == (line,)

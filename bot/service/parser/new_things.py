@@ -14,7 +14,7 @@ from bot.home.reading.sentence import Sentence
 from bot.reading.forms import list_unknown_flags, read_as_form, read_unknown_flag
 from bot.reading.line import Line
 from bot.reading.readings import Reading
-from bot.requests import TYPED, Args, split_command
+from bot.requests import Args, split_command
 from bot.service.parser.pairs import Pair
 from bot.views import Button
 from bot.votes.reading.polls import read_poll
@@ -88,4 +88,4 @@ def read_whole_update(pair: Pair, line: Line) -> Reading:
         return Reading("update", whole)
     command = line.ctx.commands[route.command]
     label = name_form(command, line.ctx.speech)
-    return Reading("update", whole, others=(Button(label, TYPED, (f"update {pair.verb}",)),))
+    return Reading("update", whole, others=(Button(label, command.name),))

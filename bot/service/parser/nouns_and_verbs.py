@@ -19,22 +19,23 @@ from bot.home.grammar import NOUNS, Route, Verb, list_usable
 from bot.reading import wishes
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
-from bot.requests import TYPED, Args, Reply, split_command
+from bot.requests import Args, Reply, split_command
 from bot.service.parser.new_things import read_new_thing, read_whole_update
-from bot.service.parser.pairs import Pair, find_pair, find_verb
-from bot.views import Button, Style
+from bot.service.parser.pairs import Pair, count_naming_words, find_pair, find_verb
+from bot.views import Style
 
 _LONGEST_QUOTE = 90
 
 
 def read_noun_and_verb(line: Line) -> Understood | None:
     """None if the line has no such pair, or is rather a sentence that begins with one."""
-    pair = find_pair(line.text, line.fitter.registry)
+    pair = find_pair(line)
     if pair is None or line.ctx.request.is_edit:
         return _read_verb_without_noun(line)
     if _has_own_meaning(pair, line) or _is_prose(pair, line):
         return None
-    if pair.noun == "update" and pair.is_noun_first and not _names_only_a_thing(pair, line):
+    may_be_update = line.attempt is not None and line.attempt.command.name == "update"
+    if may_be_update and not _names_only_a_thing(pair, line):
         return read_whole_update(pair, line)
     return _follow_route(pair, line) or _explain_rest(pair, line)
 
@@ -68,7 +69,7 @@ def _has_own_meaning(pair: Pair, line: Line) -> bool:
     if attempt.command.name == "meeting" and attempt.values.keys() & {"date", "drop"}:
         has_meeting = attempt.command.params[0] in {*attempt.given} - {*attempt.wrong}
         return has_meeting and line.ctx.is_allowed(Action.ADMINISTER)
-    is_its_name = len(attempt.args.tokens) <= len(pair.rest.tokens)
+    is_its_name = not pair.is_noun_first and attempt.args.source != split_command(line.text)[1].source
     shows_group = attempt.command.name == "show" and attempt.fits  # a group may be called “Action Plan”
     return is_its_name or (shows_group and bool(pair.rest.tokens))
 
@@ -80,11 +81,13 @@ def _is_prose(pair: Pair, line: Line) -> bool:
 
 
 def _names_only_a_thing(pair: Pair, line: Line) -> bool:
-    """Whether the verb is followed by no more than a number or a group, and a quoted text."""
+    """Whether the verb is followed by no more than a number or a group, and a text that is set off."""
     rest = pair.rest
     if rest.follows_colon or not rest.tokens:
         return True
-    named = 1 if read_number(rest.tokens[0]) else line.fitter.names[Takes.GROUP].measure(rest.tokens)
+    named = count_naming_words(rest, line)
+    if named and pair.verb in (Verb.NEW, Verb.EDIT) and rest.rest(named)[:1].isupper():
+        return True  # “update edit 7 The course has moved”
     return all(map(rest.is_quoted, range(named, len(rest.tokens))))
 
 
@@ -98,12 +101,15 @@ def _follow_route(pair: Pair, line: Line) -> Understood | None:
     if pair.verb is Verb.NEW and not routes[0].things:
         return read_new_thing(line.ctx.commands[routes[0].command], pair.rest, line)
 
+    size = len(pair.rest.tokens)
+    named = count_naming_words(pair.rest, line) or size
+    name = Args.from_text(pair.rest.join(range(named)))
+    more = pair.rest.join(range(named, size))
     for route in routes:
-        things = _list_fitting(route, pair.rest, line.ctx)
+        things = _list_fitting(route, name, line.ctx)
         if len(things) == 1:
-            is_numbered = bool(pair.rest.tokens) and read_number(pair.rest.tokens[0])
-            return _run(route, pair, pair.rest.source if is_numbered else things[0], line)
-        if things:
+            return _run(route, pair, f"{things[0]} {more}", line)
+        if things and not more:
             return _offer_choice(route, pair, line)
     if pair.rest.tokens:
         return _run(routes[0], pair, pair.rest.source, line)
@@ -149,7 +155,7 @@ def _run(route: Route, pair: Pair, words: str, line: Line) -> Reading | None:
     return Reading(command.name, args, is_certain=only_shows)
 
 
-def _offer_choice(route: Route, pair: Pair, line: Line) -> Reading | None:
+def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
     """The command's own picker. If it has none, the list of the noun shows the numbers."""
     command = line.ctx.commands[route.command]
     if not (command.required or route.things):
@@ -176,9 +182,7 @@ def _explain_rest(pair: Pair, line: Line) -> Understood | None:
     words = speech.excerpt(pair.rest.source, _LONGEST_QUOTE)
     notice = speech.text("I do not understand “{words}” here.", Style.NOTICE, words=words)
     card = render_noun_help(line.ctx, pair.noun)
-    bare = f"{speech.name('noun', pair.noun)} {speech.name('noun verb', pair.verb)}"
-    retry = Button(bare.capitalize(), TYPED, (bare,)) if pair.verb in NOUNS[pair.noun] else None
-    return Reply(speech.card(card.title, notice, *card.body, retry), refused=True)
+    return Reply(speech.card(card.title, notice, *card.body), refused=True)
 
 
 def _read_as_help(topic: str) -> Reading:

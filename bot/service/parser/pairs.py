@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 
+from bot.commands.command import Takes
 from bot.commands.registry import Registry
-from bot.domain.spelling import fold_text
+from bot.domain.spelling import fold_text, read_number
 from bot.home.grammar import NOUNS, Verb
+from bot.reading.commands import strip_courtesy
 from bot.reading.forms import FLAG
+from bot.reading.line import Line
 from bot.requests import Args
 
+OTHER_VERBS = (Verb.LIST, Verb.SHOW, Verb.NEW, Verb.CLOSE)
+"""The catalogues have more words for these, under “other verb”."""
+_TAKE_TEXT = ("update", "poll", "vote", "report")
 _LONGEST_NOUN = 3
 """In words: « ordre du jour »."""
 
@@ -25,9 +31,26 @@ class Pair:
     is_noun_first: bool
 
 
-def find_pair(text: str, registry: Registry) -> Pair | None:
-    words = Args.from_text(text)
-    return _find_noun_first(words, registry) or _find_verb_first(words, registry)
+def find_pair(line: Line) -> Pair | None:
+    words = Args.from_text(line.text)
+    pair = _find_noun_first(words, line) or _find_verb_first(words, line.fitter.registry)
+    if pair is None or not pair.rest.tokens or pair.rest.follows_colon:
+        return pair
+    if pair.rest.source != "?" and find_verb(pair.rest.source, line.fitter.registry) is Verb.HELP:
+        return replace(pair, verb=Verb.HELP, rest=Args())
+    return pair if pair.verb is Verb.NEW else replace(pair, rest=_drop_fillers(pair.rest, line))
+
+
+def _drop_fillers(rest: Args, line: Line) -> Args:
+    """“My last”, “please” and “#” name nothing. The sender sees which thing is meant before it changes."""
+    if rest.source.startswith("#") and count_naming_words(Args.from_text(rest.source[1:]), line):
+        return Args.from_text(rest.source[1:], rest.line)
+    words = Line(rest.source, line.fitter)
+    fillers = line.vocabulary.words("small", "it") | line.ctx.list_spellings("choice", "last")
+    if fillers.issuperset(filter(None, words.plain)):
+        return Args(line=rest.line)
+    bare = strip_courtesy(words).rstrip(" ?")
+    return Args.from_text(bare, rest.line) if read_number(bare) else rest
 
 
 def find_verb(word: str, registry: Registry) -> Verb | None:
@@ -38,17 +61,35 @@ def find_verb(word: str, registry: Registry) -> Verb | None:
     return Verb(verb) if verb else None
 
 
-def _find_noun_first(words: Args, registry: Registry) -> Pair | None:
+def _find_noun_first(words: Args, line: Line) -> Pair | None:
+    registry = line.fitter.registry
     noun, at = _find_noun(words, 0, registry)
-    if not noun or at == len(words.tokens) or words.tokens[at - 1].endswith(":"):
+    if not noun or at == len(words.tokens) or words.tokens[at - 1].endswith(":") or words.is_quoted(at):
         return None
-    word, *others = words.tokens[at:]
-    if len(others) == 1 and word.lstrip("#").isdecimal() and noun != "vote":  # “vote 3 list” is a ballot
-        verb = None if words.is_quoted(at + 1) else find_verb(others[0], registry)
-        return verb and Pair(noun, verb, Args.from_text(word, words.source), is_noun_first=True)
-    begins_text = words.is_quoted(at) or (others and not word.islower())  # “update New trucks are here”
-    verb = None if begins_text else find_verb(word, registry)
-    return verb and Pair(noun, verb, _cut(words, at + 1), is_noun_first=True)
+    word = words.tokens[at]
+    rest = _cut(words, at + 1)
+    if read_number(word) and noun != "vote":  # “vote 3 list” is a ballot
+        verb = find_verb(rest.source, registry) if rest.source != "?" else None
+        return Pair(noun, verb, Args.from_text(word, words.source), is_noun_first=True) if verb else None
+    if not word.islower() and count_naming_words(rest, line) < len(rest.tokens):
+        return None  # “update New trucks are here”
+    verb = find_verb(word, registry) or _find_other_verb(noun, word, rest, line)
+    return Pair(noun, verb, rest, is_noun_first=True) if verb else None
+
+
+def count_naming_words(rest: Args, line: Line) -> int:
+    """How many words at the beginning are a number or a group."""
+    if rest.tokens and read_number(rest.tokens[0]):
+        return 1
+    return line.fitter.names[Takes.GROUP].measure(rest.tokens)
+
+
+def _find_other_verb(noun: str, word: str, rest: Args, line: Line) -> Verb | None:
+    """The verbs of other bots count in “poll start Lunch?”, but not in “poll start at nine?”."""
+    key = _collect_words(line.fitter.registry, "other verb", OTHER_VERBS).get(fold_text(word))
+    runs_on = rest.source[:1].islower() and not count_naming_words(rest, line)
+    may_be_text = noun in _TAKE_TEXT and (runs_on or word.endswith("?"))
+    return Verb(key) if key and key in NOUNS[noun] and not may_be_text else None
 
 
 def _find_verb_first(words: Args, registry: Registry) -> Pair | None:

@@ -211,10 +211,10 @@ def _build_menu(
 ) -> tuple[views.Button, ...]:
     """The buttons that few people need. A platform with a menu puts them there."""
     number = (str(poll.id),)
-    buttons = [
-        speech.button("Who answered", "answers", *number, style=views.Style.MUTED),
-        speech.button("Take back my answer", "unanswer", *number, style=views.Style.MUTED),
-    ]
+    buttons = (
+        [] if poll.anonymous else [speech.button("Who answered", "answers", *number, style=views.Style.MUTED)]
+    )
+    buttons.append(speech.button("Take back my answer", "unanswer", *number, style=views.Style.MUTED))
     if reader in (None, poll.asker_id):
         buttons.append(speech.button("Close the poll", "endpoll", *number, style=views.Style.MUTED))
     if _can_repeat(tx, poll, reader):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 
 from bot.commands.context import Context
@@ -16,6 +17,8 @@ from bot.requests import Args
 
 SETTINGS = ("anonymous", "several", "limit")
 """Parameters of `poll`. The catalogues have their words, under “poll setting”."""
+_SET_OFF = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
+"""A word in brackets, after a dash or before a colon."""
 _AROUND_SETTING = "()[]{}*_,;.:!?¿"
 
 
@@ -45,8 +48,9 @@ def read_poll(args: Args, line: Line) -> Reading | None:
     if quoted.isdisjoint(options or [values.get("question")]):
         if not (settings or flags):
             return None
+        is_set_off = not flags and all(_SET_OFF.fullmatch(args.tokens[at]) for at in places)
         whole, _ = line.fitter.place(command, args)  # “secret Santa” may be no setting
-        return _open_form(whole | settings, line)
+        return _open_form((values if is_set_off else whole) | settings, line)
 
     strays = [option for option in options if option not in quoted]
     is_doubtful = strays or flags or leftover or not all(settings.values())
