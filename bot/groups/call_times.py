@@ -148,7 +148,8 @@ def _add_day(ctx: Context, repetition: Repetition, before: Call | None) -> str:
         return find_dates(line, ctx.now, zone, ctx.speech.vocabulary, ctx.speech.zones_of)
 
     day = repetition.find_first_day(to_local(before.starts_at if before else ctx.now, zone).date())
-    for other in (day + _DAY, day + 2 * _DAY):  # words with a day of their own cannot fit both
+    # Words with a day of their own cannot fit two days. These are a week ahead, where no hour is past.
+    for other in (day + 8 * _DAY, day + 9 * _DAY):
         if not words or {time[:10] for time in find_times(other)} != {str(other)}:
             return words
     if all(read_instant(time, BEGINNING_OF_TIME, zone) <= ctx.now for time in find_times(day)):
