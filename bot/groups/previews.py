@@ -20,7 +20,7 @@ from bot.groups.destinations import (
     list_postable,
     must_join,
 )
-from bot.groups.unposted import ask_again_tomorrow, continue_answer, list_awaiting_news
+from bot.groups.unposted import OTHER_USES, ask_again_tomorrow, continue_answer, list_awaiting_news
 from bot.reading.group_names import list_named_groups
 from bot.requests import Args, Reply
 from bot.views import Asks, Button, Card, Style, Text, TextAnswer
@@ -53,8 +53,10 @@ def _keep_text(ctx: Context, text: str) -> UpdateDraft:
 def _preview_answer(ctx: Context, text: str, group: Group | None, no_news: Button, objective: str) -> Reply:
     """The answer to “Any news?”. Further statements continue it, and its writer is asked again tomorrow."""
     goes_on = not (ctx.request.args.fields or ctx.request.args.pressed or text.endswith("?"))
-    draft = (continue_answer(ctx.tx, ctx.member, text) if goes_on else None) or _keep_text(ctx, text)
-    ask_again_tomorrow(ctx.tx, draft)
+    continued = continue_answer(ctx.tx, ctx.member, text) if goes_on else None
+    draft = continued or _keep_text(ctx, text)
+    other_uses = "" if continued else ctx.request.args.by_name.get(OTHER_USES, "")
+    ask_again_tomorrow(ctx.tx, draft, other_uses)
     shortened = _offer_without_name(ctx, group, draft.text)
     card = _render_draft(ctx, draft, group, (*shortened, no_news), objective)
     more = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())

@@ -14,6 +14,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.cards.replies import REPLY
 from bot.groups.cards.update_lists import PAGE
 from bot.groups.cards.updates import shorten_update
+from bot.groups.unposted import ATTENDING, OTHER_USES
 from bot.reading.readings import Reading
 from bot.requests import Args
 from bot.views import Button
@@ -58,6 +59,14 @@ def offer_as_reply(reading: Reading, ctx: Context) -> Reading:
         for update in updates
     )
     return replace(reading, others=(*buttons, *reading.others))
+
+
+def note_other_uses(reading: Reading) -> Reading:
+    """Tells the preview of an update that its words may also sign their writer up, or excuse them."""
+    uses = ATTENDING.intersection(button.command for button in reading.others)
+    if reading.command != "preview-update" or not (uses and reading.args.named):
+        return reading
+    return replace(reading, args=Args.from_names({**reading.args.named, OTHER_USES: ",".join(sorted(uses))}))
 
 
 def _list_answerable(ctx: Context) -> list[Update]:

@@ -27,6 +27,10 @@ ANSWERED_WITHIN = timedelta(weeks=2)
 NEXT_DAY = timedelta(days=1)
 _CONFIRMED = "confirmed"
 """Marks the prompt about a text that has waited until its writer was confirmed."""
+ATTENDING = frozenset({"attend", "miss call", "away"})
+"""Commands that say whether somebody comes. Words that have led to one of them are no news."""
+OTHER_USES = "other-uses"
+"""The argument of a preview that lists those of them that are offered next to it, separated by commas."""
 
 
 def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
@@ -57,8 +61,19 @@ def continue_answer(tx: Transaction, member: Member, text: str) -> UpdateDraft |
     return tx.update_drafts.add(member.id, whole, None)
 
 
-def ask_again_tomorrow(tx: Transaction, draft: UpdateDraft) -> None:
-    _plan_question(tx, draft, tx.now + NEXT_DAY, "")
+def ask_again_tomorrow(tx: Transaction, draft: UpdateDraft, other_uses: str = "") -> None:
+    commands = sorted(ATTENDING.intersection(other_uses.split(",")))
+    _plan_question(tx, draft, tx.now + NEXT_DAY, ",".join(commands))
+
+
+def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
+    """Cancels tomorrow's question about a text if its writer has run a command that was offered for it."""
+    draft = tx.update_drafts.find_latest(member.id) if command in ATTENDING else None
+    if draft is None:
+        return
+    reminders = tx.deliveries.list_about(UNPOSTED.names, draft.id)
+    if any(command in one.prompt.unit.split(",") for one in reminders):
+        tx.deliveries.take_back(UNPOSTED.name, draft.id)
 
 
 def offer_waiting_text(tx: Transaction, member: Member) -> None:

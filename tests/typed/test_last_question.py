@@ -315,3 +315,15 @@ def test_a_question_about_a_period_from_now_stays_true_while_the_reader_thinks(p
     prepared.now += timedelta(minutes=3)
 
     assert not prepared.agrees("delegate", question).is_question
+
+
+@pytest.mark.parametrize(("words", "times"), [("Yes, I will come in person", 0), (NEWS, 1)])
+def test_words_that_led_to_a_sign_up_are_not_proposed_as_news(
+    chatting: Prompted, words: str, times: int
+) -> None:
+    ask_for_news(chatting)
+    chatting.chats("mia", words)
+
+    chatting.chats("mia", "attend 1 in")
+
+    assert sum("not posted yet" in sent.text for sent in chatting.later(days=4)) == times
