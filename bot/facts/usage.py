@@ -1,4 +1,4 @@
-"""What a club is offered only once it uses it. A community of organisations is offered all of it."""
+"""What a club is offered only once it uses it. A community of organisations is offered nearly all."""
 
 from __future__ import annotations
 
@@ -41,6 +41,11 @@ def uses_mandates(tx: Transaction) -> bool:
     return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
 
 
+def elects_officers(tx: Transaction) -> bool:
+    """Organisations are elected to seats instead, with `call-election`."""
+    return tx.community.is_of_people
+
+
 def shows_codes(tx: Transaction) -> bool:
     """Whether votes and minutes show their codes. Otherwise these are only where people check a result."""
     return has_organisations(tx)
@@ -52,6 +57,7 @@ _COMMANDS: Mapping[Callable[[Transaction], bool], tuple[str, ...]] = {
     uses_outputs: ("output", "outputs"),
     uses_seats: ("seat", "vacate", "offer"),
     uses_mandates: ("mandate", "amend", "adopt"),
+    elects_officers: ("elect",),
 }
 """These commands work when somebody types them, so that a club can begin to use their subject."""
 

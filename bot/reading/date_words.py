@@ -34,9 +34,12 @@ class Run:
 
 
 class DateWords:
-    """`words` are those of the line, with "" for some that name something else."""
+    """`words` are those of the line, with "" for some that name something else.
 
-    def __init__(self, line: Line, words: Sequence[str], rhythm: Collection[int]) -> None:
+    `event` is the place of its word for a call or a meeting, or -1.
+    """
+
+    def __init__(self, line: Line, words: Sequence[str], rhythm: Collection[int], event: int) -> None:
         self._line = line
         self._words = words
         self._known = known = line.vocabulary
@@ -53,7 +56,7 @@ class DateWords:
         self._firm = days | counted
         self._figures = figures
         self._months = months
-        places = {at for zone in line.zones for at in zone.places} - self._around
+        places = self._find_places(event)
         clocks = (self._find_phrases("clock") - self._around) | self._find_abbreviations()
         hours = ((halves | places | clocks) & _shift(figures, 1)) | self._find_values("hours")
         hours |= self._find_phrases("at") & _shift(figures, -1)
@@ -80,6 +83,12 @@ class DateWords:
 
     def _find_phrases(self, *names: str) -> set[int]:
         return self._find({phrase for name in names for phrase in self._known.classes.get(name, ())})
+
+    def _find_places(self, event: int) -> set[int]:
+        places = {at for zone in self._line.zones for at in zone.places} - self._around
+        if event < min(self._figures, default=0):  # “réunion vendredi 14h” does not name the island
+            places.discard(event)
+        return places
 
     def _find_abbreviations(self) -> set[int]:
         """The places of words that look like a time zone, even an unknown one."""

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from bot.commands.periods import join_period, split_period
+from bot.domain.date_grammar import ISO_DATE
 from bot.domain.dates import read_date, read_hours
 from bot.domain.instants import LONGEST, read_instant, to_local
 from bot.domain.refusal import Refusal
@@ -56,7 +57,7 @@ class TypedDates:
         located = (line.locate(phrase.start, phrase.stop) for phrase in phrases)
         rhythms = [places for places in located if all(words[at] for at in places)]
         self._rhythms = rhythms if event >= 0 else []
-        every = DateWords(line, words, [at for places in rhythms for at in places]).list_runs()
+        every = DateWords(line, words, [at for places in rhythms for at in places], event).list_runs()
         runs = [*filter(self._is_date, every)]
         self.is_unread = not self._read_runs(runs)
         """whether the line says when, and that has not been read as one time"""
@@ -139,10 +140,32 @@ class TypedDates:
         self._put("date", read)
         if not (read.is_length and self._line.has("advancing")):  # a length alone means “later”
             self.values["new date"] = read.words
-        if read.is_length or self._has_mark(places, "ending", "lasting"):
+        if read.is_length or self._is_last_day(places):
             self._put("until", read)
+        elif ISO_DATE.fullmatch(read.value) and not self._may_last_longer(places):
+            self._put("day", read)
         if not read.value.startswith("by "):
             self._put_day(places, f"{read.at:%F}")
+
+    def _is_last_day(self, places: range) -> bool:
+        """“Until Friday”, “through Friday”, “for this week”."""
+        if self._has_mark(places, "ending", "deadline"):
+            return True
+        words = self._line.texts[places.start : places.stop]
+        if words[0] in self._known.words("range") - self._known.words("small"):
+            return True
+        return self._has_mark(places, "lasting") and self._has_unit(places)
+
+    def _has_unit(self, places: range) -> bool:
+        """Whether the words name a week or a month, and not a day in it."""
+        words = self._line.texts[places.start : places.stop]
+        return any(len(word) > 3 and self._known.find_number("units", word) for word in words)
+
+    def _may_last_longer(self, places: range) -> bool:
+        """“From Friday”, “next week” and “off to Rome on Friday” may, but “on Friday” is one day."""
+        starting = self._known.words("beginning") - self._known.words("rhythm small")
+        has_start = not starting.isdisjoint(self._line.texts)
+        return has_start or self._line.has("ending") or self._has_unit(places)
 
     def _put_day(self, places: range, day: str) -> None:
         """“To Friday” after the word for a call is its new day, but “to Friday’s call” names it."""

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from bot.commands.command import Command, Param, Takes
 from bot.commands.forms import ask_for_one_group
 from bot.domain.vocabulary import Wish
+from bot.reading.dates import TypedDates
 from bot.reading.line import Line, Named
 from bot.reading.readings import Reading
 from bot.requests import Args
@@ -72,6 +73,8 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
     left = _find_parsed(
         line, command, values, [at for at, w in enumerate(line.plain) if w and at not in taken]
     )
+    if command.name == "away" and (day := TypedDates(line, line.texts, -1).values.get("day")):
+        values = {"since": day, "until": day}  # “I am off tomorrow” does not begin today
     return values, [at for at in left if not _is_small(line, at, command)]
 
 

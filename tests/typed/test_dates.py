@@ -11,7 +11,7 @@ from bot.commands.periods import PeriodWords, split_period
 from bot.domain.expecting import expect
 from bot.requests import Args, Reply
 from bot.views import Form
-from tests.rigs.office import Office, as_card, as_form, read_untouched
+from tests.rigs.office import Office, as_card, as_form, find_group, read_untouched
 from tests.rigs.reading import lines
 from tests.typed.stage import Stage
 
@@ -254,3 +254,35 @@ def test_the_same_words_give_the_same_date_or_none(
         read += bool(guessed)
 
     assert read >= 8
+
+
+@pytest.mark.parametrize(
+    ("line", "since", "until"),
+    [
+        ("away on 24 September", "2026-09-24", "2026-09-24"),
+        ("absent le 24 septembre", "2026-09-24", "2026-09-24"),
+        ("ausente el 24 de septiembre", "2026-09-24", "2026-09-24"),
+        ("I'm away on Friday", "2026-09-04", "2026-09-04"),
+        ("je suis absente vendredi", "2026-09-04", "2026-09-04"),
+        ("estaré ausente el viernes", "2026-09-04", "2026-09-04"),
+        ("I'm off tomorrow", "2026-09-02", "2026-09-02"),
+        ("I'm away from Friday", "2026-09-04", ""),
+        ("estaré de vacaciones desde el 24 de septiembre", "2026-09-24", ""),
+        ("I'm away through Friday", "", "2026-09-04"),
+    ],
+)
+def test_an_absence_begins_on_the_day_that_is_named(stage: Stage, line: str, since: str, until: str) -> None:
+    values = open_form(stage, line, "away")
+
+    assert (values["since"], values["until"]) == (since, until)
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["Tuesday 08:00 weekly", "every Tuesday 08:00", "mardi 08:00 chaque semaine", "martes 08:00 cada semana"],
+)
+def test_a_series_keeps_todays_weekday_if_its_hour_is_past(prepared: Office, words: str) -> None:
+    prepared.does("lead", f"call training {words}")
+
+    calls = prepared.do(lambda tx: tx.calls.list_coming([find_group(tx).id]))
+    assert f"{calls[0].starts_at:%F %R}" == "2026-09-08 08:00"

@@ -33,14 +33,11 @@ def test_every_entry_is_an_intention_and_offers_commands() -> None:
         ("delegate", "am I able to change my vote later on?", "until the vote closes", ["votes"]),
         ("delegate", "can the other members see how I voted?", "who sees your choice", ["votes"]),
         ("lead", "pls chase the non voters", "I remind voters", ["votes", "preview-update"]),
-        ("lead", "remind folks about next week's call", "before each call", ["preview-update", "calls"]),
         ("delegate", "I'd like to invite a colleague", "can invite people", ["contact"]),
         ("delegate", "what's the email of Tom?", "contact details", ["people", "contact"]),
         ("delegate", "send Tom a private message", "to one person", ["preview-update", "people"]),
         ("delegate", "peux-tu traduire ce fichier ?", "cannot translate", ["preview-update", "language"]),
-        ("lead", "could you record and transcribe our call", "record or transcribe", ["update", "updates"]),
         ("delegate", "please book me a train to Lyon", "book, order or pay", ["contact"]),
-        ("delegate", "envíame el excel de tarifas", "fetch or send files", ["find", "links"]),
     ],
 )
 def test_the_reader_gets_only_offers_that_they_may_use(

@@ -22,7 +22,7 @@ from bot.groups.cards.overview import name_kind, render_lapses, render_purpose
 from bot.groups.commands.groups import offer_new_group
 from bot.groups.roles import change_roles, plan_role
 from bot.requests import Reply
-from bot.views import Actions, Style, Table
+from bot.views import Actions, Button, Style, Table
 from bot.votes.cards.endorsements import render_endorsed_mandates
 
 router = Router()
@@ -118,6 +118,7 @@ def join(ctx: Context) -> Reply:
         ctx.speech.words("Join {group}?", group=group),
         *render_purpose(group, ctx.speech),
         ctx.speech.text("Your role: {role}.", role=ctx.speech.name("role", role.value)),
+        _offer_observing(ctx, group) if role is Role.REPRESENTATIVE else None,
         yes=ctx.speech.words("Join the group"),
     )
     if ctx.member.organisation_id is None:
@@ -132,6 +133,12 @@ def join(ctx: Context) -> Reply:
     elif IN_CHARGE.isdisjoint(change.before):  # a lead may be in it without having joined
         raise Refusal("You are already in {group}.", group=group).offer("Show the group", "show", group.slug)
     return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.speech))
+
+
+def _offer_observing(ctx: Context, group: Group) -> Button | None:
+    if not ctx.request.is_guess or list_held_roles(ctx.tx, group.id, ctx.member.id):
+        return None
+    return ctx.button("As observer", "join", group.slug, "as", "observer")
 
 
 def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:

@@ -35,6 +35,7 @@ _SAME = {
     "address": ("person",),
     "since": ("date",),
     "until": ("date",),
+    "day": ("date",),
     "call": ("group", "date", "repeat"),
     "dated": ("group", "date", "repeat"),
 }
@@ -85,6 +86,9 @@ def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> d
         )
         if param := next(fitting, None):
             found[kind] = param
+    since = next((param for param in command.params if param.name == "since"), None)
+    if since and "date" in found and "until" not in values:  # “away from Friday” has no last day
+        found["date"] = since
     call = next((param for param in command.params if param.name == "call"), None)
     if call and command.stored and "dated" in values:  # the form of the call on the named day
         found["dated"] = call

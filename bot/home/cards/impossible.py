@@ -94,10 +94,6 @@ IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
         marked("I remind people by myself to sign up for the meeting"),
         (Offer(marked("See the meeting"), "meeting"), _POST),
     ),
-    "call reminder": (
-        marked("I remind the group by myself before each call"),
-        (_POST, Offer(marked("See calls"), "calls")),
-    ),
     "invite": (marked("Only the secretariat can invite people"), ()),
     "propose": (marked("Only the secretariat can create a group"), ()),
     "contact details": (marked("I cannot give out contact details"), (_PEOPLE,)),
@@ -106,19 +102,7 @@ IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
         marked("I cannot translate texts or files"),
         (_POST, Offer(marked("Change the language"), "language")),
     ),
-    "record call": (
-        marked("I cannot record or transcribe a call"),
-        (Offer(marked("Write an update"), "update"), Offer(marked("Read updates"), "updates")),
-    ),
     "errand": (marked("I cannot book, order or pay for anything"), ()),
-    "send file": (
-        marked("I cannot fetch or send files"),
-        (
-            Offer(marked("Search"), "find"),
-            Offer(marked("Links of a group"), "links"),
-            _POST,
-        ),
-    ),
 }
 """A sentence and the nearest offers, for readers who may use none of the intention's `OFFERS`."""
 

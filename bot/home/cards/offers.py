@@ -225,11 +225,6 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         *_also(Offer(marked("Cancel the series"), "cancel calls", "{series}"), _CALLS),
     ),
     "cancel calls": (Offer(marked("Cancel the series"), "cancel calls"), *_also(_CALLS)),
-    "rejoin call": (
-        Offer(marked("Coming to {group}’s call"), "rejoin call", "{call}"),
-        Offer(marked("Coming to {group}’s call"), "rejoin call", "{soon}"),
-        *_also(_SIGN_UP, _CALLS),
-    ),
     # meetings
     "meeting": (_MEETING,),
     "who comes": (_MEETING,),
@@ -336,7 +331,9 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "away": (
         Offer(marked("Away from {since} until {until}"), "away", "from {since} until {until}", acts=True),
         Offer(marked("Away until {until}"), "away", "until {until}", acts=True),
+        Offer(marked("Away: {day}"), "away", "from {day} until {day}", acts=True),
         Offer(marked("Say when I am away"), "away"),
+        *_also(Offer(marked("Not coming to {group}’s call"), "miss call", "{call}")),
     ),
     "back": (Offer(marked("I am back"), "back", acts=True),),
     "snooze": (Offer(marked("No reminders until {date}"), "snooze", "{date}", acts=True), _FEWER),
@@ -358,16 +355,13 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     # `impossible.py` answers these
     "proxy": (),
     "secrecy": (),
-    "call reminder": (),
     "tell all": (),
     "own reminder": (),
     "export people": (),
     "change vote": (),
     "private message": (),
     "translate text": (),
-    "record call": (),
     "errand": (),
-    "send file": (),
     # no button
     "ask colleagues": (),
     "arrangements": (),

@@ -88,6 +88,8 @@ class Guess:
             telling, chance = opening.ranked[0]
             if telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least):
                 return opening
+        if whole.events.is_doubtful and line.is_question and least < _LIKELY:
+            return max(whole, Sentence(line, is_farther=True), key=lambda one: one.ranked[0][1])
         return whole
 
     @cached_property
@@ -236,16 +238,17 @@ class Guess:
         return None
 
     def _list_others(self, besides: Collection[Offer] = ()) -> tuple[Button, ...]:
-        """The buttons for the other plausible guesses."""
-        offers = (offer for offer in self._list_offers(_PLAUSIBLE) if offer not in (*besides, POST))
+        """The buttons for the other plausible guesses. Each gets one before any gets a second."""
+        offers = [offer for offer in self._list_offers(_PLAUSIBLE) if offer not in (*besides, POST)]
+        offers.sort(key=lambda offer: offer.accompanies and offer not in OFFERS.get(self.sure, ()))
         return (*self._offer_farther_event(), *self._build_buttons(offers))[:_MOST_OTHERS]
 
     def _offer_farther_event(self) -> tuple[Button, ...]:
-        """If “meeting” can mean a call and the meeting, the button for the one that comes later."""
+        """If “meeting” can mean a call and the meeting, the button for the other one."""
         if not self._sentence.events.is_doubtful or self.sure in TEXTS:
             return ()
         farther = Guess(self._line, self._typed)
-        farther._sentence = Sentence(self._line, is_farther=True)
+        farther._sentence = Sentence(self._line, is_farther=not self._sentence.is_farther)
         return farther.offer_commands()[:1]
 
     @property
@@ -368,7 +371,9 @@ class Guess:
         may_end = intention == self.sure and not (is_hedged or is_quoting)
         if (intention in ENDING and not may_end) or (intention == "news" and not self.can_post):
             return []
-        may_act = may_end and intention == self.certain and not self._sentence.is_ambiguous
+        # “Nothing new this month” needs no date.
+        is_ambiguous = len(line.groups) > 1 if intention == "no news" else self._sentence.is_ambiguous
+        may_act = may_end and intention == self.certain and not is_ambiguous
         fitting = [
             offer
             for offer in list_offers(intention, self._ctx.commands)

@@ -11,6 +11,7 @@ from bot.domain.titled_links import TITLED_LINK
 from bot.domain.typed_words import split_texts
 from bot.facts.groups import list_postable_groups
 from bot.home.reading.events import Events, locate_event, pair_words
+from bot.home.reading.narrowing import narrow_ranking
 from bot.reading.dates import TypedDates
 from bot.reading.line import Line
 from bot.votes.reading.ballots import find_likely_vote
@@ -28,6 +29,7 @@ class Sentence:
 
     def __init__(self, line: Line, told_from: int = 0, *, is_farther: bool = False) -> None:
         self.line = line
+        self.is_farther = is_farther
         self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.texts)]
         self.values: dict[str, str] = {}
         """by placeholder, what the sentence names or leaves no doubt about"""
@@ -48,7 +50,10 @@ class Sentence:
         mark = "?" if "?" in line.text and not told_from else ""
         self.pattern = " ".join(filter(None, self._words)) + mark
         """the sentence with placeholders, like the examples"""
-        self.ranked = line.fitter.registry.examples.rank(self.pattern)
+        ranked = line.fitter.registry.examples.rank(self.pattern)
+        self.ranked = narrow_ranking(
+            ranked, line, may_mean_meeting=self.events.is_doubtful and not is_farther
+        )
 
     def _mask(self, name: str, places: Sequence[int]) -> None:
         self._words[places[0] : places[-1] + 1] = [name and f"{{{name}}}", *[""] * (len(places) - 1)]

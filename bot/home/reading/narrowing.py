@@ -1,0 +1,37 @@
+"""Keeps a narrow intention from taking sentences that only resemble its examples."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from bot.reading.line import Line
+
+Ranking = Sequence[tuple[str, float]]
+"""Intentions with their probability, the most likely first."""
+
+
+def narrow_ranking(ranked: Ranking, line: Line, *, may_mean_meeting: bool) -> Ranking:
+    """If the line lacks what an intention needs, a broader intention gets its probability."""
+    heirs: dict[str, str] = {}
+    if ranked[0][0] != "change vote":  # it has an explanation, but no button
+        heirs["change vote"] = "vote"
+    if _begins_with_name(line):  # “Joe has resigned”
+        heirs["left"] = "somebody left"
+    if may_mean_meeting:  # “the minutes of the last meeting”
+        heirs["call notes"] = "minutes"
+    is_statement = not (line.is_question or line.text.endswith("?"))
+    if is_statement and [name for name, _ in ranked[:2]] == ["who comes to call", "not coming"]:
+        heirs["who comes to call"] = "not coming"  # “apologies for the call”
+    chances: dict[str, float] = defaultdict(float)
+    for intention, chance in ranked:
+        chances[heirs.get(intention, intention)] += chance
+    return sorted(chances.items(), key=lambda pair: -pair[1])
+
+
+def _begins_with_name(line: Line) -> bool:
+    if not line.words or line.has("personal", "us"):
+        return False
+    if any(person.places.start == 0 for person in line.people):
+        return True
+    return line.between([0]).istitle() and not line.vocabulary.is_word(line.texts[0])
