@@ -51,7 +51,7 @@ def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Te
 def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply:
     """Adds the current item and the next steps to an answer. `noted_id` is the item of a saved note."""
     card = reply.view
-    item = _find_led_item(ctx)
+    item = find_led_item(ctx)
     if item is None or not isinstance(card, Card):
         return reply
     meeting = read_meeting(ctx.tx, item.meeting_id)
@@ -73,7 +73,7 @@ def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply
     return replace(reply, view=replace(card, title=title, body=(*body, Actions(steps), *rows), is_step=False))
 
 
-def _find_led_item(ctx: Context) -> Item | None:
+def find_led_item(ctx: Context) -> Item | None:
     """The current item, if the reader runs the meeting from a chat. The pages have the desk."""
     meeting = find_current_meeting(ctx.tx) if ctx.in_chat and ctx.is_allowed(Action.DECIDE) else None
     return find_current_item(ctx.tx, meeting.id) if meeting else None

@@ -1,9 +1,11 @@
-"""Reads the wish to move a meeting in plain words."""
+"""Reads plain words about a meeting: the wish to move it, or a note for its minutes."""
 
 from __future__ import annotations
 
 from bot.domain.instants import is_by
 from bot.domain.policy import Action
+from bot.domain.typed_words import split_texts
+from bot.meetings.course import find_led_item
 from bot.reading.line import Line
 from bot.reading.readings import Reading
 from bot.reading.wishes import find_wished
@@ -34,3 +36,22 @@ def read_new_date(line: Line) -> Reading | None:
     later = line.fitter.find_dates(f"by {when}")  # “postpone it a week” counts from its date
     needs_by = later and is_by(later[0]) and later != line.fitter.find_dates(when)
     return Reading("meeting", Args.from_button(number, "date", f"by {when}" if needs_by else when))
+
+
+def read_note(typed: str, line: Line) -> Reading | None:
+    """Proposes the private words of the person who runs a meeting as a note on the current item."""
+    ctx = line.ctx
+    if not ctx.request.conversation.personal or find_led_item(ctx) is None:
+        return None
+    marked = find_marked_note(typed, line)
+    if line.is_addressed and not marked:
+        return None
+    return Reading("discussion", Args.from_names({"text": marked or typed}))
+
+
+def find_marked_note(typed: str, line: Line) -> str:
+    """The text after “note:”, or "". In each language, that word ends the label of the button."""
+    opening, _, text = typed.partition(":")
+    labels = (split_texts(speech.words("Add a note")) for speech in line.fitter.registry.speeches)
+    is_note = any(split_texts(opening) in (label, label[-1:]) for label in labels)
+    return text.strip() if is_note else ""

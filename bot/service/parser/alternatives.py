@@ -13,6 +13,7 @@ from bot.commands.rich_text import shape_words
 from bot.domain.profiles import Secrecy
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.votes import list_open_votes
+from bot.home.listed_commands import is_in_use
 from bot.phrases import Speeches
 from bot.reading.readings import Reading, Understood
 from bot.requests import PROPOSE, Args, Reply
@@ -43,7 +44,7 @@ def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood
     """If the guess is wrong, the sender can still post their text as an update, or search for it."""
     ctx = message.ctx
     guess = message.guess
-    if ctx.request.unasked or ctx.request.is_edit or _may_be_secret_ballot(meaning, ctx):
+    if ctx.request.unasked or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
         return add_alternatives(meaning, guess.offer_as_news(), ctx.speeches)
@@ -59,7 +60,7 @@ def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood
     return replace(meaning, others=(*others, *guess.offer_as_news(), *search))
 
 
-def _may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
+def may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
     """No button may carry such a text, because the buttons of the last reply are stored."""
     if isinstance(meaning, Reading):
         names = {meaning.command}
@@ -74,7 +75,8 @@ def offer_literal_command(preferred: Reading, message: Message, match: Attempt) 
     """Makes `preferred` a guess, and adds a button for the command that the line begins with."""
     ctx = message.ctx
     line = _restore_formatting(message, match)
-    if not match.command.is_open_to(ctx.actor) or len(line) > LONGEST_ARGUMENT:
+    is_available = match.command.is_open_to(ctx.actor) and is_in_use(ctx.tx, match.command)
+    if not is_available or len(line) > LONGEST_ARGUMENT:
         return replace(preferred, is_certain=False)
     button = Button(_label_command(match.command, ctx), PROPOSE, (line,))
     return replace(preferred, is_certain=False, others=(button, *preferred.others))
@@ -89,6 +91,14 @@ def _restore_formatting(message: Message, match: Attempt) -> str:
         if found:
             line = f"{before}{shape_words(message.ctx, text)}{after}"
     return line
+
+
+def offer_request(reading: Reading, ctx: Context) -> Button:
+    """A button that shows what the reading asks for, or else opens its form."""
+    command = ctx.commands[reading.command]
+    if not command.answers_questions:
+        return offer_form(reading, ctx)
+    return Button(name_form(command, ctx.speech), command.name, reading.args.to_button())
 
 
 def offer_form(reading: Reading, ctx: Context) -> Button:

@@ -9,12 +9,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.fitting import Attempt
+from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
+from bot.meetings.reading import find_marked_note
 from bot.reading import commands, wishes
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply
 from bot.service.parser.alternatives import POSTING, offer_literal_command
+from bot.service.parser.conversations import read_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message
 from bot.service.parser.sentences import SHORTEST_STATEMENT, keep_whole_text, read_sentence
 from bot.service.parser.short_answers import read_text_answer
@@ -24,10 +27,12 @@ _LONGEST_REQUEST = 9
 
 
 def read_command_line(message: Message, match: Attempt) -> Understood | None:
-    """Returns None if the line is rather a question to the bot."""
+    """Returns None if the line is rather a sentence, such as a question to the bot."""
     line = message.line
-    if _may_be_question_to_bot(line, match):
+    if _may_be_question_to_bot(line, match) or _fits_by_chance(line, match):
         return None
+    if find_marked_note(message.text, line) and (note := read_in_conversation(message.text, line)):
+        return note
     if introduced := _read_introduced_text(message, match):
         return introduced
 
@@ -38,11 +43,25 @@ def read_command_line(message: Message, match: Attempt) -> Understood | None:
     is_clear = literal.is_certain and (line.is_addressed or has_all_arguments)
     if is_clear or not match.args.tokens:
         return literal  # the usual case
+    is_command = literal.is_certain or commands.begins_with_command(line, match)
+    if not is_command and (reply := read_awaited_reply(message.text, message.ctx)):
+        return offer_literal_command(reply, message, match)
     if _is_statement(message, match) and (news := _read_as_news(message)):
         return offer_literal_command(news, message, match)
     if commands.is_one_sentence(line, match):
         return _keep_first_word(message, match, literal)
     return literal
+
+
+def _fits_by_chance(line: Line, match: Attempt) -> bool:
+    """Whether a sentence names a command that the community lacks, or has more words around a role."""
+    if line.roles and match.values.get("role", "").partition(" ")[0] in line.vocabulary.words("single"):
+        return True  # “as an observer”
+    if is_in_use(line.ctx.tx, match.command):
+        return False
+    if line.attempt is None or line.attempt.command is not match.command:
+        return True  # “we need to elect …”
+    return commands.is_loose(line, match) and not match.command.is_offered(line.ctx.tx)
 
 
 def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
@@ -105,12 +124,15 @@ def _is_statement(message: Message, match: Attempt) -> bool:
         not sounds_like_command
         or message.guess.may_be_news
         or message.ctx.question.awaits_text
+        or read_in_conversation(message.text, line) is not None
         or not match.command.is_open_to(message.ctx.actor)
     )
 
 
 def _read_as_news(message: Message) -> Reading | None:
-    """Takes the line as the text that the bot has just asked for, or as an update."""
+    """Takes the line as the text that the bot has just asked for, as a note, or as an update."""
+    if continued := read_in_conversation(message.text, message.line):
+        return continued
     if answer := read_text_answer(message.text, message.line):
         return answer
     return message.guess.read_as_news() if message.guess.can_post else None

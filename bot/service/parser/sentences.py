@@ -10,13 +10,16 @@ from bot.commands.rich_text import shape_words
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.reading import read_under_update
 from bot.home.cards.impossible import explain_impossible
+from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
+from bot.meetings.reading import find_marked_note
 from bot.people.reading import read_invitation
 from bot.reading import commands, wishes
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply, split_command
-from bot.service.parser.alternatives import POSTING, offer_form
+from bot.service.parser.alternatives import POSTING, may_be_secret_ballot, offer_form, offer_request
+from bot.service.parser.conversations import offer_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message
 from bot.service.parser.short_answers import read_spoken_label, read_text_answer, read_thanks
 from bot.votes.reading import ballots
@@ -28,10 +31,18 @@ SHORTEST_STATEMENT = 4
 
 def read_sentence(message: Message, *, may_be_command: bool = True) -> Understood:
     """With `may_be_command`, it also tries the line as a command that has a mistake."""
+    attempt = message.line.attempt
+    if attempt and _looks_like_prose(message.line) and not is_in_use(message.ctx.tx, attempt.command):
+        may_be_command = False
+    continued = read_in_conversation(message.text, message.line)
+    if continued and find_marked_note(message.text, message.line):
+        return continued
     near_command = _read_near_command(message) if may_be_command else None
     if near_command and (near_command.is_certain or not message.ctx.question.awaits_text):
         return near_command
     by_keywords = _read_by_keywords(message)
+    if continued:
+        return _put_conversation_first(message, continued, by_keywords)
     return (
         _read_awaited_text(message, by_keywords)
         or by_keywords
@@ -41,6 +52,42 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> Understoo
         or (_read_faulty_command(message) if may_be_command else None)
         or _guess(message)
     )
+
+
+def _put_conversation_first(
+    message: Message, continued: Reading, by_keywords: Understood | None
+) -> Understood:
+    """Proposes the line as a reply or a note, and offers the guesses next to it."""
+    ctx = message.ctx
+    if isinstance(by_keywords, Reply):  # it asks about a ballot
+        return by_keywords
+    if by_keywords and by_keywords.command != "thanks":
+        return _weigh_request(message, continued, by_keywords)
+    if comment := read_comment(message.text, ctx):
+        return comment
+    ballot = _guess_ballot(message)
+    if ballot and may_be_secret_ballot(ballot, ctx):
+        return ballot
+    is_typed_as_command = message.text[:1].islower() and not ctx.question.awaits_text
+    if is_typed_as_command and not ballot and (faulty := _read_faulty_command(message)):
+        return faulty
+    return replace(continued, others=message.guess.offer_commands())
+
+
+def _weigh_request(message: Message, continued: Reading, request: Reading) -> Reading:
+    """If every word of a request is known, it wins if it votes or says where its text goes.
+
+    The person who runs a meeting can also ask to see something.
+    """
+    ctx = message.ctx
+    command = ctx.commands[request.command]
+    if request.is_certain or command.casts:
+        return request
+    is_lookup = command.answers_questions and not ctx.question.awaits_text
+    is_marked = "text" in request.args.named and message.line.is_separated(1)
+    if is_lookup or is_marked or command.name in POSTING:
+        return replace(request, others=(*offer_awaited_reply(message.text, ctx), *request.others))
+    return replace(continued, others=(offer_request(request, ctx),))
 
 
 def _read_near_command(message: Message) -> Reading | None:
@@ -97,10 +144,12 @@ def keep_whole_text(reading: Reading, text: str, line: Line) -> Reading:
 
 
 def _is_overruled(reading: Reading, message: Message) -> bool:
-    """Whether the classifier knows better than the keyword rules."""
+    """Whether the community lacks the command, or the classifier knows better than the keyword rules."""
     command = message.ctx.commands.get(reading.command)
     if command is None:
         return False
+    if not is_in_use(message.ctx.tx, command):
+        return True
     guess = message.guess
     words = [word for word in message.line.plain if word]
     if command.searches and len(words) > 3 and guess.sure != command.name:

@@ -15,6 +15,7 @@ from bot.prompts.kinds import list_open_questions
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.readings import Reading, Understood, answer_proposal, read_as_press
 from bot.requests import Args, Reply
+from bot.service.parser.conversations import offer_awaited_reply, read_awaited_reply
 from bot.service.parser.last_questions import find_replied_card
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards.proposals import propose_ballot, remind_to_press
@@ -48,7 +49,9 @@ def read_courtesy(line: Line) -> Understood | None:
     if not words and ctx.question.takes_yes and (word := _find_yes_or_no(line)):  # a thumb
         return _read_yes_or_no(line, word)
     greets = None in known.blank_phrases("greeting", line.texts)
-    return Reading("thanks" if _SAYS_SOMETHING.search(line.text) and not greets else "home", Args())
+    if greets or not _SAYS_SOMETHING.search(line.text):
+        return Reading("home", Args())
+    return Reading("thanks", Args(), others=offer_awaited_reply(line.text, ctx))
 
 
 def _are_addressees(line: Line, words: Sequence[str]) -> bool:
@@ -85,7 +88,9 @@ def read_short_answer(line: Line) -> Understood | None:
     if word == "no" and (nothing := _find_no_news(line)):
         return read_as_press(nothing)
     if word:
-        return _ask_which_question(line)
+        is_only_question = not (ctx.question.proposed or ctx.question.vote)
+        reply = read_awaited_reply(line.text, ctx) if is_only_question else None
+        return reply or _ask_which_question(line)
     return _read_label(line) or read_asked_ballot(line)
 
 
