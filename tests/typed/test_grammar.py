@@ -75,6 +75,8 @@ def test_every_example_reaches_its_command(team: Office, language: str) -> None:
         ("Mia", "close poll #1", "Close this poll?"),
         ("Mia", "poll 1 end", "Close this poll?"),
         ("Mia", "poll close tea", "Close this poll?"),
+        ("Mia", "end poll Tea?", "Close this poll?"),
+        ("Mia", "update list --group Training", "Help: update"),
         ("Mia", "poll results", "Tea?"),
         ("Mia", "poll close coffee", "Help: poll"),
         ("Mia", "poll --help", "Help: poll"),
@@ -249,6 +251,12 @@ def test_a_doubtful_poll_opens_the_form_below_its_line(team: Office, line: str, 
 
     assert (typed.fields["question"], typed.fields["options"]) == (question, "In\nOut")
     assert typed.reply.view.intro[0].spans == (line,)
+
+
+def test_a_flag_with_the_name_of_a_menu_sets_it_in_the_form(team: Office) -> None:
+    typed = slash(team, "Mia", "join preparedness --role observer")
+
+    assert typed.fields == {"group": "preparedness", "role": "observer"}
 
 
 def test_a_choice_past_the_limit_changes_nothing(team: Office) -> None:

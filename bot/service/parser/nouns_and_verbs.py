@@ -12,11 +12,12 @@ from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.commands.preconditions import predict_refusal
 from bot.domain.policy import Action
-from bot.domain.spelling import read_number
+from bot.domain.spelling import fold_text, read_number
 from bot.domain.typed_words import split_texts
 from bot.home.cards.help import render_noun_help
 from bot.home.grammar import NOUNS, Route, Verb, list_usable
 from bot.reading import wishes
+from bot.reading.forms import FLAG
 from bot.reading.line import Line
 from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply, split_command
@@ -85,6 +86,8 @@ def _names_only_a_thing(pair: Pair, line: Line) -> bool:
     rest = pair.rest
     if rest.follows_colon or not rest.tokens:
         return True
+    if pair.verb is not Verb.NEW and FLAG.match(rest.source):
+        return True
     named = count_naming_words(rest, line)
     if named and pair.verb in (Verb.NEW, Verb.EDIT) and rest.rest(named)[:1].isupper():
         return True  # “update edit 7 The course has moved”
@@ -105,6 +108,8 @@ def _follow_route(pair: Pair, line: Line) -> Understood | None:
     named = count_naming_words(pair.rest, line) or size
     name = Args.from_text(pair.rest.join(range(named)))
     more = pair.rest.join(range(named, size))
+    if more[:1].islower() and not pair.is_noun_first:  # a sentence: “cancel vote 1 because …”
+        return None
     for route in routes:
         things = _list_fitting(route, name, line.ctx)
         if len(things) == 1:
@@ -123,8 +128,8 @@ def _list_fitting(route: Route, rest: Args, ctx: Context) -> list[str]:
     things = _list_things(route, trial, is_named=bool(rest.tokens))
     if rest.tokens and (number := read_number(rest.tokens[0])):
         return [value for value, _ in things if value == str(number)]
-    if "?" in rest.source and not rest.is_quoted(0):
-        return []
+    if "?" in rest.source and not rest.is_quoted(0):  # “vote end the lease?” may be a new question
+        return [value for value, label in things if fold_text(label) == fold_text(f"{value}: {rest.source}")]
     words = set(split_texts(rest.source))
     named = [value for value, label in things if words.issubset(split_texts(label))]
     if len(named) < 2:
@@ -152,7 +157,8 @@ def _run(route: Route, pair: Pair, words: str, line: Line) -> Reading | None:
     lacks_thing = bool(words) and attempt.given[:1] != command.params[:1]
     if not attempt.fits or lacks_thing or (only_shows and says_more and not command.reads):
         return None
-    return Reading(command.name, args, is_certain=only_shows)
+    opens_form = any(param not in attempt.given and not param.key for param in command.required)
+    return Reading(command.name, args, is_certain=only_shows or opens_form)
 
 
 def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
