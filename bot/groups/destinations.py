@@ -8,6 +8,7 @@ from bot.commands.context import Context
 from bot.commands.params import list_own_groups
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import OVER, Group, can_be_joined
+from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_postable_groups
 from bot.groups import prompts, publishing
@@ -84,3 +85,10 @@ def _list_asked_groups(ctx: Context) -> Sequence[Group]:
         ctx.tx.groups.get(p.subject_id) for p, sent_at in requests if sent_at >= ctx.now - ANSWERED_WITHIN
     )
     return [group for group in groups if publishing.find_awaiting_meeting(ctx, group)]
+
+
+def require_destination(ctx: Context) -> None:
+    """Refuses a named group in which the sender could not post, even after joining it."""
+    group = ctx.optional_group()
+    if group and ctx.is_allowed(Action.TAKE_PART) and not ctx.request.is_edit:
+        list_destinations(ctx, group)

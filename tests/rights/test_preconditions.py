@@ -6,9 +6,10 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.groups.groups import GroupState, GroupStep
 from bot.requests import Args, split_command
 from bot.views import Choice
-from tests.rigs.office import Office, as_card, as_form, read_untouched
+from tests.rigs.office import Office, as_card, as_form, find_group, read_untouched
 
 
 @pytest.fixture
@@ -76,3 +77,11 @@ def test_a_plain_member_can_only_say_that_they_have_left_themselves(team: Office
 
     assert isinstance(people, Choice)
     assert [name for _, name in people.options] == ["ana"]
+
+
+def test_a_closed_group_is_not_offered_for_updates_or_polls(team: Office) -> None:
+    team.chats("lea", "follow training", "C1")
+    team.do(lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(GroupState.CLOSED, tx.now, None, "")))
+
+    assert team.chats("lea", "preview-update training").title == "Training is closed"
+    assert "group" not in read_untouched(as_form(team.chats_form("lea", "poll", "C1")))

@@ -138,8 +138,6 @@ def test_a_clear_wish_is_proposed_with_its_values(
 @pytest.mark.parametrize(
     ("who", "line", "command"),
     [
-        ("lead", "our calls should be weekly from now on", "move calls"),
-        ("lead", "we must end the series of calls", "cancel calls"),
         ("lead", "which day is better, Monday or Thursday?", "poll"),
         ("lead", "let's vote on whether to buy a van", "motion"),
         ("lead", "ajoute Ana Reyes comme observatrice", "role"),
@@ -250,7 +248,6 @@ def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: 
     [
         ("vote 1 was opened by accident, annul it", "Cancel vote 1"),
         ("update 7 has a phone number in it, others should not see that", "Hide an update"),
-        ("action 2 is finished", "An action is done"),
         ("I want to find out which of three dates suits most people", "Make a poll"),
     ],
 )
@@ -402,3 +399,15 @@ def test_unknown_words_that_get_a_guessed_answer_can_be_searched_for(stage: Stag
 
     assert card.title.startswith("Briefing")
     assert ("find", (line,)) in [(button.command, button.args) for button in card.buttons]
+
+
+@pytest.mark.parametrize(
+    ("line", "label"),
+    [
+        ("our calls should be weekly from now on", "Change the series"),
+        ("we must end the series of calls", "Cancel the series"),
+        ("action 2 is finished", "An action is done"),
+    ],
+)
+def test_a_guess_with_nothing_to_choose_says_so(stage: Stage, line: str, label: str) -> None:
+    assert f"There is nothing to choose for “{label}”" in stage.types("lead", line).text

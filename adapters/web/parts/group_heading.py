@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role, can_be_joined
-from bot.facts.groups import list_held_roles, list_lead_ids, list_vacant_roles
+from bot.facts.groups import list_held_roles, list_lead_ids, list_postable_groups, list_vacant_roles
 from bot.facts.organisations import has_organisations
 from bot.groups.cards.joining import find_purpose
 from bot.ports import Transaction
@@ -40,6 +40,7 @@ def describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
         leadership = speech.words("Led by {people}", people=speech.join_some(names[:MOST_LEADS], len(names)))
     return heading | {
         "summary": " · ".join(filter(None, (leadership, size))),
+        "can_post": group in list_postable_groups(tx, visit.member),
         "is_in": bool(list_held_roles(tx, group.id, visit.member.id)),
         "leads": visit.member.id in leads,
         "runs": visit.runs or visit.member.id in leads,

@@ -13,6 +13,7 @@ from bot.facts.groups import list_postable_groups
 from bot.facts.people import find_account
 from bot.groups.chat_updates import suggest_draft
 from bot.groups.commands.new_update import ANY_GROUP, TEXT, revise_text, show_posted, suggest_writing
+from bot.groups.destinations import require_destination
 from bot.groups.previews import preview_text
 from bot.requests import Reply
 
@@ -29,6 +30,7 @@ router = Router()
     params=(ANY_GROUP, TEXT),
     title="Write an update",
     submit="Preview",
+    requires=require_destination,
 )
 def preview_update(ctx: Context) -> Reply:
     """The menu of a message leads here too. Only its author can post it, and only once."""

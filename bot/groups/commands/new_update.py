@@ -31,6 +31,7 @@ from bot.groups.destinations import (
     list_destinations,
     list_postable,
     must_join,
+    require_destination,
     require_group,
 )
 from bot.groups.previews import choose_group, list_further_groups, preview_text, show_draft
@@ -86,6 +87,7 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Post it",
     form=build_update_form,
     never_asks=True,
+    requires=require_destination,
 )
 def write_update(ctx: Context) -> Reply:
     """Posts at once if the group and the text are certain. Otherwise it keeps the text, and asks."""

@@ -14,7 +14,7 @@ from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.counting.motion import NO, YES
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import Group, require_active
+from bot.domain.groups.groups import ACTIVE_STATES, Group, require_active
 from bot.domain.instants import read_instant
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
@@ -297,7 +297,9 @@ def _find_group_asked_here(ctx: Context) -> Group | None:
 
 
 def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
-    if not ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
+    if group.state not in ACTIVE_STATES or not ctx.is_allowed(
+        Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)
+    ):
         return False
     return any(profile.straw for profile in list_profiles(ctx.tx, group))
 
