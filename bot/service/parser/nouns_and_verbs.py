@@ -106,7 +106,7 @@ def _follow_route(pair: Pair, line: Line) -> Understood | None:
 
     size = len(pair.rest.tokens)
     named = count_naming_words(pair.rest, line) or size
-    name = Args.from_text(pair.rest.join(range(named)))
+    name = Args.from_text(pair.rest.join(range(named)).rstrip(",:"))
     more = pair.rest.join(range(named, size))
     if more[:1].islower() and not pair.is_noun_first:  # a sentence: “cancel vote 1 because …”
         return None

@@ -79,7 +79,7 @@ def _find_noun_first(words: Args, line: Line) -> Pair | None:
 
 def count_naming_words(rest: Args, line: Line) -> int:
     """How many words at the beginning are a number or a group."""
-    if rest.tokens and read_number(rest.tokens[0]):
+    if rest.tokens and read_number(rest.tokens[0].rstrip(",:")):
         return 1
     return line.fitter.names[Takes.GROUP].measure(rest.tokens)
 
