@@ -73,7 +73,8 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
     left = _find_parsed(
         line, command, values, [at for at, w in enumerate(line.plain) if w and at not in taken]
     )
-    if command.name == "away" and (day := TypedDates(line, line.texts, -1).values.get("day")):
+    has_first_day = any(param.name == "since" for param in command.params)
+    if has_first_day and (day := TypedDates(line, line.texts, -1).values.get("day")):
         values = {"since": day, "until": day}  # “I am off tomorrow” does not begin today
     return values, [at for at in left if not _is_small(line, at, command)]
 
@@ -138,9 +139,11 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
 def read_text(line: Line) -> Reading | None:
     """A command with a text for others, which follows a colon, a dash, a quotation mark or “that”."""
     at, text = line.split_text()
+    if not text:
+        return None
     opening, small = Line(line.before(at), line.fitter), line.vocabulary.words("small", "group", "that")
     group = opening.groups[0] if opening.groups else Named("", range(0))
-    for name, several in find_wished(opening, line.vocabulary.tells).items() if text else ():
+    for name, several in find_wished(opening, line.vocabulary.tells).items():
         ticked = _find_flags(opening, line.ctx.commands[name])
         taken = set(group.places).union(*several, *(flag.places for flag in ticked))
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):

@@ -116,7 +116,9 @@ def _read_as_other_request(message: Message, match: Attempt, literal: Reading) -
 def _is_statement(message: Message, match: Attempt) -> bool:
     """Whether the command's name is only the first word of a sentence: “Name tags are printed”."""
     line = message.line
-    has_sentence_case = line.text[:1].isupper() and match.args.tokens[0][:1].islower()
+    takes_title = any(param.is_preposition for param in match.command.params)
+    is_heading = takes_title and line.is_separated(2)  # « Point Niger : … »
+    has_sentence_case = line.text[:1].isupper() and (match.args.tokens[0][:1].islower() or is_heading)
     if not has_sentence_case or len(line.words) < SHORTEST_STATEMENT or line.is_question:
         return False
     sounds_like_command = line.has("personal") or message.guess.certain == match.command.name
