@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import find_latest_end
+from bot.domain.meetings.agenda import find_latest_end, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import find_item_time
@@ -47,6 +47,19 @@ def close_with_meeting(tx: Transaction, election: Election, vote: Vote) -> Vote:
     """A vote at an item closes when its meeting is planned to end, if its rules allow so short a time."""
     meeting = find_item_meeting(tx, election)
     profile = tx.community.profile(election.profile)
-    if meeting is None or profile is None or profile.shortest > BY_HANDS:
+    if (
+        meeting is None
+        or profile is None
+        or profile.shortest > BY_HANDS
+        or _has_missed(tx, election, meeting)
+    ):
         return vote
     return replace(vote, closes_at=max(meeting.ends_at, tx.now + profile.shortest), chose_close=True)
+
+
+def _has_missed(tx: Transaction, election: Election, meeting: Meeting) -> bool:
+    """Whether the room has gone home. A meeting that overruns is still there if it has reached the item."""
+    if tx.now < meeting.ends_at:
+        return False
+    item = tx.agenda.get(election.item_id or 0)
+    return not (item and item.begun_at and is_under_way(meeting, tx.now))

@@ -13,7 +13,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_item_time, list_agenda_items
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import can_publish
-from bot.facts.votes import is_ready_to_certify, read_vote
+from bot.facts.votes import has_missed_both_deadlines, is_ready_to_certify, read_vote
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -39,6 +39,8 @@ def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> boo
     minutes = tx.minutes.get(subject_id)
     if routine is Routine.DRAFT:
         return minutes is None and _is_recent(tx, meeting)
+    if minutes and any(has_missed_both_deadlines(tx, read_vote(tx, call)) for call in minutes.calls[-1:]):
+        return False
     return minutes is None or minutes.number is None
 
 

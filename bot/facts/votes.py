@@ -35,7 +35,7 @@ from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_needed
 from bot.domain.votes.rolls import as_unit, build_members_roll, build_plenary_roll, find_top_organisation
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
+from bot.domain.votes.votes import OUTAGE, Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
 from bot.facts.addresses import is_reachable
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
@@ -162,6 +162,12 @@ def find_opener(tx: Transaction, vote: Vote) -> int:
     """The person who opened a vote, or its mover if it opened automatically."""
     opened = (s.member_id for s in tx.vote_history.steps(vote.id) if s.kind is StepKind.OPENED)
     return next((m for m in opened if m is not None), vote.mover_id)
+
+
+def has_missed_both_deadlines(tx: Transaction, vote: Vote) -> bool:
+    """Whether Plenary was also down at the deadline that a consensus call got after an outage."""
+    call = find_call(tx, vote)
+    return bool(call.returned_at and vote.closed_at and vote.closed_at - call.ends_at > OUTAGE)
 
 
 def list_extensions(tx: Transaction, vote: Vote) -> list[Step]:

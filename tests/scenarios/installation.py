@@ -13,7 +13,7 @@ from tests.rigs.finding import find_in
 from tests.rigs.forker import ForkedServer, Forker
 from tests.scenarios.pages import Page
 from tests.scenarios.town import CLOCKED, until_first_day
-from tests.scenarios.waiting import until_done
+from tests.scenarios.waiting import list_consensus_deadlines, until_done
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import MailHost, MailServerHere
 
@@ -41,8 +41,15 @@ class Week:
     seen: list[str] = field(default_factory=lambda: [LIST])
 
     def later(self, days: float) -> None:
+        offset = self.days + days
+        end = datetime.now(UTC) + timedelta(days=offset)
+        for deadline in list_consensus_deadlines(self.server.database_url, end):
+            self._move_clock((deadline - datetime.now(UTC)) / timedelta(days=1))
+        self._move_clock(offset)
+
+    def _move_clock(self, days: float) -> None:
         until_done(self.server.database_url, lambda: datetime.now(UTC) + timedelta(days=self.days))
-        self.days += days
+        self.days = days
         new = self.clock.with_suffix(".new")
         new.write_text(str(self.days * 86400))
         new.replace(self.clock)

@@ -84,7 +84,7 @@ def report_and_publish(stage: Town, circle: Circle) -> None:
     stage.later(seconds=(AFTER_MEETING - stage.now).total_seconds())
     stage.rests()
     sure(stage.secretary, stage.secretary.says("note 1 circulate"))
-    stage.later(days=12)
+    stage.awaits_consensus()
     stage.rests()
     assert "Published" in sure(stage.secretary, stage.secretary.says("note 1 publish"))
     minutes = WebPerson(stage.server.url, "A visitor", "").opens("/notes/1").whole.text

@@ -22,7 +22,7 @@ from tests.scenarios.names import FAMILIES, MINISTRIES, ORGANISATIONS, PEOPLE
 from tests.scenarios.people import Person, await_result, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.waiting import until_done
+from tests.scenarios.waiting import list_consensus_deadlines, until_done
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
@@ -95,7 +95,17 @@ class Town:
         Otherwise a prompt could be recorded with the later time, which would delay the next one.
         """
         until_done(self.server.database_url, lambda: self.now, is_drawn=False)
-        self._goes_on(self.days + days + hours / 24 + seconds / 86400)
+        span = timedelta(days=days, hours=hours, seconds=seconds)
+        offset = self.days + span / timedelta(days=1)
+        for deadline in list_consensus_deadlines(self.server.database_url, self.now + span):
+            self._goes_on((deadline - datetime.now(UTC)) / timedelta(days=1))
+            until_done(self.server.database_url, lambda: self.now, is_drawn=False)
+        self._goes_on(offset)
+
+    def awaits_consensus(self) -> None:
+        """Moves the clock to the end of the open consensus calls."""
+        deadline = list_consensus_deadlines(self.server.database_url, self.now + timedelta(days=365))[-1]
+        self.later(seconds=(deadline - self.now).total_seconds() + 1)
 
     @contextmanager
     def standing_still(self, at: datetime) -> Iterator[None]:

@@ -34,7 +34,7 @@ from bot.votes.cards.own_ballots import render_own_ballot
 from bot.votes.cards.questions import name_vote, say_end, say_question, say_voters
 from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
-from bot.votes.cards.results import render_running_tally
+from bot.votes.cards.results import render_outage, render_running_tally
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy
 from bot.votes.cards.votes import say_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
@@ -124,7 +124,11 @@ def _build_form(tx: Transaction, vote: Vote, acting: tuple[Unit, Rank], visit: V
 def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
     """The objections to a consensus call, and the organisation for which the reader may object."""
     own = consensus.render_speaker(tx, vote, visit.member, visit.speech) if visit.member else ()
-    return (*consensus.render_objections(tx, vote, visit.speech), *own)
+    return (
+        *render_outage(tx, vote, visit.speech),
+        *consensus.render_objections(tx, vote, visit.speech),
+        *own,
+    )
 
 
 def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) -> tuple[Button, ...]:

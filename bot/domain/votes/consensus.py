@@ -12,7 +12,9 @@ from bot.domain.votes.votes import Result
 SETTLING = timedelta(days=7)
 """Time to withdraw an objection or draft a motion; after that the call is not agreed."""
 LEFT = timedelta(hours=48)
-"""Minimum time left after the last objection is withdrawn."""
+"""Minimum time left after the last objection is withdrawn, and after an outage."""
+OUTAGE_REASON = "Plenary was out of service at the deadline."
+"""The reason of the extension that Plenary makes by itself. Cards say it in the reader's language."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,11 +24,16 @@ class ConsensusCall:
     objections: tuple[Step, ...] = ()
     """current objections, oldest first"""
     stopped_at: datetime | None = None
+    returned_at: datetime | None = None
+    """when Plenary came back after it had missed the deadline"""
 
     @property
     def ends_at(self) -> datetime:
         """When the call ends by itself; an objection replaces the close by its own deadline."""
-        return self.objections[0].at + SETTLING if self.objections else self.closes_at
+        if not self.objections:
+            return self.closes_at
+        deadline = self.objections[0].at + SETTLING
+        return max(deadline, self.returned_at + LEFT) if self.returned_at else deadline
 
     @property
     def result(self) -> Result:
@@ -50,6 +57,10 @@ def list_objections(steps: Iterable[Step]) -> tuple[Step, ...]:
     return tuple(standing.values())
 
 
+def follows_outage(step: Step) -> bool:
+    return step.kind is StepKind.EXTENDED and step.member_id is None and step.reason == OUTAGE_REASON
+
+
 def replay_call(closes_at: datetime, steps: Sequence[Step]) -> ConsensusCall:
     """The state of a call after these steps, oldest first."""
     stopped_at: datetime | None = None
@@ -58,4 +69,5 @@ def replay_call(closes_at: datetime, steps: Sequence[Step]) -> ConsensusCall:
             stopped_at = None
         elif stopped_at is None:
             stopped_at = step.at
-    return ConsensusCall(closes_at, list_objections(steps), stopped_at)
+    returned_at = next((step.at for step in steps if follows_outage(step)), None)
+    return ConsensusCall(closes_at, list_objections(steps), stopped_at, returned_at)

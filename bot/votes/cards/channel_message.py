@@ -16,7 +16,12 @@ from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_fact
 from bot.votes.cards import consensus, endorsements, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons, build_object_button, render_option_line
 from bot.votes.cards.quick_polls import offer_call_after_vote
-from bot.votes.cards.results import render_outcome_with_seats, render_running_tally, say_outcome
+from bot.votes.cards.results import (
+    render_outage,
+    render_outcome_with_seats,
+    render_running_tally,
+    say_outcome,
+)
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
 
 
@@ -45,6 +50,7 @@ def _render_call(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
         questions.name_question(vote.rule, speech),
         *questions.render_context(tx, vote, speech, url),
         consensus.render_clock(facts.find_call(tx, vote), speech),
+        *render_outage(tx, vote, speech),
         *consensus.render_objections(tx, vote, speech),
         build_object_button(vote, speech),
         questions.build_details_button(vote, speech),

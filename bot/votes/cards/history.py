@@ -10,6 +10,7 @@ from bot.domain.counting.lots import hash_commitment
 from bot.domain.counting.motion import NO
 from bot.domain.expecting import expect
 from bot.domain.votes import history
+from bot.domain.votes.consensus import follows_outage
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
 from bot.phrases import Speech, marked
@@ -145,6 +146,8 @@ def _render_step(
     if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
         what = speech.words("counted, after an outage")
     why = (step.reason,) if step.reason else ()
+    if follows_outage(step):
+        why = (speech.words("after an outage"),)
     return speech.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
 
 

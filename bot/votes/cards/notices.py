@@ -6,6 +6,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.votes.consensus import follows_outage
 from bot.domain.votes.history import RULINGS, StepKind, find_last_step
 from bot.domain.votes.remarks import is_discussed
 from bot.domain.votes.stamps import stamp_number
@@ -16,7 +17,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons
-from bot.votes.cards.consensus import render_stopped_clock
+from bot.votes.cards.consensus import render_second_deadline, render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.remarks import name_author, quote_doubt
 from bot.votes.cards.results import say_outcome
@@ -54,9 +55,13 @@ def render_extension(
 ) -> Card | None:
     vote = facts.find_open_vote(tx, prompt.subject_id)
     steps = facts.list_extensions(tx, vote) if vote else ()
-    if vote is None or not steps or facts.find_call(tx, vote).objections:
+    if vote is None or not steps:
         return None
     step = steps[int(prompt.unit or 0) - 1]  # without its number, the latest
+    if follows_outage(step):
+        return render_second_deadline(tx, vote, member, speech)
+    if facts.find_call(tx, vote).objections:
+        return None
     acting = tx.voters.find_unit_of(vote, member.id)
     silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
     see = speech.button("Details", "vote", str(vote.id))
