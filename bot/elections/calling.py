@@ -16,8 +16,7 @@ from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.elections.cards import candidates
-from bot.elections.cards.elections import name_election, render_overview
-from bot.elections.cards.seats import name_seats
+from bot.elections.cards.elections import name_election, render_overview, summarise_seats
 from bot.elections.prompts import ELECTION_CALLED
 from bot.elections.stages import say_in_each
 from bot.elections.timing import plan_close
@@ -94,7 +93,7 @@ def start_election(
         if office:
             return speech.say("Whom do you elect as {office}?", office=office)
         body = group.name_in(speech.language)
-        names = name_seats(ctx.tx, seats, speech)
+        names = summarise_seats(ctx.tx, seats, speech)
         if len(seats) == 1:
             return speech.say("Who takes this seat of {body}: {seat}?", body=body, seat=names)
         if len(seats) > MOST_NAMED:

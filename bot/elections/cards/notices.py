@@ -24,17 +24,29 @@ from bot.elections.cards.elections import (
     build_see_button,
     name_election,
     render_overview,
+    write_headline,
 )
-from bot.elections.cards.seats import name_seats
+from bot.elections.cards.seats import explain_missing_rights, name_seats
 from bot.facts import elections as facts
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Card, Element, Strong, Style, Text
+from bot.views import Button, Card, Element, Strong, Style, Text, plain
 from bot.votes.cards.winners import SECRET_RANKING, say_seat
 
 
 def _read_election(tx: Transaction, candidate: Candidate) -> Election:
     return expect(tx.elections.get(candidate.election_id))
+
+
+def _render_subject(tx: Transaction, election: Election, speech: Speech) -> Text:
+    return speech.paragraph(name_election(tx, election, speech), style=Style.MUTED)
+
+
+def _lead_with(
+    news: Text, tx: Transaction, election: Election, speech: Speech, *rest: Element | Button | None
+) -> Card:
+    """A card whose title is this sentence."""
+    return speech.card(plain(news.spans).removesuffix("."), *rest, _render_subject(tx, election, speech))
 
 
 def render_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
@@ -44,7 +56,7 @@ def render_call(tx: Transaction, prompt: Prompt, member: Member, speech: Speech,
         return None
     stands = find_candidacy(tx.elections.candidates(election.id), member.id) is not None
     return speech.card(
-        name_election(tx, election, speech),
+        write_headline(tx, election, speech),
         *render_overview(tx, election, speech),
         build_see_button(election, speech),
         *build_nomination_buttons(election, speech, stands=stands),
@@ -64,7 +76,7 @@ def render_election_call_over(
             at=election.closes_at,
         )
     )
-    return speech.card(name_election(tx, election, speech), ending, build_see_button(election, speech))
+    return speech.card(write_headline(tx, election, speech), ending, build_see_button(election, speech))
 
 
 def render_consent_request(
@@ -76,8 +88,8 @@ def render_consent_request(
         return None
     nominator = tx.people.member(candidate.nominator_id)
     return speech.card(
-        name_election(tx, election, speech),
-        speech.text("{person} nominates you.", person=Strong(nominator.name)),
+        speech.words("{person} nominates you", person=nominator.name),
+        _render_subject(tx, election, speech),
         *render_overview(tx, election, speech),
         speech.text(
             "You stand only if you accept, before nominations close. You stand for {organisation}.",
@@ -117,7 +129,7 @@ def _render_ending(tx: Transaction, candidate: Candidate, ending: Text, speech: 
     election = _read_election(tx, candidate)
     is_cancelled = election.state is ElectionState.CANCELLED
     fate = speech.text("This election is cancelled.") if is_cancelled else ending
-    return speech.card(name_election(tx, election, speech), fate)
+    return _lead_with(fate, tx, election, speech)
 
 
 def render_progress(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
@@ -144,7 +156,7 @@ def render_answer(tx: Transaction, prompt: Prompt, _member: Member, speech: Spee
     buttons = [build_see_button(election, speech)]
     if prompt.unit and candidate.consent is Consent.DECLINED:
         buttons.insert(0, speech.button("Ask the next person", "offer", prompt.unit, style=Style.PRIMARY))
-    return speech.card(name_election(tx, election, speech), answer, *buttons)
+    return _lead_with(answer, tx, election, speech, *buttons)
 
 
 def render_offer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
@@ -153,7 +165,8 @@ def render_offer(tx: Transaction, prompt: Prompt, _member: Member, speech: Speec
         return None
     election = _read_election(tx, candidate)
     return speech.card(
-        name_election(tx, election, speech),
+        speech.words("You are offered a seat"),
+        _render_subject(tx, election, speech),
         speech.text(
             "The seat {seat} has fallen vacant, and you are the next runner-up. Do you take it?",
             seat=Strong(facts.name_seat(tx, candidate.seat, speech)),
@@ -173,7 +186,12 @@ def render_not_standing(
         number=len(find_seconding_units(candidate, facts.find_voting_units(tx))),
         needed=election.rules.seconders,
     )
-    return speech.card(name_election(tx, election, speech), headline, build_see_button(election, speech))
+    return speech.card(
+        speech.words("You have too few seconders"),
+        headline,
+        _render_subject(tx, election, speech),
+        build_see_button(election, speech),
+    )
 
 
 def render_outcome(
@@ -187,15 +205,16 @@ def render_outcome(
     if candidate.seat:
         seat = Strong(facts.name_seat(tx, candidate.seat, speech))
         outcome = speech.text("You are elected to {seat}.", Style.NOTICE, seat=seat)
-    elif in_line:
-        outcome = speech.text(
-            "You are not elected. You are runner-up {number}: if a seat falls vacant within six months, you "
-            "are asked in this order.",
-            number=in_line,
-        )
-    else:
-        outcome = speech.text("You are not elected.")
-    return speech.card(name_election(tx, election, speech), outcome, build_see_button(election, speech))
+        rights = explain_missing_rights(tx, tx.people.member(candidate.member_id), speech)
+        return _lead_with(outcome, tx, election, speech, rights, build_see_button(election, speech))
+    chance = speech.text(
+        "You are runner-up {number}: if a seat falls vacant within six months, you are asked in this order.",
+        number=in_line or 0,
+    )
+    outcome = speech.text("You are not elected.")
+    return _lead_with(
+        outcome, tx, election, speech, chance if in_line else None, build_see_button(election, speech)
+    )
 
 
 def render_drafted(
@@ -208,7 +227,8 @@ def render_drafted(
     if not votes:
         return None
     return speech.card(
-        name_election(tx, election, speech),
+        speech.words("An election is ready to open"),
+        _render_subject(tx, election, speech),
         speech.text("A vote of this election is drafted. Open it once you have seen it.")
         if len(votes) == 1
         else speech.text(
@@ -226,7 +246,7 @@ def render_cancelled(
     election = tx.elections.get(prompt.subject_id)
     if election is None:
         return None
-    return speech.card(name_election(tx, election, speech), *render_overview(tx, election, speech))
+    return speech.card(write_headline(tx, election, speech), *render_overview(tx, election, speech))
 
 
 def render_settled(
@@ -245,7 +265,7 @@ def render_settled(
     if callable_seats := _list_callable_seats(tx, election, empty):
         group = tx.groups.get(election.group_id).slug
         buttons.append(speech.button("Call an election", "call-election", group, ",".join(callable_seats)))
-    return speech.card(name_election(tx, election, speech), *body, *buttons)
+    return speech.card(write_headline(tx, election, speech), *body, *buttons)
 
 
 def _list_callable_seats(tx: Transaction, election: Election, empty: Collection[str]) -> list[str]:
