@@ -28,8 +28,8 @@ from bot.ports import Transaction
 from bot.views import Card
 
 
-def _render_offices(_tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
-    return offices.render_offices(member, speech)
+def _render_offices(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+    return offices.render_offices(tx, member, speech)
 
 
 CLAIM = PromptKind(
