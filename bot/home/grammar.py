@@ -82,7 +82,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "poll": {
         Verb.LIST: Route("answers", suffix="own"),
         Verb.SHOW: Route("answers", "3", suffix="own"),
-        Verb.NEW: Route("poll", marked("“Lunch?” “Pizza” “Curry” anonymous")),
+        Verb.NEW: Route("poll", marked("“Lunch?” “Pizza” “Curry”")),
         Verb.CLOSE: Route("endpoll", "3"),
     },
     "vote": {

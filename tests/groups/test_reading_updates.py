@@ -149,7 +149,7 @@ def test_older_updates_lead_through_all_of_a_group_once(room: Room) -> None:
 def test_updates_are_read_page_by_page(room: Room) -> None:
     for number in range(1, PAGE + 3):
         room.says("ana", f"update training Step {number} of many.")
-    room.says("bob", "update procurement Elsewhere.")
+    room.says("bob", "update procurement: Elsewhere.")
 
     first = room.says("bob", "updates training")
     older = room.says("bob", "updates training before 3")

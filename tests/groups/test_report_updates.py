@@ -43,12 +43,12 @@ def tell_of_copies(room: Room) -> dict[str, Card]:
 
 def test_later_updates_join_until_the_meeting_begins_and_changes_follow(room: Room) -> None:
     for text in ("One.", "Two.", "Three."):
-        room.says("ana", f"update training {text}")
+        room.says("ana", f"update training: {text}")
     room.says("ana", "no-news training")
-    room.says("bob", "update procurement Elsewhere.")
+    room.says("bob", "update procurement: Elsewhere.")
     send(room, state="on-track")
 
-    room.says("ana", "update training Four.")
+    room.says("ana", "update training: Four.")
     room.says("ana", "edit 1 One, corrected.")
     room.says("ana", "withdraw 2 yes")
     room.office.confirms("lead", "hide update 3 It names a person.")
@@ -74,7 +74,7 @@ def test_only_the_updates_since_the_last_meeting_are_offered(room: Room) -> None
 
 def test_an_update_stays_left_out_in_a_draft_in_a_typed_report_and_in_an_old_form(room: Room) -> None:
     for text in ("One.", "Two."):
-        room.says("ana", f"update training {text}")
+        room.says("ana", f"update training: {text}")
 
     assert "left out" not in lines(send(room, keep="yes", **{"left-out": "1,x,99"}).view)
     send(room, state="on-track")
@@ -108,7 +108,7 @@ def test_an_update_that_is_used_as_the_report_is_not_attached_as_well(room: Room
 
 
 def test_a_state_alone_is_a_report_and_nothing_to_report_has_no_updates(room: Room) -> None:
-    room.says("ana", "update training One.")
+    room.says("ana", "update training: One.")
     send(room, state="on-track")
     assert "1 report." in room.says("ana", "briefing")
     assert "1 update" in room.says("ana", "digest")
@@ -138,7 +138,7 @@ def test_in_short_can_be_emptied(room: Room) -> None:
 
 
 def test_the_briefing_has_the_attached_updates_with_their_dates_after_everything_else(room: Room) -> None:
-    room.says("ana", "update training One.")
+    room.says("ana", "update training: One.")
     send(room, state="on-track", text="We met.")
 
     briefing = room.office.do(lambda tx: collect_briefing(tx, room.first, WORDS("en"), ""))
@@ -167,8 +167,8 @@ def test_reports_share_the_lines_of_a_file_and_each_keeps_an_update(
 def test_the_briefing_in_a_chat_has_the_updates_for_which_a_file_has_no_room(
     room: Room, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    room.says("ana", "update training One.")
-    room.says("ana", "update training Two.")
+    room.says("ana", "update training: One.")
+    room.says("ana", "update training: Two.")
     send(room, state="on-track", text="We met.")
     monkeypatch.setattr(reports, "PRINTED_LINES", 3)
 
@@ -279,7 +279,7 @@ def test_nobody_hears_of_a_hidden_update_that_was_not_copied(room: Room) -> None
 
 def test_the_form_counts_the_updates_next_to_a_closed_menu(room: Room) -> None:
     for text in ("One.", "Two."):
-        room.says("ana", f"update training {text}")
+        room.says("ana", f"update training: {text}")
 
     form = open_form(room.office, "lead", "report training")
 

@@ -458,7 +458,7 @@ def test_reports_and_drafts_are_in_my_data_and_lose_the_name_of_somebody_who_is_
 
 def test_the_start_page_has_the_news_of_ones_groups_and_settings_last(room: Room) -> None:
     room.says("lead", "update The **pilot** is finished.")
-    room.says("bob", "update Elsewhere.")
+    room.says("bob", "update: Elsewhere.")
 
     start = room.office.chats("ana", "home everything")
 

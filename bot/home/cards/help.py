@@ -13,6 +13,7 @@ from bot.home.grammar import NOUNS, Verb, list_usable, write_line
 from bot.phrases import marked
 from bot.views import Card, Text, Typed
 from bot.votes.new_votes import may_start
+from bot.votes.reading.polls import SETTINGS
 
 SHORT_FORMS = {
     "group": marked("join {group}"),
@@ -48,6 +49,11 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
     for verb, first in NOUNS[noun].items():
         if routes := list_usable(ctx, first):
             lines.append(speech.paragraph(Typed(write_line(noun, verb, routes[0], group, speech))))
+    if noun == "poll":
+        anonymous, several, limit = (speech.name("poll setting", name) for name in SETTINGS)
+        lines.append(
+            ctx.muted("After quoted options you can add: {words}", words=f"{anonymous}, {several}, {limit} 2")
+        )
     if not ctx.is_allowed(Action.SEE):
         lines.append(ctx.muted("You can do more once you are confirmed as a member."))
     return speech.card(speech.words("Help: {topic}", topic=speech.name("noun", noun)), *lines)

@@ -13,6 +13,7 @@ from bot.reading.readings import Reading
 from bot.reading.wishes import find_wished, read_text
 from bot.requests import Args, split_command
 from bot.views import NO_OPINION
+from bot.votes.choices import build_motion_reader
 from bot.votes.new_votes import list_offers
 from bot.votes.reading.ballots import read_ballot
 
@@ -59,6 +60,8 @@ def _is_ballot(args: Args, line: Line) -> bool:
     words = split_texts(args.source)
     if len(words) < 2 and not "".join(words).isalpha():
         return True
+    if len(words) == 1 and build_motion_reader(line.ctx).read(words[0], alone=False).choice:
+        return True  # also if no vote is open
     is_numbered = words[0].isdecimal()
     if is_numbered and NO_OPINION in args.tokens[:-1]:
         return True
@@ -69,7 +72,7 @@ def _is_ballot(args: Args, line: Line) -> bool:
 def _asks_plenary(args: Args, line: Line) -> bool:
     """Whether it only asks how a vote is going: “vote 12 still open?”."""
     words = split_texts(args.source)
-    own = line.vocabulary.words("asking", "small", "it", "vote", "deadline")
+    own = line.vocabulary.words("asking", "small", "it", "vote", "deadline", "acknowledging")
     wished = find_wished(line, line.vocabulary.wants)
     asking = {
         line.texts[at] for name in ("vote", "votes", "result") for one in wished.get(name, ()) for at in one
