@@ -32,6 +32,7 @@ class MinuteBook(Subject):
             None if row.year is None else Number(row.year, row.place),
             row.published_at,
             row.erased,
+            says_representative=row.published_at is None or bool(row.says_representative),
         )
 
     def list_latest(self, limit: int = 20) -> Sequence[Minutes]:
@@ -73,7 +74,7 @@ class MinuteBook(Subject):
         self._sql.execute(
             update(notes)
             .where(notes.c.meeting_id == meeting_id)
-            .values(year=year, place=(last or 0) + 1, published_at=self._sql.now)
+            .values(year=year, place=(last or 0) + 1, published_at=self._sql.now, says_representative=True)
         )
         return self._require(meeting_id)
 

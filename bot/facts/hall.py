@@ -56,7 +56,7 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
     """Who was marked or has checked in, and who has voted openly during a session, whatever was marked."""
     marked = tx.attendance.of_meeting(meeting.id)
     checked_in = {(mark.session_id, mark.member_id) for mark in marked}
-    voters = [*_mark_voters(tx, meeting)]
+    voters = [*mark_voters(tx, meeting)]
     unmarked = (voter for voter in voters if (voter.session_id, voter.member_id) not in checked_in)
     marks = sorted((*marked, *unmarked), key=lambda mark: mark.at)
     presences = group_by_session(marks)
@@ -68,11 +68,11 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
 def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
     """The organisations that are there now, by their last mark or ballot. Empty if nobody is marked."""
     marked = tx.attendance.of_meeting(meeting.id)
-    marks = sorted((*marked, *_mark_voters(tx, meeting)), key=lambda mark: mark.at) if marked else ()
+    marks = sorted((*marked, *mark_voters(tx, meeting)), key=lambda mark: mark.at) if marked else ()
     return list_present(mark for mark in marks if mark.session_id == marked[-1].session_id)
 
 
-def _mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
+def mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
     for session, ballot in list_ballots_in_hall(tx, meeting):
         organisation = read_unit_id(ballot.unit)

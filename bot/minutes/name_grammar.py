@@ -23,11 +23,15 @@ _CONTRACTIONS = {
     "de un membre": "d’un membre",
     "que un membre": "qu’un membre",
 }
+_REPRESENTATIVE = r"(?:(?:an?|the|un[ae]?|le|la|el) )?(?:representatives?|repr[eé]sentante?s?)"
+_SEVERAL = "\U000ffffd"
+"""The mark for several people of one organisation. It is a character for private use."""
 
 
-def drop_titles(text: str, mark: str) -> str:
-    """Removes “Ms” or “Dr” before the `mark` that stands for a name."""
-    return _reduce(text, rf"(?<![\w-]){_TITLE}{_GAP}{mark}", mark)
+def drop_titles(text: str, mark: str, *, with_article: bool) -> str:
+    """Removes “Ms” or “Dr” before the `mark` that stands for a name, and `with_article` all of “la Sra.”."""
+    article = "(?:(?:le|la|el) )?" if with_article else ""
+    return _reduce(text, rf"(?<![\w-]){article}{_TITLE}{_GAP}{mark}", mark)
 
 
 def drop_organisation(text: str, mark: str, name: str) -> str:
@@ -39,12 +43,16 @@ def drop_organisation(text: str, mark: str, name: str) -> str:
 
 def drop_repetitions(text: str, mark: str, pattern: str) -> str:
     """Removes a label next to the name, as in “The chair, Ana Reyes,”, and joins people with one label."""
+    text = _drop_label(text, mark, pattern)
+    return _reduce(text, rf"{mark}(?:{_GAP},{_GAP}{mark})*{_GAP}(?:and|et|y){_GAP}{mark}", mark)
+
+
+def _drop_label(text: str, mark: str, pattern: str) -> str:
     label = rf"(?<![\w-])(?:{pattern})(?![\w-])"
     end = r"\0*(?:,|(?=[.;:)]|$))"
     for repetition in (
         rf"{mark}{_GAP}(?:\({_GAP}{label}{_GAP}\)|,{_GAP}(?:{_OF})?{label}{end})",
         rf"{label}{_GAP}(?:\({_GAP}{mark}{_GAP}\)|,{_GAP}{mark}{end}|(?:['’]s)?{_GAP}{mark})",
-        rf"{mark}(?:{_GAP},{_GAP}{mark})*{_GAP}(?:and|et|y){_GAP}{mark}",
     ):
         text = _reduce(text, repetition, mark)
     return text
@@ -58,6 +66,26 @@ def insert_label(text: str, mark: str, first: str, later: str) -> str:
     for apart, contracted in _CONTRACTIONS.items():
         text = re.sub(rf"\b{apart}", contracted, text)
     return text
+
+
+def insert_representatives(text: str, mark: str, organisation: str, one: str, several: str) -> str:
+    """Writes `one` for a person of the organisation, and `several` for a list, whose verb is plural."""
+    name = re.escape(organisation)
+    label = rf"(?:{_REPRESENTATIVE} {_OF})?{name}(?:(?:['’]s)? representatives?)?"
+    text = _drop_label(drop_organisation(text, mark, organisation), mark, label)
+    people = rf"{mark}(?:(?:{_GAP},{_GAP}{mark})+,?)?{_GAP}(?:and|et|y|e|&){_GAP}{mark}"
+    text = _drop_label(_reduce(text, people, _SEVERAL), _SEVERAL, label)
+    return _insert_phrase(_insert_phrase(text, mark, one), _SEVERAL, several)
+
+
+def _insert_phrase(text: str, mark: str, words: str) -> str:
+    """French writes “d’une” for “de une”, and “de” for “de des”."""
+    if words.startswith("une "):
+        text = re.sub(rf"(?i)\b(d|(?:lors|puis)?qu)e (?=\0*{mark})", r"\1’", text)
+    elif words.startswith("des "):
+        bare = words.removeprefix("des ")
+        text = re.sub(rf"\b([dD])(?:e |['’])(\0*){mark}", lambda of: f"{of[1]}e {of[2]}{bare}", text)
+    return insert_label(text, mark, words[:1].upper() + words[1:], words)
 
 
 def _reduce(text: str, pattern: str, mark: str) -> str:

@@ -1,7 +1,7 @@
 """Keeps the names and mail addresses that people have typed out of the public edition of the minutes.
 
-Visitors read a label in place of a name: the person's organisation, “the chair” or the like. A version stores
-its names with their labels, so that published minutes read the same when members change.
+Visitors read a label in place of a name: “a representative of Cedar Shelter”, “the chair” or the like. A
+version stores its names with their labels, so that published minutes read the same when members change.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from bot.minutes.name_grammar import (
     drop_repetitions,
     drop_titles,
     insert_label,
+    insert_representatives,
 )
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -61,7 +62,8 @@ def hide_typed_names(
         content = note_typed_names(tx, minutes.meeting_id, content)
     if content.typed_names is None:
         return [*elements]
-    reader = _Visitor(tx, minutes.meeting_id, _read_labels(content.typed_names), speech)
+    labels = _read_labels(content.typed_names)
+    reader = _Visitor(tx, minutes.meeting_id, labels, speech, says_representative=minutes.says_representative)
     is_released = not isinstance(content.typed_names, Mapping)  # published minutes read as they did
     return [
         _change_element(one, reader.blank_names if is_released else reader.label_names) for one in elements
@@ -79,7 +81,16 @@ def render_for_visitors(
 class _Visitor:
     """Writes texts as a visitor reads them."""
 
-    def __init__(self, tx: Transaction, meeting_id: int, labels: Mapping[str, str], speech: Speech) -> None:
+    def __init__(
+        self,
+        tx: Transaction,
+        meeting_id: int,
+        labels: Mapping[str, str],
+        speech: Speech,
+        *,
+        says_representative: bool = True,
+    ) -> None:
+        self._says_representative = says_representative
         self._labels = labels
         self._others = _list_other_names(tx, meeting_id)
         self._names = NameList(labels, self._others)
@@ -94,12 +105,17 @@ class _Visitor:
         marks: dict[str, str] = {}
         for name in self._names.find(text):
             mark = marks.setdefault(self._labels[name], chr(_FIRST_MARK + len(marks)))
-            text = drop_titles(self._names.spell(name).replace(text, mark), mark)
+            text = self._names.spell(name).replace(text, mark)
+            text = drop_titles(text, mark, with_article=self._says_representative)
         for label, mark in marks.items():
             text = self._fit_label(text, mark, label)
         return text
 
     def _fit_label(self, text: str, mark: str, label: str) -> str:
+        if label not in _PHRASES and self._says_representative:
+            one = self._speech.words("a representative of {organisation}", organisation=label)
+            several = self._speech.words("representatives of {organisation}", organisation=label)
+            return insert_representatives(text, mark, label, one, several)
         if label not in _PHRASES:
             text = drop_repetitions(drop_organisation(text, mark, label), mark, re.escape(label))
             return insert_label(text, mark, label, label)

@@ -9,7 +9,18 @@ from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Erased
-from store.schema.types import Choice, Id, Json, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import (
+    Choice,
+    Flag,
+    Id,
+    Json,
+    instant,
+    instant_if_any,
+    number,
+    partial_index,
+    table,
+    words,
+)
 
 meetings = table(
     "meetings",
@@ -138,6 +149,7 @@ notes = table(
     Column("place", Integer),
     instant_if_any("published_at"),
     Column("erased", Choice(Erased)),
+    Column("says_representative", Flag),
     UniqueConstraint("year", "place"),
     CheckConstraint("(year IS NULL) = (place IS NULL)", name="number"),
 )

@@ -534,4 +534,4 @@ def test_a_new_draft_still_hides_somebodys_former_name_from_the_public(held: Hel
     held.says("clerk", "note 1 draft")
 
     assert "We thank Fay Byrne." in read(held.edition())
-    assert "We thank Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))
+    assert "We thank a representative of Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))

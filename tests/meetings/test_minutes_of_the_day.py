@@ -117,7 +117,7 @@ def test_visitors_read_the_organisation_of_that_day(office: Office, *, is_ended_
     office.do(lambda tx: tx.people.set(fay.id, organisation_id=None))
     draft(held)
 
-    assert "We thank Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))
+    assert "We thank a representative of Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))
 
 
 def test_an_owner_of_that_day_is_merged_and_erased(held: HeldMeeting) -> None:

@@ -12,6 +12,9 @@ from bot.views import Prose
 from tests.meetings.planning import DAY, HOUR
 from tests.rigs.office import WORDS, Office, add_person
 
+ONE = "representative of Cordillera Relief"
+UNE = "personne représentant Cordillera Relief"
+
 
 def hold_meeting(tx: Transaction) -> None:
     cordillera = tx.organisations.add("Cordillera Relief", "ngo", votes=True).id
@@ -43,17 +46,25 @@ def held(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Office]:
         ("en", "The chair, Ingrid Berg, began.", "The chair began."),
         ("en", "Ingrid Berg of Harbour Aid (chair) began.", "The chair began."),
         ("en", "Ingrid Berg, Harbour Aid, and others left.", "The chair, Harbour Aid, and others left."),
-        ("en", "**Ana Reyes** (Cordillera) objected.", "Cordillera Relief objected."),
-        ("en", "Dr Ana Reyes of Cordillera Relief objected.", "Cordillera Relief objected."),
-        ("en", "Ana Reyes, Cordillera Relief, objected.", "Cordillera Relief objected."),
-        ("en", "Cordillera Relief (Ana Reyes) objected.", "Cordillera Relief objected."),
-        ("en", "Ana Reyes and Luis Mora objected.", "Cordillera Relief objected."),
-        ("en", "For Ana Reyes, Luis Mora spoke.", "For Cordillera Relief, Cordillera Relief spoke."),
-        ("en", "Ana Reyes López answered Ana Reyes.", "Harbour Aid answered Cordillera Relief."),
+        ("en", "**Ana Reyes** (Cordillera) objected.", f"A {ONE} objected."),
+        ("en", "Dr Ana Reyes of Cordillera Relief objected.", f"A {ONE} objected."),
+        ("en", "Ana Reyes, Cordillera Relief, objected.", f"A {ONE} objected."),
+        ("en", "Cordillera Relief (Ana Reyes) objected.", f"A {ONE} objected."),
+        ("en", f"Ana Reyes, the {ONE}, objected.", f"A {ONE} objected."),
+        ("en", "Apologies: Ana Reyes.", f"Apologies: a {ONE}."),
+        ("en", "Ana Reyes leaves Cordillera Relief.", f"A {ONE} leaves Cordillera Relief."),
+        ("en", "Ana Reyes and Luis Mora object.", "Representatives of Cordillera Relief object."),
+        ("en", "Ask Bo Lind, Ana Reyes, and Luis Mora.", "Ask representatives of Cordillera Relief."),
+        ("en", "For Ana Reyes, Luis Mora spoke.", f"For a {ONE}, a {ONE} spoke."),
+        ("en", "Ana Reyes López answered Ana Reyes.", f"A representative of Harbour Aid answered a {ONE}."),
         ("en", "José Díaz (Harbour Aid) and Una Stray left.", "A member (Harbour Aid) and a member left."),
-        ("en", "Sol Vega asked Bo Lind.", "The secretariat asked Cordillera Relief."),
-        ("fr", "La présidente Ingrid Berg rit d’Ana Reyes.", "La présidence rit de Cordillera Relief."),
-        ("fr", "Mme Ana Reyes López, de Harbour Aid, écrit à Sol Vega.", "Harbour Aid écrit au secrétariat."),
+        ("en", "Sol Vega asked Bo Lind.", f"The secretariat asked a {ONE}."),
+        ("fr", "La présidente Ingrid Berg rit d’Ana Reyes.", f"La présidence rit d’une {UNE}."),
+        ("fr", "Mme Ana Reyes, de Cordillera Relief, écrit à Sol Vega.", f"Une {UNE} écrit au secrétariat."),
+        ("fr", "L’avis de Luis Mora.", f"L’avis d’une {UNE}."),
+        ("fr", "L’avis d’Ana Reyes et Bo Lind.", "L’avis de personnes représentant Cordillera Relief."),
+        ("es", "La Sra. Ana Reyes se va.", "Un representante de Cordillera Relief se va."),
+        ("es", "Hablan Ana Reyes y Luis Mora.", "Hablan representantes de Cordillera Relief."),
         ("fr", "L’avis de José Díaz, demande Sol Vega.", "L’avis d’un membre, demande le secrétariat."),
         ("es", "¿Ingrid Berg leyó la nota de José Díaz?", "¿La presidencia leyó la nota de un miembro?"),
     ],

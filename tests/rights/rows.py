@@ -207,6 +207,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "cancel-session": ("1",),
                 "add-site": (str(world.meeting), "Lima"),
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
+                "correct-attendance": (str(world.meeting),),
                 "correct-parts": (str(world.meeting),),
                 "correct-passage": (str(world.meeting), "1"),
                 "edit-minutes": (str(world.meeting),),

@@ -123,6 +123,8 @@ class Minutes:
     number: Number | None = None
     published_at: datetime | None = None
     erased: Erased | None = None
+    says_representative: bool = True
+    """False if an earlier release has published them: visitors then read only the organisation for a name"""
 
     @property
     def latest(self) -> Version:

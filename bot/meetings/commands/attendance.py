@@ -71,7 +71,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 
 def _require_begun_meeting(ctx: Context) -> None:
-    _list_begun_sessions(ctx, find_meeting(ctx))
+    list_begun_sessions(ctx, find_meeting(ctx))
 
 
 @router.command(
@@ -126,7 +126,7 @@ def _mark(
             session=session.id,
             how=how.value,
         )
-    changed = _follow_marks(ctx, meeting, organisations, how)
+    changed = follow_marks(ctx, meeting, organisations, how)
     lines = _describe_marks(ctx, organisations, changed, how)
     present = [organisation.id for organisation in organisations if how is not Presence.ABSENT]
     for vote in list_open_votes(ctx.tx):
@@ -134,7 +134,7 @@ def _mark(
     return lines
 
 
-def _follow_marks(
+def follow_marks(
     ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], how: Presence
 ) -> list[Organisation]:
     """Signs up those who are there, so that they can vote, or takes that back. Returns whom it changed."""
@@ -167,7 +167,7 @@ def _expects_people(ctx: Context, meeting: Meeting, organisation: Organisation) 
     return not organisation.is_person and bool(list_attendees(ctx.tx, meeting, organisation.id))
 
 
-def _list_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
+def list_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
     """Refuses if there is none."""
     begun = [s for s in ctx.tx.sessions.of_meeting(meeting.id) if s.has_begun(ctx.now)]
     if not begun:
@@ -182,7 +182,7 @@ def _list_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
 
 def _find_session(ctx: Context, meeting: Meeting) -> Session:
     """The given session; otherwise the current or the last one."""
-    begun = _list_begun_sessions(ctx, meeting)
+    begun = list_begun_sessions(ctx, meeting)
     if ctx.text("session"):
         return choose_session(ctx, meeting, begun)
     return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])

@@ -6,14 +6,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.instants import to_local
-from bot.domain.meetings.attendance import Presence, list_people_present
+from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
 from bot.facts.decisions import list_discussion
-from bot.facts.hall import find_minuted_presences, list_marks_with_voters
+from bot.facts.hall import find_minuted_presences
 from bot.facts.meetings import find_named_chair
+from bot.facts.places import find_places, read_parties
 from bot.minutes.cards.persons import keep_for_members, list_names
 from bot.phrases import Cell, Speech, marked
 from bot.ports import Transaction
@@ -49,7 +50,7 @@ def _say_days_in_full(meeting: Meeting, speech: Speech) -> Spans:
 def render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
     """The days and the place. The chair and the minute takers are fields, which only members get."""
     days = _say_days_in_full(meeting, speech)
-    is_online = Presence.ONLINE in _find_present(tx, meeting).values()
+    is_online = any(Presence.ONLINE in places for places in _group_by_place(tx, meeting).values())
     place = ", ".join(list_places(meeting, tx.sites.of_meeting(meeting.id)))
     if place and is_online:
         line = speech.text("{days}, in {place} and online.", days=days, place=place)
@@ -86,6 +87,27 @@ def _find_present(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence]:
     return {unit: how for unit, how in presences.items() if how is not None and how in _PRESENT}
 
 
+def _group_by_place(tx: Transaction, meeting: Meeting) -> dict[int, dict[Presence | None, list[int]]]:
+    """The people of each organisation that came or was expected. A roll-call gives a place without names."""
+    presences = find_minuted_presences(tx, meeting)
+    if not tx.attendance.of_meeting(meeting.id):
+        return {organisation: {how: []} for organisation, how in presences.items()}
+    parties = read_parties(tx, meeting)
+    places = find_places(parties)
+    grouped: dict[int, dict[Presence | None, list[int]]] = {}
+    for organisation, how in presences.items():
+        people = places.get(organisation, {})
+        person_id = tx.organisations.get(organisation).person_id
+        if person_id or not people:
+            grouped[organisation] = {people.get(person_id or 0, how): []}
+            continue
+        is_called = how in parties[organisation].find_roll_calls().values()
+        grouped[organisation] = {how: []} if is_called else {}
+        for member_id, place in sorted(people.items()):
+            grouped[organisation].setdefault(place, []).append(member_id)
+    return grouped
+
+
 def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Spans:
     present = _find_present(tx, meeting)
     if not present:
@@ -107,29 +129,22 @@ def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Span
 
 
 def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    """A table with a row for each organisation that came or was expected. `list_participants` shows it."""
-    presences = find_minuted_presences(tx, meeting)
+    """A table with a row for each organisation and each place of its people. `list_participants` shows it."""
+    presences = _group_by_place(tx, meeting)
     if not presences:
         return []
-    is_marked = bool(tx.attendance.of_meeting(meeting.id))
-    marks = list_marks_with_voters(tx, meeting) if is_marked else ()  # voters need not have signed up
-    checked_in = list_people_present(marks)
-    people: dict[int, set[int]] = {}
-    for mark in marks:
-        if mark.member_id is not None and mark.member_id in checked_in:
-            people.setdefault(mark.organisation_id, set()).add(mark.member_id)
     names = tx.days.list_organisations(meeting.id)
     named = (replace(one, name=names.get(one.id) or one.name) for one in map(tx.organisations.get, presences))
     organisations = sorted(named, key=lambda one: (one.name.casefold(), one.id))
     rows: list[tuple[Cell, ...]] = []
     for how in _LISTS:
         label = speech.words(_LISTS[how]).capitalize()
-        for one in (one for one in organisations if presences[one.id] is how):
-            ids = [one.person_id] if one.person_id else sorted(people.get(one.id, ()))
+        for one in (one for one in organisations if how in presences[one.id]):
+            ids = [one.person_id] if one.person_id else presences[one.id][how]
             rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
     header = (speech.words("Attendance"), speech.words("Organisation"), speech.words("Person"))
     table = speech.table(header, rows)
-    if is_marked:
+    if tx.attendance.of_meeting(meeting.id):
         return [table]
     return [speech.text("Nobody was marked as present. This is how organisations had signed up."), table]
 

@@ -10,7 +10,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import list_languages, read_language
 from bot.commands.registry import Router
-from bot.domain.meetings.agenda import LONGEST_TITLE, ItemKind, ItemState
+from bot.domain.meetings.agenda import LONGEST_TITLE, ItemKind, ItemState, is_under_way
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.notes import LONGEST_NOTES
 from bot.domain.policy import Action
@@ -73,6 +73,14 @@ def _ask_for_keys(ctx: Context, values: Mapping[str, str]) -> Form | None:
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
+def _offer_attendance(ctx: Context, form: Form) -> Form:
+    if not ctx.text("meeting") or is_under_way(open_editing(ctx).meeting, ctx.now):
+        return form
+    return replace(
+        form, others=(ctx.button("Correct attendance", "correct-attendance", ctx.text("meeting")),)
+    )
+
+
 def _read_saved(ctx: Context) -> Saved | None:
     ctx.authorise_command()
     if not ctx.text("passage"):
@@ -82,7 +90,7 @@ def _read_saved(ctx: Context) -> Saved | None:
 
 def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     if form := _ask_for_keys(ctx, values):
-        return form
+        return _offer_attendance(ctx, form)
     editing = open_editing(ctx)
     passage = editing.find_passage()
     outcomes = list(editors.list_outcome_rows(ctx.tx, passage, ctx.speech))
