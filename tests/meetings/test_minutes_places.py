@@ -77,10 +77,12 @@ def test_a_correction_moves_one_person_and_can_be_repeated(
 ) -> None:
     held = hold(office, *steps)
 
-    for _ in range(2):
-        held.says("clerk", f"correct-attendance 1 {correction}")
+    held.says("clerk", f"correct-attendance 1 {correction}")
 
-        assert listed in read(held.edition())
+    assert listed in read(held.edition())
+    marks = office.do(lambda tx: tx.attendance.of_meeting(1))
+    held.says("clerk", f"correct-attendance 1 {correction}")
+    assert office.do(lambda tx: tx.attendance.of_meeting(1)) == marks
 
 
 def test_a_button_in_the_chat_leads_to_the_correction(held: HeldMeeting) -> None:

@@ -57,7 +57,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "correct-attendance",
     Action.ADMINISTER,
     hidden=True,
-    never_asks=True,  # its form says who gets a message
+    never_asks=True,
     summary="Correct attendance",
     example="correct-attendance 1",
     params=(
@@ -108,12 +108,16 @@ def _move_person(
     """Marks the person in each of their sessions. A roll-call that has meant only them moves with them."""
     person_id = ctx.person().id
     colleagues = [where for other, where in places.items() if other != person_id]
-    if place is Presence.ABSENT and person_id not in places and party.only_person != person_id:
+    roll_calls = {one: how for one, how in party.find_roll_calls().items() if how is not Presence.ABSENT}
+    is_only_person = party.only_person == person_id
+    is_called_elsewhere = is_only_person and any(how is not place for how in roll_calls.values())
+    unlisted = None if is_only_person and not party.marks else Presence.ABSENT  # None: only signed up
+    if places.get(person_id, unlisted) is place and not is_called_elsewhere:
         return
     sessions = {mark.session_id for mark in (*party.marks, *party.ballots) if mark.member_id == person_id}
-    for session_id, called in party.find_roll_calls().items():
+    for session_id, called in roll_calls.items():
         was_alone = called is places.get(person_id) and called not in colleagues
-        if called is not Presence.ABSENT and (was_alone or party.only_person == person_id):
+        if was_alone or is_only_person:
             together = choose_nearest((place, *colleagues))
             ctx.tx.attendance.mark(session_id, organisation_id, together, ctx.member.id)
             sessions.add(session_id)
