@@ -6,8 +6,7 @@ import re
 from collections.abc import Mapping
 from itertools import pairwise, takewhile
 
-from bot.commands.command import Command
-from bot.commands.fitting import Attempt
+from bot.commands.command import Command, Takes
 from bot.commands.proposals import EDIT, SAID
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
@@ -62,12 +61,18 @@ def read_unknown_flag(line: Line) -> Reading | None:
     values = {param.name: attempt.values[param.name] for param in attempt.given if param not in attempt.wrong}
     if any(param.name == "group" for param in attempt.wrong) and len(line.groups) == 1:
         values["group"] = line.groups[0].value
-    return read_as_form(attempt.command.name, values | _read_choices(attempt, line), line.text)
+    return read_as_form(
+        attempt.command.name, values | read_choices(attempt.command, attempt.args, line), line.text
+    )
 
 
-def _read_choices(attempt: Attempt, line: Line) -> dict[str, str]:
-    """A flag with the name of a menu sets that menu: “--role observer”."""
-    flagged = {FLAG.sub("", flag): word for flag, word in pairwise(attempt.args.tokens) if FLAG.match(flag)}
-    menus = (param for param in attempt.command.params if param.options and param.name in flagged)
-    known = (param for param in menus if line.fitter.accepts(attempt.command, param, flagged[param.name]))
-    return {param.name: flagged[param.name] for param in known}
+def read_choices(command: Command, args: Args, line: Line) -> dict[str, str]:
+    """A flag with the name of a menu or a box sets it in the form: “--role observer”, “--secret”."""
+    flagged = {FLAG.sub("", flag): word for flag, word in pairwise((*args.tokens, "")) if FLAG.match(flag)}
+    choices = {}
+    for param in (param for param in command.params if param.name in flagged):
+        if param.takes is Takes.FLAG and param.name != "yes":
+            choices[param.name] = param.after
+        elif param.options and line.fitter.accepts(command, param, flagged[param.name]):
+            choices[param.name] = flagged[param.name]
+    return choices

@@ -257,6 +257,7 @@ def test_a_flag_with_the_name_of_a_menu_sets_it_in_the_form(team: Office) -> Non
     typed = slash(team, "Mia", "join preparedness --role observer")
 
     assert typed.fields == {"group": "preparedness", "role": "observer"}
+    assert "secret" in slash(team, "Sam", 'vote new "Adopt the plan?" --secret').fields
 
 
 def test_a_choice_past_the_limit_changes_nothing(team: Office) -> None:

@@ -7,7 +7,7 @@ import re
 from bot.commands.command import Takes
 from bot.commands.proposals import EDIT
 from bot.domain.typed_words import split_texts
-from bot.reading.forms import list_unknown_flags, read_as_form
+from bot.reading.forms import list_unknown_flags, read_as_form, read_choices
 from bot.reading.line import Line
 from bot.reading.readings import Reading
 from bot.reading.wishes import find_wished, read_text
@@ -37,7 +37,8 @@ def read_motion(args: Args, line: Line) -> Reading:
     values = _read_values(args.join(range(count, len(args.tokens))), line)
     group = " ".join(args.tokens[:count]) or values.get("group") or _find_everybody(line)
     if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
-        return read_as_form("motion", {**values, "group": group}, line.text)
+        choices = read_choices(line.ctx.commands["motion"], args, line)
+        return read_as_form("motion", {**values, "group": group, **choices}, line.text)
     return Reading("motion", Args.from_names({**values, "group": group, EDIT: "yes"}), line.is_addressed)
 
 
