@@ -173,6 +173,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
     challenge = entry.challenge if entry.challenge is not None else _CHALLENGE * entry.is_certified
     least = SHORTEST_CALL if entry.kind is Kind.CONSENSUS else _SHORTEST
     breaks = entry.body is Body.SEATS and entry.is_simple and any(s.chair for s in shape.seats.values())
+    is_club_plenary = shape.members is Members.PEOPLE and entry.body is Body.PLENARY
     return Profile(
         slug=slug,
         names=_build_names(entry.name),
@@ -199,6 +200,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         people=shape.members is Members.PEOPLE and entry.body is not Body.SEATS,
         roll=entry.roll,
         closes_when_all_voted=entry.closes_when_all_voted,
+        binds_meeting=entry.shortest is not None or not is_club_plenary,
     )
 
 

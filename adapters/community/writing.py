@@ -162,7 +162,7 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
         },
         "secrecy": profile.secrecy,
         "window": profile.window,
-        "shortest": profile.shortest,
+        "shortest": profile.shortest if profile.binds_meeting else None,
         "from_meeting": profile.from_meeting,
         "challenge": profile.challenge,
         "certified": profile.certified,

@@ -19,6 +19,7 @@ from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.domain.spelling import read_number
 from bot.facts.meetings import read_meeting
+from bot.facts.quorum import count_present
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.meetings.cards.attendance import render_attendance
 from bot.ports import Transaction
@@ -124,7 +125,7 @@ def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole:
             return hall.describe_gathering(tx, read_meeting(tx, int(number)), speech)
         case ["names", number]:
             held = read_meeting(tx, int(number))
-            if not is_whole and share(tx, hall.count_present, held).here > hall.FEW:
+            if not is_whole and share(tx, count_present, held).here > hall.FEW:
                 return None
             names = share(tx, render_attendance, held, speech, names=True)
             return {"html": site.make_renderer(visit).elements(tuple(names), 3)}

@@ -217,6 +217,8 @@ class Profile:
     roll: Roll = Roll.SIGNED_UP
     """only for the plenary"""
     closes_when_all_voted: bool = False
+    binds_meeting: bool = True
+    """whether `shortest` also holds at an item of a meeting. In a club it does only if the file sets it"""
 
     @property
     def needs_meeting(self) -> bool:

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.domain.expecting import expect
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
 from bot.facts.hall import is_show_of_hands
+from bot.facts.item_votes import find_running_meeting
+from bot.facts.quorum import count_present
 from bot.facts.votes import list_silent_units
 from bot.ports import Transaction
 
 LAST_MINUTE = timedelta(minutes=1)
-"""The notice with which the chair can end a show of hands."""
+"""The notice with which the chair can end a vote in the room."""
 
 
 def is_answered(tx: Transaction, vote: Vote) -> bool:
@@ -24,12 +27,26 @@ def is_answered(tx: Transaction, vote: Vote) -> bool:
 
 
 def can_give_notice(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote is an open show of hands that can end in a minute, sooner than planned."""
-    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote):
-        return False
-    profile = expect(tx.community.profile(vote.rule.profile))
+    """Whether the room can end an open vote in a minute, sooner than planned."""
     closes_at = tx.now + LAST_MINUTE
-    return closes_at < vote.closes_at and may_close_after(profile, expect(vote.opened_at), closes_at)
+    if vote.state is not VoteState.OPEN or closes_at >= vote.closes_at:
+        return False
+    if is_show_of_hands(tx, vote):
+        profile = expect(tx.community.profile(vote.rule.profile))
+        return may_close_after(profile, expect(vote.opened_at), closes_at)
+    meeting = find_ending_meeting(tx, vote)
+    if meeting is None or tx.now < find_earliest_notice(vote):
+        return False
+    return not count_present(tx, meeting).missing
+
+
+def find_ending_meeting(tx: Transaction, vote: Vote) -> Meeting | None:
+    """The running meeting, if the vote's rule allows it to end the vote."""
+    return find_running_meeting(tx, vote) if vote.rule.room_minutes else None
+
+
+def find_earliest_notice(vote: Vote) -> datetime:
+    return expect(vote.opened_at) + timedelta(minutes=vote.rule.room_minutes)
 
 
 def is_complete(tx: Transaction, vote: Vote) -> bool:

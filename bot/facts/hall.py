@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 
 from bot.domain.meetings.attendance import (
@@ -68,8 +68,20 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
 def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
     """The organisations that are there now, by their last mark or ballot. Empty if nobody is marked."""
     marked = tx.attendance.of_meeting(meeting.id)
-    marks = sorted((*marked, *mark_voters(tx, meeting)), key=lambda mark: mark.at) if marked else ()
-    return list_present(mark for mark in marks if mark.session_id == marked[-1].session_id)
+    if not marked:
+        return frozenset()
+    session_id = marked[-1].session_id
+    if tx.community.is_of_people:  # yesterday's marks make no quorum today
+        session_id = _find_room_session(tx, meeting, marked)
+    marks = sorted((*marked, *mark_voters(tx, meeting)), key=lambda mark: mark.at)
+    return list_present(mark for mark in marks if mark.session_id == session_id)
+
+
+def _find_room_session(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> int:
+    """The id of the running session. During a break, or if several run, the last mark decides."""
+    running = [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)]
+    used = [mark.session_id for mark in marked if not running or mark.session_id in running]
+    return used[-1] if used else running[0]
 
 
 def mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:

@@ -10,13 +10,12 @@ from bot.domain.counting.figures import Choices, Circumstances, Figures, count_f
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING, Role
 from bot.domain.keys import Key
-from bot.domain.meetings.attendance import Mark, list_present
-from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.attendance import list_present
 from bot.domain.people.delegations import Rank, organisation_unit, read_unit_id
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.policy import Target
-from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Roll, Secrecy
+from bot.domain.profiles import Base, Body, Kind, QuorumOf, Roll, Secrecy
 from bot.domain.prompts.prompts import LAST_DAY
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.consensus import ConsensusCall, replay_call
@@ -32,12 +31,11 @@ from bot.domain.votes.history import (
     read_withdrawals,
 )
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.domain.votes.quorum import Gathering, count_ballots_to_quorum, count_needed
+from bot.domain.votes.quorum import count_ballots_to_quorum
 from bot.domain.votes.rolls import as_unit, build_members_roll, build_plenary_roll, find_top_organisation
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import OUTAGE, Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
 from bot.facts.addresses import is_reachable
-from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
 from bot.facts.hall import list_in_room, list_voters_in_hall
 from bot.facts.meetings import find_current_meeting, read_meeting
@@ -312,16 +310,6 @@ def list_plenary_units(tx: Transaction, roll: Roll, meeting_id: int | None) -> t
     meeting = find_current_meeting(tx) if roll is Roll.PRESENT else None
     in_room = list_in_room(tx, meeting) if meeting else ()
     return build_members_roll(in_room or organisations, organisations)
-
-
-def count_gathering(tx: Transaction, meeting: Meeting, marks: Iterable[Mark]) -> Gathering:
-    """How many voting units are present by these marks, and how many a motion of the meeting needs."""
-    organisations = tx.organisations.by_id()
-    usual = ((p.roll, p.quorum) for p in tx.community.profiles if p.body is Body.PLENARY)
-    kind, quorum = next(usual, (Roll.SIGNED_UP, Quorum(QuorumOf.NONE)))
-    roll = {unit.id for unit in list_plenary_units(tx, kind, meeting.id)} - list_locked_out_units(tx)
-    needed = count_needed(quorum, len(roll))
-    return Gathering(len(_find_units(list_present(marks), organisations) & roll), len(roll), needed)
 
 
 def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:

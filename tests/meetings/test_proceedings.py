@@ -65,13 +65,14 @@ def test_a_meeting_that_runs_over_can_still_ask_the_room(hall: HeldMeeting) -> N
     hall.office.now = hall.first.ends_at + timedelta(minutes=10)
     fleet = begin(hall, "Fleet")
 
-    hall.office.fills("chair", "ask-room", {"item": str(fleet), "question": "Go home?"})
+    hall.office.confirms("chair", "ask the room Go home?")
 
     assert [vote.meeting_id for vote in read(hall)[fleet].votes] == [hall.first.id]
 
 
 def test_the_briefing_does_not_announce_a_question_that_came_up_in_the_meeting(hall: HeldMeeting) -> None:
-    hall.office.fills("chair", "ask-room", {"item": str(begin(hall, "Fleet")), "question": "Go home?"})
+    begin(hall, "Fleet")
+    hall.office.confirms("chair", "ask the room Go home?")
 
     briefing = hall.office.do(lambda tx: render_briefing(tx, hall.first, WORDS("en")))
 

@@ -10,6 +10,7 @@ import pytest
 
 from bot.domain.profiles import Kind, Secrecy
 from bot.reply_json import decode_reply
+from bot.requests import Args
 from bot.views import Card, Choice, Form
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_form
@@ -155,11 +156,14 @@ def test_the_room_is_asked_with_options_and_in_secret(club: Office) -> None:
     club.does("Sam", "plan-meeting Autumn date 2026-09-20 19:00")
     club.now = club.do(lambda tx: tx.meetings.all()[0].starts_at)
     club.does("Sam", "item 1 now")
+    names = club.do(lambda tx: [one.name for one in tx.organisations.all()])
+    club.does("Sam", f"attendance 1 {', '.join(names)} in")
     form = as_form(club.chats_form("Sam", "ask the room"))
     answers = {"question": "Which wood?", "options": "Oak\nAsh", "secret": "secret"}
     assert answers.keys() <= read_values(form).keys()
 
-    assert "The vote is open" in club.fills("Sam", "ask-room", read_values(form) | answers)
+    preview = club.asks("Sam", "ask-room", Args.from_form(read_values(form) | answers))
+    assert club.agrees("Sam", preview).view.title == "The vote is open"
 
     assert read_rules(club) == (Kind.PLURALITY, True)
     assert get_vote(club, 1).closes_at - club.now < timedelta(hours=1)

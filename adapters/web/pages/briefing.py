@@ -18,6 +18,7 @@ from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.groups.cards.reports import name_author, write_day
+from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import Briefing, collect_briefing, render_document
 from bot.phrases import Speech
 from bot.ports import Transaction
@@ -72,6 +73,7 @@ def _build_page(tx: Transaction, number: int, speech: Speech, url: str) -> Conte
         "title": speech.title(meeting),
         "size": size,
         "briefing": briefing,
+        "room_ends": render_room_ends(tx, meeting, speech),
         "room": _find_room(lengths, ROOM, SHORTEST),
         "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), speech),
         "is_cancelled": meeting.dropped_at is not None,

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from datetime import timedelta
 from math import ceil
 
@@ -19,9 +18,10 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
 from bot.facts.agenda import read_background
 from bot.facts.decisions import list_decisions
-from bot.facts.hall import is_show_of_hands, list_marks_with_voters
+from bot.facts.hall import is_show_of_hands
 from bot.facts.meetings import list_votes_held, number_sessions
 from bot.facts.proceedings import read_progress
+from bot.facts.quorum import count_present
 from bot.meetings.cards import sessions
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.minutes.cards.item_names import name_item
@@ -163,24 +163,6 @@ def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
     if report and report.is_report:
         return build_report(tx, report, meeting, visit.speech, HERE)
     return Topic("", "", background=read_background(tx, item))
-
-
-def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
-    """Counts who is at the current session; during a break, who was at any session."""
-    running = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
-    marks = list_marks_with_voters(tx, meeting)
-    gathering = facts.count_gathering(
-        tx, meeting, [mark for mark in marks if not running or mark.session_id in running]
-    )
-    # A secret vote does not say who has voted, but at least so many are here.
-    shows_of_hands = (
-        vote
-        for vote in list_votes_held(tx, meeting)
-        if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - HOUR
-    )
-    return replace(
-        gathering, here=max([gathering.here, *(tx.ballots.turnout(vote.id).cast for vote in shows_of_hands)])
-    )
 
 
 def describe_gathering(tx: Transaction, meeting: Meeting, speech: Speech) -> Content:

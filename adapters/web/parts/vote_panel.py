@@ -31,7 +31,7 @@ from bot.votes.cards.ballots import (
 )
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.own_ballots import render_own_ballot
-from bot.votes.cards.questions import name_vote, say_end, say_question, say_voters
+from bot.votes.cards.questions import name_vote, render_room_end, say_end, say_question, say_voters
 from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
 from bot.votes.cards.results import render_outage, render_running_tally
@@ -99,6 +99,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
             *backgrounds.render_whole(tx, vote, speech),
             *render_doubts(tx, vote, speech),
             *render_withdrawn(tx, vote, speech),
+            *render_room_end(tx, vote, speech),
         ),
         "options": render_options(mark_withdrawn(tx, vote, speech), speech),
         "means": join_sentences(say_voters(tx, vote, speech), say_effect(vote.rule, group, speech)),

@@ -68,6 +68,8 @@ class Rule:
     """whether the members on its roll are people, and not organisations"""
     roll: Roll = Roll.SIGNED_UP
     closes_when_all_voted: bool = False
+    room_minutes: int = 0
+    """after how many minutes a club's meeting can end the vote; 0 if it cannot"""
 
     @property
     def last_day(self) -> date | None:
@@ -112,8 +114,8 @@ class Rule:
         return replace(self, question=question, options=tuple(options), veils=tuple(veils))
 
     def for_new_draft(self) -> Rule:
-        """The rule for a new draft, without roll and veils, which are added at its opening."""
-        return replace(self, units=(), veils=())
+        """The rule for a new draft, without the parts that are added at its opening."""
+        return replace(self, units=(), veils=(), room_minutes=0)
 
     @property
     def shows_tally(self) -> bool:

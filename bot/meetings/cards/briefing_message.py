@@ -19,6 +19,7 @@ from bot.facts.meetings import find_own_answer, is_signed_up, read_meeting
 from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_state, render_figures
 from bot.groups.cards.updates import render_body
+from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
@@ -56,6 +57,7 @@ def _render_summary(
     if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
         yield speech.prose(words).cut(lines=3, characters=300)
     yield from summarise(tx, meeting, speech, sent_at)
+    yield from render_room_ends(tx, meeting, speech)
 
 
 def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:

@@ -15,7 +15,7 @@ from bot.views import Button, Style, Text
 
 
 def build_closing_buttons(tx: Transaction, vote: Vote, speech: Speech) -> Iterator[Button]:
-    """The button that ends a show of hands, for those who may."""
+    """The button that ends a vote in the room, for those who may."""
     if is_answered(tx, vote):
         label = speech.words("Close vote {number}", number=vote.id)
         yield Button(label, "close", (str(vote.id), speech.words("Everybody has voted.")))

@@ -29,6 +29,7 @@ from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
+from bot.meetings.room_questions import carry_question, return_to_question
 from bot.requests import Args, Reply
 from bot.views import Button, Choice, Form, Several, Strong, Style, Text, plain
 
@@ -99,7 +100,7 @@ def attendance(ctx: Context) -> Reply:
         marks.append(marked)
         notes += more
     ctx.exact["session"] = str(find_session_number(ctx.tx, session))
-    return _show_roll(ctx, meeting, session, marks, notes)
+    return return_to_question(ctx, meeting, marks) or _show_roll(ctx, meeting, session, marks, notes)
 
 
 def _group_by_presence(ctx: Context, meeting: Meeting) -> Mapping[Presence, list[Organisation]]:
@@ -216,6 +217,7 @@ def _build_form_button(
         "called": "form",
         "session": str(find_session_number(ctx.tx, session)),
         _PART: str(part),
+        **carry_question(ctx),
     }
     return Button(label, "attendance", Args.from_names(values | more).to_button())
 
@@ -263,7 +265,12 @@ def _ask_for_marks(
         ),
         name_act(ctx.command, ctx.speech),
         ctx.language,
-        args=(("meeting", str(meeting.id)), ("session", str(number)), (_PART, str(shown))),
+        args=(
+            ("meeting", str(meeting.id)),
+            ("session", str(number)),
+            (_PART, str(shown)),
+            *carry_question(ctx).items(),
+        ),
         others=tuple(others),
     )
 

@@ -13,6 +13,7 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
+from bot.domain.community import choose_name
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, is_under_way
 from bot.domain.meetings.decisions import Entry, join_notes
@@ -22,6 +23,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
 from bot.domain.votes.drafts import is_secret, takes_options
+from bot.domain.votes.rule import Rule
 from bot.facts.agenda import list_agenda_items
 from bot.facts.hall import find_hands_profile, list_room_profiles
 from bot.facts.meetings import find_current_meeting, read_meeting
@@ -31,14 +33,15 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, require_planned
 from bot.meetings.rescheduling import announce_changes, follow_sessions
+from bot.meetings.room_questions import RoomQuestion, preview_question
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.item_notes import write_notes
 from bot.requests import Reply
 from bot.views import Form, Strong
 from bot.votes.cards.drafts import render_secrecy_warning
 from bot.votes.commands.motions import OPTIONS, QUESTION, SECRET, find_room_profile, read_rule
-from bot.votes.drafting import create_draft
-from bot.votes.opening import list_units, open_vote, require_voters
+from bot.votes.drafting import create_draft, plan_draft
+from bot.votes.opening import open_vote
 
 router = Router()
 
@@ -151,12 +154,9 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _require_room(ctx: Context) -> None:
     item = _find_item(ctx)
-    profiles = list_room_profiles(ctx.tx)
-    if not profiles:
+    if not list_room_profiles(ctx.tx):
         raise Refusal("This community does not use that.")
     _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
-    usual = profiles[0]
-    require_voters(list_units(ctx.tx, ctx.tx.groups.plenary.id, item.meeting_id, usual), usual)
 
 
 @router.command(
@@ -173,21 +173,40 @@ def _require_room(ctx: Context) -> None:
         SECRET,
         Param("closes", Takes.LINE, "Time to vote", optional=True, after="closes", options=_list_lengths),
     ),
-    submit="Open the vote",
+    submit="Preview",
     form=_build_question_form,
     requires=_require_room,
 )
 def ask_room(ctx: Context) -> Reply:
-    """Opens a show of hands at once."""
+    """Shows whom a show of hands would ask, and opens it once the sender agrees."""
     item = _find_item(ctx)
     possible = list_room_profiles(ctx.tx)
     plenary = ctx.tx.groups.plenary
     profile = find_room_profile(ctx, possible)
-    draft = create_draft(ctx, plenary, profile, read_rule(ctx, plenary, profile))
+    rule = read_rule(ctx, plenary, profile)
+    plan_draft(ctx, profile, rule)  # refuses a wrong close while the form is still open
+    question = RoomQuestion(read_meeting(ctx.tx, item.meeting_id), profile, _list_values(ctx, item, rule))
+    preview = preview_question(ctx, question)
+    if isinstance(preview, Reply):
+        return preview
+    ctx.confirm(preview.title, *preview.body, yes=preview.yes)
+    draft = create_draft(ctx, plenary, profile, rule)
     ctx.tx.votes.put_under(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
     warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.speech)
     return ctx.done("The vote is open", *warning, ctx.button("Details", "vote", str(vote.id)))
+
+
+def _list_values(ctx: Context, item: Item, rule: Rule) -> dict[str, str]:
+    """The question as its form would send it. A typed line can have the options within the question."""
+    options = rule.options if takes_options(rule) else ()
+    return {
+        "item": str(item.id),
+        "question": choose_name(rule.question, ctx.language),
+        "options": "\n".join(choose_name(option.names, ctx.language) for option in options),
+        "secret": "secret" if ctx.text("secret") else "",
+        "closes": ctx.text("closes"),
+    }
 
 
 def _require_under_way(ctx: Context, meeting: Meeting) -> None:

@@ -27,6 +27,7 @@ from bot.commands.proposals import (
     SHOWN,
     SURE,
     Proposal,
+    hash_proposal,
 )
 from bot.domain.dates import find_dates
 from bot.domain.groups.groups import Group
@@ -38,7 +39,7 @@ from bot.facts.prompts import REWRITTEN
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import SHOWS_OWN_TIME_ZONES
-from bot.views import Button, Element, Form, Moment, Paragraph, Style, Text
+from bot.views import Button, Element, Form, Paragraph, Style
 
 MANY = 5
 """From this many people on, a command that sends them a message asks first."""
@@ -62,18 +63,11 @@ def find_confirmation(ctx: Context) -> Proposal | None:
 def _find_changed_question(ctx: Context) -> Proposal | None:
     """The question as it is now, if the reader has agreed to one that said something else."""
     shown = ctx.request.args.by_name.get(SHOWN)
-    if not (shown and ctx.proposals) or shown in map(_digest, ctx.proposals):
+    if not (shown and ctx.proposals) or shown in map(hash_proposal, ctx.proposals):
         return None
     proposal = max(reversed(ctx.proposals), key=lambda one: one.is_warning)
     notice = ctx.speech.text("Something has changed since I asked.", Style.NOTICE)
     return replace(proposal, body=(notice, *proposal.body))
-
-
-def _digest(proposal: Proposal) -> str:
-    """Of an instant only the day counts, because a question may say “until” for a period from now."""
-    spans = (span for part in proposal.body if isinstance(part, Text) for span in part.spans)
-    facts = [span.at.date() if isinstance(span, Moment) else span for span in spans]
-    return hash_text(repr((proposal.title, facts)))[:LONGEST_ONCE]
 
 
 def _list_messages(ctx: Context) -> list[Prompt]:
@@ -110,7 +104,7 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     if proposal.inputs or size > LONGEST_ARGUMENT:
         return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
     if proposal in ctx.proposals or (proposal.is_warning and SHOWN not in ctx.request.args.by_name):
-        agreed[SHOWN] = _digest(proposal)
+        agreed[SHOWN] = hash_proposal(proposal)
     style = Style.DANGER if proposal.erases else Style.PRIMARY
     yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
     edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None

@@ -5,13 +5,16 @@ from __future__ import annotations
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind, Roll, Secrecy
 from bot.domain.votes.drafts import split_link
+from bot.domain.votes.history import StepKind, find_last_step
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote
+from bot.facts.early_close import find_ending_meeting
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, plain
 from bot.votes.cards import endorsements, history, remarks
 from bot.votes.cards.backgrounds import render_excerpt, render_whole
+from bot.votes.cards.rule_words import say_room_end
 
 
 def say_question(rule: Rule, speech: Speech) -> Spans:
@@ -103,7 +106,18 @@ def render_context(tx: Transaction, vote: Vote, speech: Speech, url: str) -> tup
         *render_excerpt(tx, vote, speech, url),
         *endorsements.link_circulated_minutes(tx, vote, speech, url),
         *remarks.render_doubts(tx, vote, speech),
+        *render_room_end(tx, vote, speech),
     )
+
+
+def render_room_end(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ...]:
+    """Warns on a ballot that the running meeting can end the vote, or has given its notice."""
+    if find_ending_meeting(tx, vote) is None:
+        return ()
+    moved = find_last_step(tx.vote_history.steps(vote.id), (StepKind.SHORTENED, StepKind.EXTENDED))
+    if moved and moved.kind is StepKind.SHORTENED:
+        return (speech.text("This is the last minute to vote.", Style.NOTICE),)
+    return (speech.paragraph(*say_room_end(vote.rule, speech)),)
 
 
 def say_who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:

@@ -10,6 +10,7 @@ from bot.commands.registry import Router
 from bot.domain.backgrounds import About
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
 from bot.domain.votes.rights import MAY_OPEN, OPENING
@@ -19,15 +20,19 @@ from bot.facts.early_close import (
     LAST_MINUTE,
     can_give_notice,
     count_awaited,
+    find_earliest_notice,
+    find_ending_meeting,
     is_answered,
     list_delegated_units,
 )
 from bot.facts.hall import is_show_of_hands
+from bot.facts.quorum import count_present
 from bot.facts.routine import find_vote_item
-from bot.facts.votes import read_vote
+from bot.facts.votes import count_missing_ballots, read_vote
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
+from bot.views import Style
 from bot.votes.cards import channel_message
 from bot.votes.cards.questions import quote_question
 from bot.votes.cards.votes import render_vote
@@ -36,7 +41,7 @@ from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
 from bot.votes.lookup import find_vote, is_private, lock_as_opener, offer_vote
-from bot.votes.opening import read_profile
+from bot.votes.opening import build_quorum_refusal, read_profile
 
 router = Router()
 
@@ -47,17 +52,37 @@ def _require_closable(ctx: Context) -> None:
     vote = lock_as_opener(ctx)
     if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
         raise Refusal("Vote {number} is not open.", number=vote.id)
-    if not is_show_of_hands(ctx.tx, vote):
-        delegated, voted = list_delegated_units(ctx.tx, vote)
-        if not may_close_early(vote, delegated, voted, ctx.now):
-            raise _build_too_early_refusal(vote, len(delegated - voted))
-    elif not (is_answered(ctx.tx, vote) or can_give_notice(ctx.tx, vote)):
+    if _can_close_now(ctx.tx, vote) or can_give_notice(ctx.tx, vote):
+        return
+    if is_show_of_hands(ctx.tx, vote):
         raise Refusal(
             "Vote {number} can close once everybody has voted. Missing: {count}.",
             number=vote.id,
             count=count_awaited(ctx.tx, vote),
             remedy=phrase("It closes {at}.", at=vote.closes_at),
         )
+    if meeting := find_ending_meeting(ctx.tx, vote):
+        raise _build_room_refusal(ctx.tx, vote, meeting)
+    delegated, voted = list_delegated_units(ctx.tx, vote)
+    raise _build_too_early_refusal(vote, len(delegated - voted))
+
+
+def _can_close_now(tx: Transaction, vote: Vote) -> bool:
+    if is_show_of_hands(tx, vote):
+        return is_answered(tx, vote)
+    delegated, voted = list_delegated_units(tx, vote)
+    return may_close_early(vote, delegated, voted, tx.now)
+
+
+def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
+    earliest = find_earliest_notice(vote)
+    if max(tx.now, earliest) + LAST_MINUTE >= vote.closes_at:
+        closes = phrase("It closes {at}.", at=vote.closes_at)
+        return Refusal("Vote {number} cannot end any sooner.", number=vote.id, remedy=closes)
+    if tx.now < earliest:
+        wait = phrase("You can end it from {at}.", at=earliest)
+        return Refusal("Vote {number} cannot end yet.", number=vote.id, remedy=wait)
+    return build_quorum_refusal(meeting, count_present(tx, meeting))
 
 
 @router.command(
@@ -71,10 +96,10 @@ def _require_closable(ctx: Context) -> None:
     requires=_require_closable,
 )
 def close(ctx: Context) -> Reply:
-    """Closes a vote early. This needs all ballots and 72 hours; a show of hands, all ballots or a notice."""
+    """Closes a vote early. In the room, those who have not voted get a minute's notice."""
     vote = find_vote(ctx)
     reason = check_reason(ctx.text("reason"))
-    if is_show_of_hands(ctx.tx, vote) and not is_answered(ctx.tx, vote):
+    if not _can_close_now(ctx.tx, vote):
         return _give_notice(ctx, vote, reason)
     # The question comes before the count, because its list of messages would show the result.
     ctx.confirm(
@@ -88,15 +113,17 @@ def close(ctx: Context) -> Reply:
 
 
 def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
-    """Lets a show of hands close in a minute."""
+    """Lets a vote close in a minute."""
     tx = ctx.tx
     speech = ctx.speech
     by = ctx.member.id
     missing = count_awaited(tx, vote)
+    lacks_votes = count_missing_ballots(tx, vote) > 0
     ctx.confirm(
         speech.words("End vote {number} in one minute?", number=vote.id),
         quote_question(vote, speech),
         speech.text("The screen announces the last minute. Missing: {count}.", count=missing),
+        speech.text("So far, too few have voted for a result.", Style.NOTICE) if lacks_votes else None,
         yes=speech.words("End in one minute"),
     )
     closes_at = ctx.now + LAST_MINUTE

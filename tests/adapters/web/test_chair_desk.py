@@ -240,9 +240,23 @@ def test_a_secretary_without_organisation_gets_an_action_that_can_be_changed(
     assert expect(hall.run(lambda tx: tx.actions.get(given.id))).due_at == given.due_at
 
 
+def test_a_question_to_the_room_returns_from_the_roll_call(hall: Website, chair: Browser) -> None:
+    clerk = hall.member(SECRETARY)
+    form = clerk.press(clerk.get(PAGE), "Ask the room")
+    roll_call = clerk.press(clerk.fills(form, "question", question="Take a break?"), "Mark who is there")
+
+    preview = clerk.fills(roll_call, "how", called="#1", how="in")
+    page = clerk.press(preview, "Open the vote")
+
+    assert "Notes for the minutes" in page.text
+    assert "Take a break?" in chair.get(PAGE).text
+
+
 def test_the_room_is_asked_and_the_result_appears_under_the_item(hall: Website, chair: Browser) -> None:
     form = chair.press(chair.get(PAGE), "Ask the room")
-    page = chair.fills(form, "question", question="Take a break?", closes="in 2 min")
+    preview = chair.fills(form, "question", question="Take a break?", closes="in 2 min")
+    assert "I will ask" in preview.text
+    page = chair.press(preview, "Open the vote")
     assert "Take a break? " in page.text
     vote = hall.run(lambda tx: tx.votes.of_meeting(int(NUMBER)))[-1]
     assert vote.closes_at - expect(vote.opened_at) == pytest.approx(

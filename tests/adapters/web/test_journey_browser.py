@@ -151,7 +151,7 @@ def hold_meeting(office: Week, sol: Secretary, people: list[WebPerson]) -> None:
     give_action(sol)
     sol.press("Ask the room")
     sol.write(question=HANDS)
-    sol.press("Open the vote")
+    sol.press("Preview", "Open the vote")
     vote(office, people, 2)
     sol.press(f"Next: {AGENDA[2]}", f"Next: open the vote on “{MOTION}”")
     office.later(0)  # Plenary opens the motion at its item

@@ -153,7 +153,7 @@ def test_a_show_of_hands_reaches_all_pages_and_is_described_once(hall: Website, 
     chair = hall.member(CHAIR)
     ana = hall.member("Ana Reyes")
     streams = [follow(ana, PAGE) for _ in range(3)]
-    chair.says("ask the room 1 “Shall we take a break?”")
+    chair.press(chair.says("ask the room 1 “Shall we take a break?”"), "Open the vote")
 
     with mock.patch.object(meeting, "summarise", wraps=meeting.summarise) as summarise:
         hall.wait(hall.duties.tick())

@@ -1,0 +1,69 @@
+"""Which elections and votes on its agenda a club's meeting can end, and after how many minutes."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from math import ceil
+
+from bot.domain.elections.elections import ElectionState
+from bot.domain.meetings.agenda import Item, SourceKind, is_under_way
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Body, Kind
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import find_item_time, list_agenda_items
+from bot.facts.elections import list_current_votes
+from bot.facts.hall import BY_HANDS, is_for_room
+from bot.facts.routine import find_vote_item
+from bot.facts.votes import read_vote
+from bot.ports import Transaction
+
+SHORTEST_AT_ITEM = timedelta(minutes=15)
+
+
+def find_running_meeting(tx: Transaction, vote: Vote) -> Meeting | None:
+    meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
+    return meeting if meeting and is_under_way(meeting, tx.now) else None
+
+
+def choose_room_minutes(tx: Transaction, vote: Vote) -> int:
+    """`Rule.room_minutes` for a vote that opens now. It is 0 unless the meeting has reached its own item."""
+    minutes = _count_minutes(tx, vote.rule.profile)
+    meeting = find_running_meeting(tx, vote) if minutes else None
+    if meeting is None:
+        return 0
+    election = tx.elections.of_vote(vote.id)
+    item = find_vote_item(list_agenda_items(tx, meeting), vote)
+    item_id = item.id if item else None
+    if election and election.item_id:
+        item_id = election.item_id
+    return minutes if item_id and find_item_time(tx, meeting, item_id) <= tx.now else 0
+
+
+def predict_room_minutes(tx: Transaction, item: Item) -> int:
+    """`Rule.room_minutes` of an item's vote or election, also before it opens."""
+    if item.source and item.source.kind is SourceKind.VOTE:
+        return _predict_for_vote(tx, read_vote(tx, item.source.id))
+    for election in tx.elections.list_in_state(ElectionState.NOMINATING, ElectionState.VOTING, limit=100):
+        if election.item_id != item.id:
+            continue
+        if election.state is ElectionState.NOMINATING:
+            return _count_minutes(tx, election.profile)
+        return max((_predict_for_vote(tx, vote) for vote in list_current_votes(tx, election)), default=0)
+    return 0
+
+
+def _predict_for_vote(tx: Transaction, vote: Vote) -> int:
+    if vote.state in (VoteState.DRAFT, VoteState.SCHEDULED):
+        return _count_minutes(tx, vote.rule.profile)
+    return vote.rule.room_minutes if vote.state is VoteState.OPEN else 0
+
+
+def _count_minutes(tx: Transaction, slug: str) -> int:
+    """The minutes that a profile allows; 0 if its votes keep their time."""
+    profile = tx.community.profile(slug)
+    if profile is None or not profile.people or profile.body is not Body.PLENARY or is_for_room(profile):
+        return 0
+    if profile.kind is Kind.CONSENSUS or profile.endorses or profile.recorded:
+        return 0
+    shortest = max(SHORTEST_AT_ITEM, profile.shortest) if profile.binds_meeting else SHORTEST_AT_ITEM
+    return ceil(shortest / timedelta(minutes=1)) if shortest <= BY_HANDS else 0

@@ -1,0 +1,57 @@
+"""The quorum of a running meeting. The screen and the votes of a club's room both use `count_present`."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.domain.meetings.attendance import list_present
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import Body, Kind, Profile, Roll
+from bot.domain.votes.quorum import Gathering, count_needed
+from bot.domain.votes.rolls import as_unit, find_top_organisation
+from bot.facts.closed_accounts import list_locked_out_units
+from bot.facts.hall import is_show_of_hands, list_in_room, list_marks_with_voters
+from bot.facts.meetings import list_votes_held
+from bot.facts.votes import list_plenary_units
+from bot.ports import Transaction
+
+_RECENT = timedelta(hours=1)
+
+
+def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
+    """How many voters are there now, and how many the meeting needs. A club counts against all members."""
+    is_club = tx.community.is_of_people
+    usual = _find_usual_profile(tx)
+    kind = usual.roll if usual else Roll.SIGNED_UP
+    units = list_plenary_units(tx, Roll.EVERYBODY if is_club else kind, meeting.id)
+    roll = {unit.id for unit in units} - list_locked_out_units(tx)
+    if is_club and tx.attendance.of_meeting(meeting.id):
+        here = _count_on_roll(tx, list_in_room(tx, meeting), roll)
+    else:
+        here = _estimate_present(tx, meeting, roll)
+    return Gathering(here, len(roll), count_needed(usual.quorum, len(roll)) if usual else 0)
+
+
+def _find_usual_profile(tx: Transaction) -> Profile | None:
+    """The first rules for a formal vote of the plenary."""
+    formal = (one for one in tx.community.profiles if one.kind is not Kind.CONSENSUS and not one.straw)
+    return next((one for one in formal if one.body is Body.PLENARY), None)
+
+
+def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
+    """Counts who was marked or has voted at the current session; during a break, at any session."""
+    running = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
+    marks = list_marks_with_voters(tx, meeting)
+    present = list_present(mark for mark in marks if not running or mark.session_id in running)
+    # A secret vote does not say who has voted, but at least so many are here.
+    turnouts = (
+        tx.ballots.turnout(vote.id).cast
+        for vote in list_votes_held(tx, meeting)
+        if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - _RECENT
+    )
+    return max([_count_on_roll(tx, present, roll), *turnouts])
+
+
+def _count_on_roll(tx: Transaction, organisation_ids: frozenset[int], roll: set[str]) -> int:
+    organisations = tx.organisations.by_id()
+    return len({as_unit(find_top_organisation(one, organisations)).id for one in organisation_ids} & roll)

@@ -1,0 +1,158 @@
+"""The preview of *Ask the room*, and its detour through the roll-call.
+
+Nothing is stored before the vote opens, so buttons and forms carry the question.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from bot.commands.context import Context
+from bot.commands.proposals import CONFIRMED, EDIT, LONGEST_ONCE, ONCE, SHOWN, SURE, Proposal, hash_proposal
+from bot.domain.meetings.agenda import is_under_way
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
+from bot.domain.profiles import Profile, Roll
+from bot.domain.spelling import hash_text
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.votes.drafts import choose_profile, is_secret, takes_options
+from bot.domain.votes.quorum import Gathering
+from bot.facts.hall import list_room_profiles
+from bot.facts.quorum import count_present
+from bot.facts.votes import list_plenary_units
+from bot.phrases import Speech
+from bot.requests import Args, Reply
+from bot.views import Button, Strong, Style, Text, join_sentences
+from bot.votes.new_votes import find_usual_profile, list_profiles
+from bot.votes.opening import list_units
+
+MOST_NAMED = 40
+_CARRIED = "ask-"
+"""Begins the name of each value of the question while the roll-call carries it."""
+
+
+@dataclass(frozen=True, slots=True)
+class RoomQuestion:
+    meeting: Meeting
+    profile: Profile
+    values: Mapping[str, str]
+    """the fields of the form of `ask-room`"""
+
+    @property
+    def button_values(self) -> dict[str, str]:
+        """If the options are too long for a button, it opens the form to enter them again."""
+        if sum(map(len, self.values.values())) <= LONGEST_ARGUMENT:
+            return dict(self.values)
+        return {**self.values, "options": "", EDIT: "yes"}
+
+
+def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
+    """The proposal to open the vote, or a reply that says why the room cannot decide yet."""
+    speech = ctx.speech
+    if ctx.tx.community.is_of_people:
+        gathering = count_present(ctx.tx, question.meeting)
+        if gathering.missing:
+            needed = _render_needed(ctx, question.meeting, gathering)
+            return _offer_ways_on(ctx, question, _name_shortage(gathering, speech), needed)
+    units = list_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
+    if not units:
+        return _offer_ways_on(ctx, question, speech.words("Nobody is marked as there"))
+    names = speech.join_some([unit.name for unit in units[:MOST_NAMED]], len(units))
+    return Proposal(
+        speech.count_words("Ask {count} voter?", "Ask {count} voters?", len(units)),
+        (
+            *_quote_question(question, speech),
+            speech.text("I will ask {names}.", names=names),
+            _offer_roll_call(ctx, question, Style.NORMAL),
+        ),
+        speech.words("Open the vote"),
+    )
+
+
+def _name_shortage(gathering: Gathering, speech: Speech) -> str:
+    if not gathering.here:
+        return speech.words("Nobody is marked as there")
+    return speech.count_words(
+        "Only {count} of {all} members is marked as there",
+        "Only {count} of {all} members are marked as there",
+        gathering.here,
+        all=gathering.eligible,
+    )
+
+
+def _render_needed(ctx: Context, meeting: Meeting, gathering: Gathering) -> Text:
+    needed = ctx.speech.say("The meeting needs {number} to decide.", number=gathering.needed)
+    count = len(list_plenary_units(ctx.tx, Roll.SIGNED_UP, meeting.id))
+    signed_up = ctx.speech.count("{count} has signed up.", "{count} have signed up.", count) if count else ()
+    return ctx.speech.paragraph(*join_sentences(needed, signed_up))
+
+
+def _quote_question(question: RoomQuestion, speech: Speech) -> Iterator[Text]:
+    yield speech.paragraph(Strong(question.values["question"]))
+    if options := question.values.get("options"):
+        yield speech.paragraph(" · ".join(options.splitlines()))
+    if is_secret(question.profile):
+        yield speech.text("It is secret.")
+
+
+def _offer_ways_on(ctx: Context, question: RoomQuestion, title: str, *reasons: Text) -> Reply:
+    again = ctx.button("Ask the room", "ask-room", *Args.from_form(question.button_values).to_button())
+    card = ctx.speech.card(
+        title,
+        *_quote_question(question, ctx.speech),
+        *reasons,
+        _offer_roll_call(ctx, question, Style.PRIMARY),
+        None if ctx.is_allowed(Action.ADMINISTER) else again,
+        _offer_all_members(ctx, question),
+    )
+    return Reply(card, is_question=True)
+
+
+def _offer_roll_call(ctx: Context, question: RoomQuestion, style: Style) -> Button | Text:
+    if not ctx.is_allowed(Action.ADMINISTER):
+        return ctx.muted("People can check in, or a secretary can mark who is there.")
+    carried = {_CARRIED + name: value for name, value in question.button_values.items() if value}
+    args = Args.from_names({"meeting": str(question.meeting.id), "called": "form", **carried})
+    return ctx.button("Mark who is there", "attendance", *args.to_button(), style=style)
+
+
+def _offer_all_members(ctx: Context, question: RoomQuestion) -> Button | None:
+    plenary = ctx.tx.groups.plenary
+    possible = [one for one in list_profiles(ctx.tx, plenary) if one.roll is Roll.EVERYBODY]
+    room = question.profile
+    profile = find_usual_profile(possible, options=takes_options(room), secret=is_secret(room))
+    if profile is None:
+        return None
+    values = {name: text for name, text in question.button_values.items() if name not in ("item", "closes")}
+    args = Args.from_form({**values, "group": plenary.slug, "profile": profile.slug})
+    return ctx.button("Ask all members", "motion", *args.to_button())
+
+
+def carry_question(ctx: Context) -> dict[str, str]:
+    """The values that the roll-call passes on, if *Ask the room* has led to it."""
+    return {name: text for name, text in ctx.request.args.by_name.items() if name.startswith(_CARRIED)}
+
+
+def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) -> Reply | None:
+    """The new preview after a roll-call; None if no question is waiting."""
+    values = {name.removeprefix(_CARRIED): text for name, text in carry_question(ctx).items()}
+    if not values.get("question") or not is_under_way(meeting, ctx.now):
+        return None
+    has_options = "options" in values or EDIT in values
+    profile = choose_profile(list_room_profiles(ctx.tx), options=has_options, secret="secret" in values)
+    if profile is None:
+        return None
+    preview = preview_question(ctx, RoomQuestion(meeting, profile, values))
+    if isinstance(preview, Reply):
+        return preview
+    notes = (replace(line, style=Style.MUTED) for line in marks)
+    card = ctx.speech.card(preview.title, _build_open_button(ctx, preview, values), *preview.body, *notes)
+    return Reply(card, is_question=True)
+
+
+def _build_open_button(ctx: Context, preview: Proposal, values: Mapping[str, str]) -> Button:
+    if EDIT in values:
+        return ctx.button("Ask the room", "ask-room", *Args.from_form(values).to_button(), form=True)
+    agreed = {SURE: CONFIRMED, ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE], SHOWN: hash_proposal(preview)}
+    return Button(preview.yes, "ask-room", Args.from_form({**values, **agreed}).to_button(), Style.PRIMARY)
