@@ -113,6 +113,7 @@ def test_the_question_survives_the_roll_call_and_opens_once(club: Makers) -> Non
 
     vote = read(club)
     assert (len(vote.rule.units), len(vote.rule.options), vote.rule.secrecy) == (5, 2, Secrecy.SEALED)
+    assert vote.item_id == club.timetable()[0][0].id
     assert vote.closes_at == club.now + timedelta(minutes=2)
     assert count_votes(club) == 1
 
@@ -139,8 +140,9 @@ def test_an_old_preview_opens_nothing_if_the_room_has_changed(club: Makers, chan
 
 def test_without_a_quorum_all_members_can_be_asked(club: Makers) -> None:
     begin(club, "Sam")
+    preview = send(club, ask(club, ""), question="Which wood?", options="Oak\nAsh", secret="secret")
 
-    draft = press(club, ask(club, "1 “Which wood?” Oak Ash --secret"), "Ask all members")
+    draft = press(club, preview, "Ask all members")
     press(club, draft, "Open the vote")
 
     rule = read(club).rule
