@@ -107,7 +107,6 @@ def ask_the_room(club: Club) -> None:
     club.presses(club.sol, "Next item")
     club.notes(club.sol.presses("Ask the room"))
     club.fills(club.sol, question="Which evening do we open?", options="Monday\nFriday")
-    club.presses(club.sol, "Open the vote")
     club.town.await_in_channel("0 of 5 have voted")  # the meeting's message may name the question earlier
     for person in club.people[:5]:
         assert counted(club.presses(person, "Friday", "Which evening"))
