@@ -25,6 +25,9 @@ class Conversations(Subject):
         row = self._sql.row(_conversation, platform=key.platform.value, tenant=key.tenant, external=key.id)
         return None if row is None else _read_conversation(row)
 
+    def get_by_id(self, conversation_id: int) -> Conversation | None:
+        return self._first(_read_conversation, select(conversations).filter_by(id=conversation_id))
+
     def park(self, key: ConversationKey, reason: str) -> None:
         """Marks a conversation as unreachable until somebody writes there."""
         if conversation := self.get(key):

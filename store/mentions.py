@@ -22,13 +22,13 @@ from store.schema.archive import archive
 from store.schema.groups import calls, outputs, updates
 from store.schema.inventory import HOLDINGS
 from store.schema.meetings import minutes, note_versions
-from store.schema.people import conversations, identities, mailboxes, members
+from store.schema.people import channel_members, conversations, identities, mailboxes, members
 from store.schema.record import events, quotes
 from store.schema.votes import rolls, votes
 from store.statements.sql import Sql
 from store.vote_rules import replace_rule
 
-NOT_SEARCHED = frozenset({members, identities, conversations, mailboxes, archive})
+NOT_SEARCHED = frozenset({members, identities, conversations, mailboxes, channel_members, archive})
 """Tables with people's own names, and the search index, which is written again from each changed text."""
 AT_ONCE = 2000
 """How many texts are in memory during a search."""

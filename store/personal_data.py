@@ -57,7 +57,8 @@ _OTHERWISE: Mapping[str, Whose] = {
         conversations.c.id.in_([account.conversation_id for account in accounts])
         & (conversations.c.personal == 1)
     ),
-    "channel_members": lambda _, __, accounts: lists_accounts(accounts),
+    "channel_members": lambda table, _, accounts: lists_accounts(table, accounts),
+    "left_out_accounts": lambda table, _, accounts: lists_accounts(table, accounts),
     "clicks": lambda _, __, accounts: clicks.c.identity_id.in_([account.id for account in accounts]),
     "requests": lambda _, __, accounts: or_(
         false(), *(requests.c.id.startswith(f"{account.id}:") for account in accounts)

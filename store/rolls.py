@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Select, bindparam, select
+from sqlalchemy import Select, bindparam, func, select
 
 from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import Unit
@@ -22,6 +22,11 @@ class Rolls(Subject):
             (Unit(row.unit, row.name) for row in rows), key=lambda unit: (fold_text(unit.name), unit.id)
         )
 
+    def count(self, vote_id: int) -> int:
+        """The size of the frozen roll; 0 before the vote opens."""
+        size: int = self._sql.row(_size, vote=vote_id).size
+        return size
+
     def get_unit(self, vote_id: int, unit: str) -> Unit | None:
         """One unit of the frozen roll."""
         row = self._sql.row(_unit, vote=vote_id, unit=unit)
@@ -30,3 +35,7 @@ class Rolls(Subject):
 
 def _unit() -> Select[Any]:
     return select(rolls.c.name).where(rolls.c.vote_id == bindparam("vote"), rolls.c.unit == bindparam("unit"))
+
+
+def _size() -> Select[Any]:
+    return select(func.count().label("size")).select_from(rolls).where(rolls.c.vote_id == bindparam("vote"))

@@ -13,6 +13,7 @@ from sqlalchemy import (
     Delete,
     Insert,
     Select,
+    Table,
     Update,
     bindparam,
     delete,
@@ -72,9 +73,7 @@ class Rosters(Subject):
         times = self._name_times()
         leases = []
         for row in self._sql.execute(_due().where(via_connection(conversations, connection)), times).all():
-            self._sql.insert_if_new(
-                rosters, conversation_id=row.id, due_at=now, failures=0, **asdict(Entrance())
-            )
+            self.watch(row.id)
             still_due = update(rosters).where(rosters.c.conversation_id == row.id, _is_due(**times))
             with self._sql.unnoticed():
                 is_ours = self._sql.change(
@@ -85,6 +84,12 @@ class Rosters(Subject):
                 address = Address(key, row.reference, row.zone)
                 leases.append(RosterLease(row.id, address, row.read_at, row.failures or 0, now + LEASE))
         return leases
+
+    def watch(self, conversation_id: int) -> None:
+        """Keeps a roster of this channel from now on, even if it follows no group."""
+        self._sql.insert_if_new(
+            rosters, conversation_id=conversation_id, due_at=self._sql.now, failures=0, **asdict(Entrance())
+        )
 
     def _name_times(self) -> dict[str, datetime]:
         return {"now": self._sql.now, "too_late": self._sql.now + 2 * RENEWED_EVERY}
@@ -131,6 +136,10 @@ class Rosters(Subject):
         ).scalar()
         size = select(func.count()).where(channel_members.c.conversation_id == conversation_id)
         soon = (read_at or self._sql.now) + REST_PER_MEMBER * self._sql.execute(size).scalar_one()
+        self.plan_reading(conversation_id, soon)
+
+    def plan_reading(self, conversation_id: int, soon: datetime) -> None:
+        """Has a channel's members read again at this time, unless they are due earlier."""
         later = update(rosters).where(rosters.c.conversation_id == conversation_id, rosters.c.due_at > soon)
         self._sql.execute(later.values(due_at=soon))
 
@@ -146,16 +155,16 @@ class Rosters(Subject):
 
     def forget_member(self, member_id: int) -> None:
         accounts = self._sql.execute(select(identities).where(identities.c.member_id == member_id))
-        self._sql.execute(delete(channel_members).where(lists_accounts(accounts)))
+        self._sql.execute(delete(channel_members).where(lists_accounts(channel_members, accounts)))
 
 
 def hash_account(platform: str, user: str) -> str:
     return hashlib.sha256(f"{platform}:{user}".encode()).hexdigest()[:24]
 
 
-def lists_accounts(accounts: Iterable[Any]) -> ColumnElement[bool]:
-    """The rows of `channel_members` that are about these rows of `identities`."""
-    return channel_members.c.hash.in_([hash_account(row.platform, row.external) for row in accounts])
+def lists_accounts(table: Table, accounts: Iterable[Any]) -> ColumnElement[bool]:
+    """The rows in a table of hashes that are about these rows of `identities`."""
+    return table.c.hash.in_([hash_account(row.platform, row.external) for row in accounts])
 
 
 def _end(lease: RosterLease) -> Update:
@@ -174,7 +183,11 @@ def _due() -> Select[Any]:
     is_due = or_(rosters.c.due_at.is_(None), _is_due(bindparam("now"), bindparam("too_late")))
     channels = select(conversations, rosters.c.read_at, rosters.c.failures).outerjoin(rosters)
     # `IS NOT NULL` would read every private conversation instead of the index.
-    return channels.where(conversations.c.follows >= 0, conversations.c.parked == "", is_due)
+    following = select(conversations.c.id).where(conversations.c.follows >= 0).correlate(None)
+    watched = select(rosters.c.conversation_id).correlate(None)
+    return channels.where(
+        conversations.c.id.in_(following.union_all(watched)), conversations.c.parked == "", is_due
+    )
 
 
 def _known() -> Select[Any]:
@@ -197,8 +210,10 @@ def _listed() -> Select[Any]:
 
 
 def _add_member() -> Insert:
-    return insert_or(channel_members).values({c.name: bindparam(c.name) for c in channel_members.c})
+    return insert_or(channel_members).values({c.name: bindparam(c.name) for c in channel_members.primary_key})
 
 
 def _remove_member() -> Delete:
-    return delete(channel_members).where(*(column == bindparam(column.name) for column in channel_members.c))
+    return delete(channel_members).where(
+        *(column == bindparam(column.name) for column in channel_members.primary_key)
+    )

@@ -8,10 +8,11 @@ from collections.abc import Awaitable, Callable
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from adapters.chat.fields import list_at, value_at
+from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack import SlackConnection
 from adapters.slack.api import call_slack
 from adapters.slack.errors import UNABLE
+from adapters.slack.people import parse_profile
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place, write_channel_link
 from adapters.text.card_text import mark_repeated
@@ -20,6 +21,7 @@ from bot.domain.people.people import IdentityKey, Unreachable
 from bot.phrases import Speeches
 from bot.ports import Address, Gone, Severed, Spoilt, Undelivered
 from bot.ports.rosters import Entrance, RosterPage
+from bot.requests import NO_PROFILE, Hints
 from bot.views import Card
 
 log = logging.getLogger("plenary.slack")
@@ -40,7 +42,7 @@ Send = Callable[[Json], Awaitable[AsyncSlackResponse]]
 
 
 class SlackMessenger:
-    """Implements `Messenger`, `RosterReader` and `AccountReader`. References have the form "channel:ts"."""
+    """Implements `Messenger` and reads rosters, profiles and accounts. References are "channel:ts"."""
 
     def __init__(self, connection: SlackConnection, client: AsyncWebClient, speeches: Speeches) -> None:
         self._connection = connection
@@ -110,7 +112,10 @@ class SlackMessenger:
         if value_at(about, "is_member") is False:
             raise Gone("not_in_channel")
         link = write_channel_link(self._connection.team, channel)
-        return Entrance(link, is_open=value_at(about, "is_private") is False)
+        name = "" if value_at(about, "is_mpim") is True else optional_text_at(about, "name")
+        return Entrance(
+            link, is_open=value_at(about, "is_private") is False, name=f"#{name}" if name else None
+        )
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         """In a shared channel, this includes the people of other workspaces."""
@@ -120,6 +125,11 @@ class SlackMessenger:
         page = (await call_slack(asking)).data
         users = [user for user in list_at(page, "members") if isinstance(user, str)]
         return RosterPage(users, str(value_at(page, "response_metadata", "next_cursor") or ""))
+
+    async def read_profile(self, user: str) -> Hints:
+        answer = await call_slack(self._client.users_info(user=user, include_locale=True))
+        profile = parse_profile(user, value_at(answer.data, "user"))
+        return profile.hints if profile.is_person_of(self._connection.team) else NO_PROFILE
 
     async def is_closed(self, address: Address) -> bool:
         return await self.is_deactivated(expect(address.person).user)

@@ -33,6 +33,9 @@ class Profile:
     is_person: bool = False
     """whether it is neither an app nor a closed account"""
 
+    def is_person_of(self, team: str) -> bool:
+        return self.is_person and team in self.homes
+
 
 class People:
     """The people whom one workspace can see, by user id. `now` returns aware UTC."""
@@ -61,7 +64,7 @@ class People:
         return {
             user: profile.hints
             for user, profile in (await self._get_profiles(users)).items()
-            if profile.is_person and self._team in profile.homes
+            if profile.is_person_of(self._team)
         }
 
     async def fetch_global_ids(self, users: Sequence[str]) -> Mapping[str, str]:
@@ -85,19 +88,7 @@ class People:
             answer = await call_slack(self._client.users_info(user=user, include_locale=True))
         except SlackClientError as error:
             raise Uncertain(type(error).__name__) from error
-        person = answer["user"]
-        is_nobody = user == _SLACKBOT or any(value_at(person, flag) is True for flag in ("is_bot", "deleted"))
-        # An unconfirmed mail address may belong to somebody else.
-        confirmed = value_at(person, "is_email_confirmed") is not False
-        hints = Hints(
-            name=optional_text_at(person, "profile", "real_name") or optional_text_at(person, "real_name"),
-            locale=optional_text_at(person, "locale"),
-            zone=optional_text_at(person, "tz"),
-            mail=optional_text_at(person, "profile", "email") if confirmed else "",
-            workspace=await self._fetch_workspace_name(),
-            may_be_guest=any(value_at(person, flag) is True for flag in _GUEST_FLAGS),
-        )
-        return Profile(hints, _list_homes(person), is_person=not is_nobody)
+        return parse_profile(user, answer["user"], await self._fetch_workspace_name())
 
     async def _fetch_workspace_name(self) -> str:
         """What the workspace calls itself, asked once."""
@@ -109,6 +100,22 @@ class People:
             except Undelivered:
                 return ""
         return self._workspace_name
+
+
+def parse_profile(user: str, person: object, workspace: str = "") -> Profile:
+    """Reads the `user` object of `users.info`."""
+    is_nobody = user == _SLACKBOT or any(value_at(person, flag) is True for flag in ("is_bot", "deleted"))
+    # An unconfirmed mail address may belong to somebody else.
+    confirmed = value_at(person, "is_email_confirmed") is not False
+    hints = Hints(
+        name=optional_text_at(person, "profile", "real_name") or optional_text_at(person, "real_name"),
+        locale=optional_text_at(person, "locale"),
+        zone=optional_text_at(person, "tz"),
+        mail=optional_text_at(person, "profile", "email") if confirmed else "",
+        workspace=workspace,
+        may_be_guest=any(value_at(person, flag) is True for flag in _GUEST_FLAGS),
+    )
+    return Profile(hints, _list_homes(person), is_person=not is_nobody)
 
 
 def _list_homes(person: object) -> tuple[str, ...]:

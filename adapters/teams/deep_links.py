@@ -10,6 +10,7 @@ from adapters.teams.api import Connector
 from adapters.teams.payloads import as_object, as_text
 from adapters.teams.reference import Reference
 from bot.ports import Gone, Spoilt
+from bot.ports.rosters import Entrance
 
 _FLAGS = {"private": {"ngc": "true"}, "shared": {"ngc": "true", "allowXTenantAccess": "true"}}
 """What a link needs besides, by the type of its channel."""
@@ -17,18 +18,19 @@ UNLISTED = {"type": "private"}
 """A team does not list its private channels to an app that is not in the team itself."""
 
 
-async def fetch_deep_link(connector: Connector, place: Reference) -> str:
-    """The link to a conversation; raises the exceptions of a `Messenger`."""
+async def fetch_entrance(connector: Connector, place: Reference) -> Entrance:
+    """The link to a conversation, and its name; raises the exceptions of a `Messenger`."""
     client = connector.connection.place.client
     conversation = quote(place.root, safe="")
     if not place.team:
-        return f"{client}/l/chat/{conversation}/conversations"
+        return Entrance(f"{client}/l/chat/{conversation}/conversations")
     group = as_text((await _read_team(connector, place)).get("aadGroupId"))
     channel = {} if place.root == place.team else await _find_channel(connector, place)
-    name = quote(as_text(channel.get("name")) or "General", safe="")
+    name = as_text(channel.get("name")) or "General"
     query = {"groupId": group} if group else {}
     query |= {"tenantId": place.tenant, **_FLAGS.get(as_text(channel.get("type")), {})}
-    return f"{client}/l/channel/{conversation}/{name}?{urlencode(query)}"
+    link = f"{client}/l/channel/{conversation}/{quote(name, safe='')}?{urlencode(query)}"
+    return Entrance(link, parent=place.team, name=None if channel is UNLISTED else name)
 
 
 async def _find_channel(connector: Connector, place: Reference) -> dict[str, Any]:

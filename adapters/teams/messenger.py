@@ -12,7 +12,7 @@ from urllib.parse import quote
 from adapters.microsoft import PAUSE
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
-from adapters.teams.deep_links import fetch_deep_link
+from adapters.teams.deep_links import fetch_entrance
 from adapters.teams.errors import LOST_CHAT, NO_SUCH_USER
 from adapters.teams.payloads import BOT
 from adapters.teams.people import People
@@ -75,7 +75,7 @@ class TeamsMessenger:
     async def find_entrance(self, address: Address) -> Entrance:
         """No channel counts as open, because bots cannot tell whether a team is public."""
         place = _load_reference(address, self._connection)
-        return Entrance(await fetch_deep_link(self._connector, place), parent=place.team)
+        return await fetch_entrance(self._connector, place)
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         return await self.people.list_members(_load_reference(address, self._connection), cursor)

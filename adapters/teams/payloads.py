@@ -84,7 +84,7 @@ class Arrival:
     @property
     def contact(self) -> Reference:
         """What we need to open a private chat with the sender."""
-        return _make_contact(self.thread, self.sender)
+        return make_contact(self.thread, self.sender)
 
     @property
     def by_bot(self) -> bool:
@@ -241,7 +241,7 @@ def _read_thread(raw: Json, place: Json, sender: Json, tenant: str, connection: 
     )
 
 
-def _make_contact(place: Reference, user: str) -> Reference:
+def make_contact(place: Reference, user: str) -> Reference:
     """It is the same in all conversations of a tenant, so that it is stored only once."""
     return Reference(place.service_url, "", "", place.bot, place.tenant, user)
 
@@ -251,7 +251,7 @@ def _read_hints(raw: Json, sender: Json, stored: Reference) -> Hints:
         entity for entity in map(as_object, list_at(raw, "entities")) if entity.get("type") == "clientInfo"
     )
     client: Json = next(clients, {})
-    contact = _make_contact(stored, as_text(sender.get("id"), LONGEST_ID))
+    contact = make_contact(stored, as_text(sender.get("id"), LONGEST_ID))
     return Hints(
         name=as_text(sender.get("name")),
         locale=as_text(raw.get("locale")) or as_text(client.get("locale")),

@@ -12,11 +12,11 @@ from urllib.parse import quote
 from adapters.chat.answer_cache import AnswerCache
 from adapters.chat.fields import list_at
 from adapters.teams.api import Connector
-from adapters.teams.payloads import LONGEST_ID, as_object, as_text
+from adapters.teams.payloads import BOT, LONGEST_ID, as_object, as_text, make_contact
 from adapters.teams.reference import Reference
 from bot.ports import Gone, Spoilt, Undelivered
 from bot.ports.rosters import RosterPage
-from bot.requests import Hints
+from bot.requests import NO_PROFILE, Hints
 
 MOST_LOOKUPS = 5  # of people mentioned in one message
 MOST_PAGES = 4  # of a roster, 500 members each
@@ -58,6 +58,23 @@ def _read_domain(member: Mapping[str, Any]) -> str:
     return domain.removesuffix(".onmicrosoft.com")
 
 
+def _read_profile(member: Mapping[str, Any], near: Reference) -> Hints:
+    # Only a guest's own tenant could confirm their address.
+    is_own = member.get("tenantId") in (None, near.tenant)
+    mail = as_text(member.get("email")) if is_own else ""
+    is_outsider = not is_own or _is_guest(member) or member.get("userRole") in ("guest", "anonymous")
+    name = as_text(member.get("name"))
+    return Hints(name=name, mail=mail, workspace=_read_domain(member), may_be_guest=is_outsider)
+
+
+def _read_listed(member: Mapping[str, Any], near: Reference) -> Hints:
+    """The profile of somebody in a roster, with the contact for their private chat. A bot has none."""
+    known_as = as_text(member.get("id"), LONGEST_ID)
+    if known_as.startswith(BOT) or not _read_entra_id(member):
+        return NO_PROFILE
+    return replace(_read_profile(member, near), contact=make_contact(near, known_as).dump())
+
+
 class People:
     """The members of the conversations of one bot. `now` returns aware UTC."""
 
@@ -91,13 +108,7 @@ class People:
 
     async def fetch_profile(self, near: Reference, user: str) -> Hints:
         """Returns the name and mail address of a member, according to the tenant."""
-        member = await self._fetch_member(near, user)
-        # Only a guest's own tenant could confirm their address.
-        is_own = member.get("tenantId") in (None, near.tenant)
-        mail = as_text(member.get("email")) if is_own else ""
-        is_outsider = not is_own or _is_guest(member) or member.get("userRole") in ("guest", "anonymous")
-        name = as_text(member.get("name"))
-        return Hints(name=name, mail=mail, workspace=_read_domain(member), may_be_guest=is_outsider)
+        return _read_profile(await self._fetch_member(near, user), near)
 
     async def find_home(self, near: Reference, user: str) -> str:
         """The tenant of a member's account, which differs in shared channels; empty if it is unknown."""
@@ -138,7 +149,8 @@ class People:
     async def list_members(self, near: Reference, token: str) -> RosterPage:
         """One page of the members of a conversation. A group chat has only one."""
         entries, following = await self._fetch_page(near, token)
-        return RosterPage([*filter(None, map(_read_user, entries))], following)
+        profiles = {user: _read_listed(entry, near) for entry in entries if (user := _read_user(entry))}
+        return RosterPage([*profiles], following, profiles)
 
     async def _fetch_page(self, near: Reference, token: str) -> tuple[list[dict[str, Any]], str]:
         """The entries of a page, and the token of the next one."""

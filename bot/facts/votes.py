@@ -108,6 +108,11 @@ def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | No
     return tx.people.member(ballot.member_id)
 
 
+def count_voting_members(tx: Transaction) -> int:
+    """How many could vote if all members were asked now."""
+    return len({unit.id for unit in list_plenary_units(tx, Roll.EVERYBODY, None)} - list_locked_out_units(tx))
+
+
 def list_silent_units(tx: Transaction, vote: Vote) -> list[Unit]:
     """The units on the roll that have not voted and are not recused."""
     answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
+from bot.facts.channel_people import leave_out_erased
 from bot.facts.minutes import plan_indexing
 from bot.facts.prompts import tell
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
@@ -88,6 +89,7 @@ def erase_member(tx: Transaction, member_id: int, speeches: Speeches) -> None:
     if person.organisation_id is not None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), speeches, person.id)
     tx.people.remove_roles(person.id)
+    leave_out_erased(tx, person)
     tx.erasures.erase(person.id, _name_former_member(tx, speeches))
     plan_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
@@ -100,6 +102,7 @@ def _name_former_member(tx: Transaction, speeches: Speeches) -> str:
 
 def erase_expired(tx: Transaction) -> None:
     """Deletes data that is too old, and warns people who have been inactive for too long."""
+    tx.channel_people.prune_left_out()
     more = tx.retention.prune(tx.community.keep, MANY)
     unseen = () if more else tx.retention.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
     for member_id in (unseen_id for unseen_id in unseen if tx.erasures.get(unseen_id) is None):

@@ -68,6 +68,8 @@ def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> Kno
     belongs = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
     if not ((belongs or sender.member.is_in_community) and may_enrol_at_once(tx, sender.member)):
         return sender
+    if not sender.member.is_in_community and tx.channel_people.is_declined(request.identity):
+        return sender
     if tx.is_snapshot:
         raise NotIntroduced
     return replace(sender, member=enrol(tx, sender.member))

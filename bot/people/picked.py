@@ -25,7 +25,12 @@ def introduce_picked(tx: Transaction, request: Request, speeches: Speeches) -> N
         account = tx.accounts.get(key)
         is_member = account is not None and tx.people.member(account.member_id).organisation_id is not None
         if not (hints.may_be_guest or is_member):
-            theirs = replace(request, identity=key, conversation=here, hints=hints)
-            if key.platform is Platform.SLACK:
-                theirs = place_sender(tx, theirs, (here.tenant,))
-            identify_sender(tx, theirs, speeches)
+            introduce_person(tx, replace(request, identity=key, conversation=here, hints=hints), speeches)
+
+
+def introduce_person(tx: Transaction, theirs: Request, speeches: Speeches) -> None:
+    """Stores somebody whom a secretary has chosen, as if they had sent this request."""
+    tx.channel_people.let_in(theirs.identity)
+    if theirs.identity.platform is Platform.SLACK:
+        theirs = place_sender(tx, theirs, (theirs.conversation.tenant,))
+    identify_sender(tx, theirs, speeches)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Protocol, runtime_checkable
 
+from bot.domain.people.people import IdentityKey
 from bot.ports.messenger import Address, Connection
+from bot.requests import ConversationKey, Hints
 
 RENEWED_EVERY = timedelta(hours=6)
 """Events tell us about most changes earlier, but they can get lost, and older Slack apps get fewer."""
@@ -24,6 +26,8 @@ class Entrance:
     """whether everybody in its workspace can open it"""
     parent: str = ""
     """the id of the team whose members it may share"""
+    name: str | None = None
+    """as people write it, such as “#general”"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +36,8 @@ class RosterPage:
     """the platform's ids of accounts. They are unique across tenants, which may share a channel"""
     cursor: str = ""
     """names the next page; empty on the last one"""
+    profiles: Mapping[str, Hints] = field(default_factory=dict)
+    """by user, if the platform sends them with the list; see `ProfileReader`"""
 
 
 @runtime_checkable
@@ -43,6 +49,14 @@ class RosterReader(Protocol):
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         """Returns one page of a channel's members; the first one for an empty `cursor`."""
+
+
+@runtime_checkable
+class ProfileReader(Protocol):
+    """A messenger whose platform lists only the ids of a channel's members."""
+
+    async def read_profile(self, user: str) -> Hints:
+        """Bots, closed accounts and people of other workspaces count as guests. May raise `Undelivered`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,3 +78,24 @@ class KnownChannel:
     conversation_id: int
     connection: Connection
     entrance: Entrance
+
+
+@dataclass(frozen=True, slots=True)
+class ClubChannel:
+    """A channel whose people a secretary can add as members. `id` is that of its conversation."""
+
+    id: int
+    key: ConversationKey
+    name: str
+    follows: int | None
+    is_loading: bool
+    """whether some of its people have not been looked up yet"""
+    is_unreadable: bool
+
+
+@dataclass(frozen=True, slots=True)
+class ChannelPerson:
+    code: str
+    """a short id for forms"""
+    key: IdentityKey
+    hints: Hints

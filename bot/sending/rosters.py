@@ -1,4 +1,7 @@
-"""Asks the platforms who is in the channels that follow a group. No answer or message waits for it."""
+"""Asks the platforms who is in the channels that follow a group. No answer or message waits for it.
+
+In a club it also looks up the people who are no members yet, so that a secretary can add them.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +15,19 @@ from functools import partial
 from typing import TypeVar
 
 from bot import ports
+from bot.domain.people.people import IdentityKey
+from bot.facts.channel_people import can_add_from, is_decided, save_profiles
 from bot.facts.prompts import replan_prompts
 from bot.ports.messenger import Connection
-from bot.ports.rosters import OUTDATED_AFTER, RENEWED_EVERY, Entrance, RosterLease, RosterReader
+from bot.ports.rosters import (
+    OUTDATED_AFTER,
+    RENEWED_EVERY,
+    Entrance,
+    ProfileReader,
+    RosterLease,
+    RosterReader,
+)
+from bot.requests import NO_PROFILE, Hints
 from bot.sending.buckets import Bucket
 from bot.sending.patient_store import PatientStore, log_failure
 from bot.sending.rate_limits import find_roster_rate
@@ -29,6 +42,13 @@ PAUSES = 3
 """How often one call waits for the platform's limit, so that a long list need not begin again."""
 LONGEST_PAUSE = 60.0
 LIMITED = (ports.Throttled, ports.Deferred)
+MOST_LOOKUPS = 100
+"""Profiles that are looked up after one reading. In Slack they take two minutes."""
+LOOKUPS_RESUME = timedelta(minutes=5)
+"""After this time, lookups go on even if the platform has failed or the process has died."""
+
+Users = Mapping[str, Hints | None]
+"""A channel's accounts, each with its profile if the list has one."""
 
 
 @dataclass(slots=True)
@@ -68,6 +88,7 @@ class RosterKeeper:
             log_failure(log, "reading rosters failed", error)
 
     async def _renew_each(self, leases: Sequence[RosterLease]) -> None:
+        lookups: list[tuple[RosterLease, list[IdentityKey]]] = []
         for number, lease in enumerate(leases):
             try:
                 entrance, users = await self._read(lease.address)
@@ -77,26 +98,47 @@ class RosterKeeper:
             except ports.Undelivered as failure:
                 await self._give_up([lease], failure)
             else:
-                await self.store.run(partial(_save, lease=lease, entrance=entrance, users=users))
+                if unknown := await self.store.run(
+                    partial(_save, lease=lease, entrance=entrance, users=users)
+                ):
+                    lookups.append((lease, unknown))
+        for lease, unknown in lookups:  # last, because reminders may wait for the rosters
+            await self._look_up(lease, unknown)
+
+    async def _look_up(self, lease: RosterLease, unknown: Sequence[IdentityKey]) -> None:
+        profiles: dict[IdentityKey, Hints] = {}
+        try:
+            for key in unknown[:MOST_LOOKUPS]:
+                profiles[key] = await self._read_profile(lease.address.connection, key.user)
+        except ports.Undelivered as failure:
+            log.warning("a profile could not be read", extra={"reason": str(failure)[:200]})
+        await self.store.run(partial(_save_lookups, lease=lease, unknown=unknown, profiles=profiles))
+
+    async def _read_profile(self, connection: Connection, user: str) -> Hints:
+        reader = self.messengers.get(connection)
+        if isinstance(reader, ProfileReader):
+            with suppress(ports.Gone, ports.Spoilt):  # the platform does not show us this account
+                return await self._call(connection, partial(reader.read_profile, user))
+        return NO_PROFILE
 
     async def _give_up(self, leases: Sequence[RosterLease], failure: ports.Undelivered) -> None:
         log.warning("a channel's members could not be read", extra={"reason": str(failure)[:200]})
         for lease in leases:
             await self.store.run(partial(_note_failure, lease=lease, failure=failure))
 
-    async def _read(self, address: ports.Address) -> tuple[Entrance, set[str]]:
+    async def _read(self, address: ports.Address) -> tuple[Entrance, Users]:
         """Reads all pages. Half a list is of no use, because we could not tell who has left."""
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, RosterReader):
             raise ports.Gone("no connection for this tenant")
         entrance = await self._call(address.connection, partial(reader.find_entrance, address))
-        users: set[str] = set()
+        users: dict[str, Hints | None] = {}
         cursors: set[str] = set()
         cursor = ""
         while cursor not in cursors:
             cursors.add(cursor)
             page = await self._call(address.connection, partial(reader.list_members, address, cursor))
-            users.update(page.users)
+            users |= {user: page.profiles.get(user) for user in page.users}
             if not page.cursor:
                 return entrance, users
             cursor = page.cursor
@@ -130,10 +172,41 @@ def _is_outdated(tx: ports.Transaction, lease: RosterLease) -> bool:
     return lease.read_at is None or lease.read_at < tx.now - OUTDATED_AFTER
 
 
-def _save(tx: ports.Transaction, lease: RosterLease, entrance: Entrance, users: set[str]) -> None:
+def _save(tx: ports.Transaction, lease: RosterLease, entrance: Entrance, users: Users) -> list[IdentityKey]:
+    """Stores a roster, and returns the accounts to look up."""
     tx.rosters.save(lease, entrance, users)
     if _is_outdated(tx, lease):
         replan_prompts(tx)  # reminders may have waited for this list, even if it has not changed
+    return _plan_lookups(tx, lease, users) if can_add_from(tx, lease.address.conversation) else []
+
+
+def _plan_lookups(tx: ports.Transaction, lease: RosterLease, users: Users) -> list[IdentityKey]:
+    """Stores the profiles that need no lookup, and returns the other accounts, the new ones first."""
+    channel_id = lease.conversation_id
+    keys = [IdentityKey(*lease.address.connection, user) for user in users]
+    times = tx.channel_people.list_lookups(channel_id, keys)
+    new = [key for key in keys if key not in times]
+    due = new + [key for key, at in times.items() if abs(tx.now - at) >= OUTDATED_AFTER]
+    known = {key: users[key.user] or NO_PROFILE for key in due if users[key.user] or is_decided(tx, key)}
+    save_profiles(tx, channel_id, known)
+    tx.channel_people.note_progress(channel_id, lacks_profiles=any(key not in known for key in new))
+    unknown = [key for key in due if key not in known]
+    if unknown:
+        tx.rosters.plan_reading(channel_id, tx.now + LOOKUPS_RESUME)
+    return unknown
+
+
+def _save_lookups(
+    tx: ports.Transaction,
+    lease: RosterLease,
+    unknown: Sequence[IdentityKey],
+    profiles: Mapping[IdentityKey, Hints],
+) -> None:
+    save_profiles(tx, lease.conversation_id, profiles)
+    if len(profiles) == len(unknown):
+        tx.channel_people.note_progress(lease.conversation_id, lacks_profiles=False)
+    elif len(profiles) == MOST_LOOKUPS:
+        tx.rosters.plan_reading(lease.conversation_id, tx.now)
 
 
 def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Undelivered) -> None:

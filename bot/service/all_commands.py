@@ -66,6 +66,7 @@ from bot.minutes.commands import texts as minutes_texts
 from bot.people.commands import (
     absences,
     accounts,
+    channel_people,
     claims,
     closed_accounts,
     corrections,
@@ -126,6 +127,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         calendar_invitations,
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
         call_series, update_previews,
+        channel_people,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
         chosen_messages, undeletion,
         routine,

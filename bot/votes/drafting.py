@@ -20,15 +20,17 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
 from bot.facts.agenda import suggest_items, was_on_agenda
+from bot.facts.channel_people import find_channel_to_add
 from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
 from bot.facts.routine import will_plenary_take
+from bot.people.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Asks, Button, Style, Text
 from bot.votes.cards import drafts
-from bot.votes.cards.questions import name_question
+from bot.votes.cards.questions import is_for_whole_club, name_question
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
@@ -113,7 +115,13 @@ def _read_clock(at: datetime, ctx: Context) -> datetime:
 
 
 def preview_draft(
-    ctx: Context, vote: Vote, profile: Profile, instead: Sequence[Button] = (), *, prefers_other: bool = False
+    ctx: Context,
+    vote: Vote,
+    profile: Profile,
+    instead: Sequence[Button] = (),
+    *,
+    prefers_other: bool = False,
+    news: Sequence[Text] = (),
 ) -> Reply:
     """The draft as a proposal, which a typed “yes” opens. `instead` are other ways to ask its question."""
     units = build_roll(ctx.tx, vote, profile)
@@ -122,28 +130,52 @@ def preview_draft(
     opening = offer_opening(ctx, vote)
     buttons = [opening] if isinstance(opening, Button) else []
     buttons = [*instead, *buttons] if prefers_other else [*buttons, *instead]
-    hand_in = ctx.button("Put it on the agenda", "hand in", number)
-    if may_hand_in(ctx, vote) and _is_prepared_ahead(ctx, vote):
-        others = (replace(button, style=Style.NORMAL) for button in buttons)
-        buttons = [replace(hand_in, style=Style.PRIMARY), *others]
-    elif may_hand_in(ctx, vote):
-        buttons.append(hand_in)
+    buttons = _add_hand_in(ctx, vote, buttons)
     if ctx.tx.vote_history.rerun_of(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
-    buttons.append(ctx.button("Keep as a draft", "drafts"))
-    buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
+    missing, add = _offer_missing_people(ctx, vote)
+    if add:
+        buttons = _put_first(add, buttons)
+    if not (add and ctx.is_brief):
+        buttons.append(ctx.button("Keep as a draft", "drafts"))
+        buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.speech)
     who = () if isinstance(why_not, Button) else (why_not,)
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.speech, ctx.url)
     if not ctx.is_brief:
         title = name_draft(ctx.tx, vote, ctx.speech)
-        card = ctx.speech.card(title, *drafts.render_draft(*about), *who, *buttons, discard)
+        card = ctx.speech.card(title, *news, *drafts.render_draft(*about), missing, *who, *buttons, discard)
     else:
         details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
         title = name_question(vote.rule, ctx.speech)
-        card = ctx.speech.card(title, *drafts.render_plan(*about), *who, *buttons, details, discard)
+        plan = drafts.render_plan(*about, is_short=add is not None)
+        card = ctx.speech.card(title, *news, *plan, missing, *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
+
+
+def _add_hand_in(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button]:
+    if not may_hand_in(ctx, vote):
+        return buttons
+    hand_in = ctx.button("Put it on the agenda", "hand in", str(vote.id))
+    return _put_first(hand_in, buttons) if _is_prepared_ahead(ctx, vote) else [*buttons, hand_in]
+
+
+def _put_first(first: Button, others: Sequence[Button]) -> list[Button]:
+    return [replace(first, style=Style.PRIMARY), *(replace(button, style=Style.NORMAL) for button in others)]
+
+
+def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button | None]:
+    """The line about people in the club's channel who could not vote, and the secretary's button."""
+    found = find_channel_to_add(ctx.tx) if is_for_whole_club(ctx.tx, vote) else None
+    if found is None:
+        return None, None
+    channel, count = found
+    if not ctx.is_allowed(Action.ADMINISTER):
+        unnamed = replace(channel, name="")  # it may be private
+        return render_undecided(unnamed, count, ctx.speech), None
+    add = ctx.button("Add them first", ADD_PEOPLE, str(channel.id), str(vote.id), form=True)
+    return render_undecided(channel, count, ctx.speech), add
 
 
 def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:

@@ -48,8 +48,9 @@ HOLDINGS: Mapping[str, Holding] = {
     "conversations": Holding(
         Kept.PEOPLE, words="external reference", codes="platform tenant zone languages parked"
     ),
-    "rosters": Holding(codes="link parent"),
-    "channel_members": Holding(Kept.PEOPLE, codes="hash"),
+    "rosters": Holding(words="name", codes="link parent"),
+    "channel_members": Holding(Kept.PEOPLE, words="profile", codes="hash"),
+    "left_out_accounts": Holding(Kept.PEOPLE, codes="hash"),
     "mailboxes": _erased_with_member(Kept.PEOPLE, words="address asked"),
     "feeds": _erased_with_member(Kept.PEOPLE, codes="hash"),
     "codes": _erased_with_member(Kept.PEOPLE, words="payload", codes="hash kind"),

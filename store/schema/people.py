@@ -128,16 +128,31 @@ rosters = table(
     words("link"),
     Column("is_open", Flag, nullable=False),
     words("parent"),
+    Column("name", Text),
+    Column("lacks_profiles", Flag),
 )
-"""When we have read the members of a channel that follows a group, and when we ask again."""
+"""When we have read the members of a channel, and when we ask again."""
 
 channel_members = table(
     "channel_members",
     Column("conversation_id", Id, ForeignKey("conversations.id"), primary_key=True),
     Column("hash", Text, primary_key=True),
+    Column("profile", Json),
+    instant_if_any("looked_up_at"),
     keyed=True,
 )
-"""Only a hash of each account's id, because many people in a channel never use Plenary."""
+"""Only a hash of each account's id, because many people in a channel never use Plenary.
+
+A club also keeps the `profile` of somebody who could be a member, until a secretary decides."""
+
+left_out_accounts = table(
+    "left_out_accounts",
+    Column("hash", Text, primary_key=True),
+    Column("is_erased", Flag, nullable=False),
+    instant("seen_at"),
+    keyed=True,
+)
+"""Accounts that a club is not offered as members. `seen_at` says when they were last in a channel."""
 
 identities = table(
     "identities",

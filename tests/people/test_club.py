@@ -188,5 +188,5 @@ def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(c
     answer = "\n".join(list_lines(club.presses("Ana", draft, "Put it on the agenda")))
 
     assert "It is proposed for the agenda of Autumn meeting." in answer
-    assert "Everybody decides · 3 can vote" in answer
+    assert "The 3 members decide, until" in answer
     assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.next())) == []

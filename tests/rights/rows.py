@@ -57,6 +57,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "speak": {"-": Row(("fr",), EVERYONE)},
         "contact": {"-": Row(("Hello",), EVERYONE)},
         "reply": {"-": Row(("1", "Hello"), frozenset({"secretary"}))},
+        "enrol-channel": {"-": Row((), frozenset({"secretary"}))},
         "pong": {"-": Row(("7f3a9c01",), frozenset({"secretary"}))},
         "thanks": {"-": Row((), EVERYONE)},
         "never mind": {"-": Row((), EVERYONE)},

@@ -77,7 +77,7 @@ def start(club: Club) -> None:
 def vote_in_secret_between_meetings(club: Club) -> None:
     club.notes(club.sol.says("vote Buy a bandsaw for 400 euro?"))
     preview = club.notes(club.sol.fills(secret="secret"))
-    assert "Everybody decides" in preview
+    assert "The 6 members decide" in preview
     assert "It is secret." in preview
     club.presses(club.sol, "Open the vote")
     assert "in secret" in club.town.await_in_channel("or until all have")

@@ -10,7 +10,15 @@ from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.types import Choice, Json
 
 TABLES = [pytest.param(table, id=table.name) for table in metadata.sorted_tables]
-ABOUT_PEOPLE_BY_OTHER_MEANS = {"conversations", "channel_members", "codes", "clicks", "events", "requests"}
+ABOUT_PEOPLE_BY_OTHER_MEANS = {
+    "conversations",
+    "channel_members",
+    "left_out_accounts",
+    "codes",
+    "clicks",
+    "events",
+    "requests",
+}
 """They name people by account or in a text; see `store.personal_data`."""
 
 

@@ -167,7 +167,7 @@ def test_the_message_and_the_request_say_who_decides_and_until_when(club: Office
     _, facts, *buttons = list_lines(club.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), "")))
     request = club.says("Cleo", "own 1")
 
-    assert facts.startswith("Everybody decides, in secret · 2 of 5 have voted · until ")
+    assert facts.startswith("The 5 members decide, in secret · 2 of 5 have voted · until ")
     assert facts.endswith(", or until all have")
     assert [*filter(None, buttons)] == ["Yes", "No", "Abstain", "Details"]
     assert "in secret" in request

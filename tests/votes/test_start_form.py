@@ -58,7 +58,7 @@ def test_four_answers_choose_the_rules(club: Office, options: str, secret: str, 
 
     assert read_rules(club) == (kind, bool(secret))
     preview = str(club.chats("Sam", "drafts 1"))
-    for words in ("Buy a bandsaw for 400 euro?", "Everybody decides", "can vote"):
+    for words in ("Buy a bandsaw for 400 euro?", "members decide"):
         assert words in preview
     assert ("It is secret." if secret else "It is not secret.") in preview
 

@@ -4,28 +4,29 @@ from __future__ import annotations
 
 from bot.domain.community import choose_name
 from bot.domain.people.people import Platform
+from bot.people.cards.channel_people import offer_adding
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.desk import render_task
 from bot.prompts.cards.first_tasks import find_people_task, lacks_groups
-from bot.requests import ConversationKey
+from bot.requests import ConversationKey, Request
 from bot.views import Button, Card, Style, Text
 
 
-def render_first_steps(
-    tx: Transaction, here: ConversationKey, speech: Speech, more: Button | None = None
-) -> Card:
+def render_first_steps(tx: Transaction, request: Request, speech: Speech, more: Button | None = None) -> Card:
+    here = request.conversation
+    people = offer_adding(tx, request, speech)
     community = choose_name(tx.community.names, speech.language)
     title = speech.words("You are the secretary of {community}", community=community)
     plan = speech.button("Plan a meeting", "plan-meeting", form=True)
     channel = _offer_channel(tx, here, speech)
     if not lacks_groups(tx):
         desk = speech.button("Open Secretariat", "desk", style=Style.PRIMARY)
-        return speech.card(title, desk, speech.button("See groups", "groups"), plan, channel)
+        return speech.card(title, desk, speech.button("See groups", "groups"), plan, channel, people)
     if task := find_people_task(tx, speech):
         return speech.card(title, *render_task(task.highlight(), tx.now, speech), channel, more)
     create = speech.button("Create a group", "new group", style=Style.PRIMARY, form=True)
-    return speech.card(title, _explain_new_group(here.platform, speech), create, plan, channel, more)
+    return speech.card(title, _explain_new_group(here.platform, speech), create, plan, channel, people, more)
 
 
 def _offer_channel(tx: Transaction, here: ConversationKey, speech: Speech) -> Button | Text | None:

@@ -15,6 +15,7 @@ from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
 from bot.domain.policy import Action
+from bot.facts.channel_people import can_add_from
 from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.facts.to_do import list_waiting_votes
@@ -83,7 +84,7 @@ def _show_start(ctx: Context) -> Reply:
     if not _needs_first_steps(ctx):
         return Reply(card)
     more = Button(card.title, "home", style=Style.MUTED) if tasks or own else None
-    return Reply(render_first_steps(ctx.tx, ctx.request.conversation, ctx.speech, more))
+    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.speech, more))
 
 
 def _needs_first_steps(ctx: Context) -> bool:
@@ -107,7 +108,10 @@ def _needs_first_steps(ctx: Context) -> bool:
 def enter_start_code(ctx: Context) -> Reply:
     """People type it as `start CODE`. The code is the permission, because no workspace is admitted yet."""
     use_start_code(ctx.tx, ctx.text("code"), ctx.identity.key, ctx.member)
-    return Reply(render_first_steps(ctx.tx, ctx.request.conversation, ctx.speech))
+    here = ctx.tx.conversations.get(ctx.request.conversation)
+    if here and can_add_from(ctx.tx, here.key):
+        ctx.tx.rosters.watch(here.id)  # the first steps offer to add its people
+    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.speech))
 
 
 @router.command(

@@ -12,6 +12,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.directory import find_entries
+from bot.people.cards.channel_people import offer_adding
 from bot.people.cards.directory import count_people, render_people
 from bot.people.commands.claims import make_claim
 from bot.people.commands.invitations import issue_invitation, read_name_and_address
@@ -95,4 +96,5 @@ def list_members(ctx: Context) -> Reply:
         ctx.speech.words("People: {words}", words=words) if words else count_people(len(people), ctx.speech),
         *render_people(ctx.tx, people, ctx.speech, with_address=is_secretary),
         ctx.button("Invite a person", "invite") if is_secretary else None,
+        offer_adding(ctx.tx, ctx.request, ctx.speech) if is_secretary and not words else None,
     )

@@ -9,6 +9,7 @@ from bot.domain.votes.history import StepKind, find_last_step
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote
 from bot.facts.early_close import find_ending_meeting
+from bot.facts.votes import count_voting_members
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, plain
@@ -120,11 +121,18 @@ def render_room_end(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, 
     return (speech.paragraph(*say_room_end(vote.rule, speech)),)
 
 
+def is_for_whole_club(tx: Transaction, vote: Vote) -> bool:
+    return vote.rule.roll is Roll.EVERYBODY and tx.community.is_of_people
+
+
 def say_who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     """“Training decides”, or who asks in a straw poll."""
     group = tx.groups.get(vote.group_id).title_in(speech.language)
     if vote.rule.straw:
         return speech.say("{group} asks", group=group)
+    if is_for_whole_club(tx, vote):
+        members = tx.rolls.count(vote.id) or count_voting_members(tx)
+        return speech.count("{count} member decides", "The {count} members decide", members)
     if vote.rule.roll is Roll.EVERYBODY:
         return speech.say("Everybody decides")
     if vote.rule.roll is Roll.PRESENT:
@@ -133,7 +141,7 @@ def say_who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
 
 
 def say_how_decided(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    """“Everybody decides, in secret”."""
+    """“The 5 members decide, in secret”."""
     who = say_who_decides(tx, vote, speech)
     return who if vote.rule.secrecy is Secrecy.OPEN else speech.say("{who}, in secret", who=who)
 

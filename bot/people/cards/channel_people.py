@@ -1,0 +1,76 @@
+"""Offers a club's secretary to add the people in a channel."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+
+from bot.domain.people.people import Platform
+from bot.facts.channel_people import can_add_from, find_channel_to_add, list_club_channels, list_undecided
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.ports.rosters import ChannelPerson, ClubChannel
+from bot.requests import Request
+from bot.views import Button, Several, Text
+
+ADD_PEOPLE = "enrol-channel"
+
+
+def name_channel(name: str, speech: Speech) -> str:
+    return name or speech.words("the channel")
+
+
+def offer_adding(tx: Transaction, request: Request, speech: Speech) -> Button | None:
+    """The button for the channel of the request, or for another one with people to add."""
+    here = tx.conversations.get(request.conversation) if can_add_from(tx, request.conversation) else None
+    if here:
+        channel = next((one for one in list_club_channels(tx) if one.id == here.id), None)
+        if channel is None or channel.is_loading or channel.is_unreadable or list_undecided(tx, channel):
+            name = channel.name if channel else ""
+            return _build_button(here.id, name or _read_channel_name(request), speech)
+    if found := find_channel_to_add(tx):
+        other, _ = found
+        return _build_button(other.id, other.name, speech)
+    return None
+
+
+def _read_channel_name(request: Request) -> str:
+    name = request.channel_name
+    return f"#{name}" if name and request.conversation.platform is Platform.SLACK else name
+
+
+def _build_button(channel_id: int, name: str, speech: Speech) -> Button:
+    label = speech.words("Add the people in {channel}", channel=name_channel(name, speech))
+    return Button(label, ADD_PEOPLE, (str(channel_id),), form=True)
+
+
+def render_undecided(channel: ClubChannel, count: int, speech: Speech) -> Text:
+    name = name_channel(channel.name, speech)
+    if channel.is_loading:
+        return speech.text(
+            "I am still looking up the people in {channel}. Only members can vote.", channel=name
+        )
+    return speech.count_text(
+        "{count} more person in {channel} is not a member yet, and cannot vote.",
+        "{count} more people in {channel} are not members yet, and cannot vote.",
+        count,
+        channel=name,
+    )
+
+
+def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], speech: Speech) -> Several:
+    """Everybody is selected. People with the same name are shown with their mail address."""
+    names = Counter(person.hints.name for person in people)
+    options = []
+    for person in people:
+        name = person.hints.name or person.key.user
+        needs_address = names[name] != 1 and person.hints.mail
+        options.append((person.code, f"{name} ({person.hints.mail})" if needs_address else name))
+    return Several(
+        "people",
+        speech.words("People in {channel}", channel=name_channel(channel.name, speech)),
+        tuple(options),
+        tuple(person.code for person in people),
+        speech.words("Remove anybody who is not a member. They can still ask to join."),
+        optional=True,
+    )

@@ -1,0 +1,219 @@
+"""Lets a club's secretary make members of the people in a channel."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.domain.profiles import Body, Roll
+from bot.domain.refusal import Refusal
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.channel_people import can_add_from, find_channel_to_add, list_club_channels, list_undecided
+from bot.facts.votes import count_voting_members
+from bot.people.cards.channel_people import ADD_PEOPLE, build_people_input, name_channel, render_undecided
+from bot.people.picked import introduce_person
+from bot.ports.rosters import ChannelPerson, ClubChannel
+from bot.requests import Reply
+from bot.views import Button, Form, Spans, Style, Text, join_sentences
+from bot.votes.cards.rule_words import describe_quorum
+from bot.votes.drafting import preview_draft
+from bot.votes.lookup import is_private, may_change
+from bot.votes.opening import read_profile
+
+router = Router()
+
+MOST_IN_FORM = 100
+"""Slack shows no more selected options."""
+SHOWN = "offered"
+"""The form's hidden list of its people. Somebody who enters the channel later is not left out by it."""
+
+
+def _require_club(ctx: Context) -> None:
+    if not ctx.tx.community.is_of_people:
+        raise Refusal("This community does not use that.")
+
+
+def _will_write(ctx: Context) -> bool:
+    channel = _find_channel(ctx)
+    return channel is None or channel.is_unreadable or SHOWN in ctx.request.args.fields
+
+
+@router.command(
+    ADD_PEOPLE,
+    Action.ADMINISTER,
+    summary="Add the people in a channel as members",
+    example="enrol-channel",
+    params=(
+        Param("channel", Takes.NUMBER, "Channel", optional=True),
+        Param("draft", Takes.NUMBER, "Vote", optional=True),
+    ),
+    title="Add as members",
+    hidden=True,
+    never_asks=True,
+    requires=_require_club,
+    writes_if=_will_write,
+)
+def add_people(ctx: Context) -> Reply:
+    """Shows the form, or stores its answer. `draft` is the vote whose preview has led here."""
+    channel = _find_channel(ctx) or _watch_this_channel(ctx)
+    name = name_channel(channel.name, ctx.speech)
+    again = ctx.button("Show the names", ADD_PEOPLE, *_list_args(ctx, channel).values(), form=True)
+    if channel.is_unreadable:
+        ctx.tx.rosters.hasten(channel.id)
+        title = ctx.speech.words("I cannot see who is in {channel}", channel=name)
+        return ctx.show(title, ctx.speech.text("Check that I have been added to it."), again)
+    if SHOWN in ctx.request.args.fields:
+        return _confirm_adding(ctx, channel, _store_choice(ctx, channel))
+    if people := list_undecided(ctx.tx, channel):
+        return Reply(_build_form(ctx, channel, people))
+    if channel.is_loading:
+        title = ctx.speech.words("I am looking up the people in {channel}", channel=name)
+        wait = ctx.speech.text("A large channel takes a few minutes.")
+        return ctx.show(title, wait, again, _offer_draft(ctx))
+    title = ctx.speech.words("There is nobody to add in {channel}", channel=name)
+    return ctx.show(title, _offer_draft(ctx) or ctx.button("People", "people"))
+
+
+def _find_channel(ctx: Context) -> ClubChannel | None:
+    """The button's channel. Otherwise it is this one, or in private any with people to add."""
+    channels = list_club_channels(ctx.tx)
+    if ctx.text("channel"):
+        return next((one for one in channels if one.id == ctx.number("channel")), None)
+    if not ctx.request.conversation.personal:
+        return next((one for one in channels if one.key == ctx.request.conversation), None)
+    found = find_channel_to_add(ctx.tx)
+    return found[0] if found else next(iter(channels), None)
+
+
+def _watch_this_channel(ctx: Context) -> ClubChannel:
+    """Asks for the roster of a channel that follows no group."""
+    number = ctx.number("channel")
+    conversations = ctx.tx.conversations
+    place = (
+        conversations.get_by_id(number)
+        if ctx.text("channel")
+        else conversations.get(ctx.request.conversation)
+    )
+    if place and can_add_from(ctx.tx, place.key):
+        ctx.tx.rosters.watch(place.id)
+    if channel := _find_channel(ctx):
+        return channel
+    raise Refusal("I know no channel with people to add.").offer("Invite a person", "invite")
+
+
+def _find_draft(ctx: Context) -> Vote | None:
+    vote = ctx.tx.votes.get(ctx.number("draft"))
+    if vote is None or vote.state is not VoteState.DRAFT or ctx.tx.elections.of_vote(vote.id):
+        return None
+    is_visible = vote.mover_id == ctx.member.id or not is_private(ctx.tx, vote)
+    return vote if is_visible and may_change(ctx.tx, ctx.actor, vote) else None
+
+
+def _offer_draft(ctx: Context) -> Button | None:
+    vote = _find_draft(ctx)
+    return ctx.button("See the draft", "drafts", str(vote.id)) if vote else None
+
+
+def _list_args(ctx: Context, channel: ClubChannel) -> dict[str, str]:
+    vote = _find_draft(ctx)
+    return {"channel": str(channel.id), **({"draft": str(vote.id)} if vote else {})}
+
+
+def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPerson]) -> Form:
+    speech = ctx.speech
+    shown = people[:MOST_IN_FORM]
+    total = count_voting_members(ctx.tx) + len(shown)
+    size = speech.count(
+        "With everybody below, {count} member can vote.",
+        "With everybody below, {count} members can vote.",
+        total,
+    )
+    intro = [speech.paragraph(*join_sentences(size, _say_quorum(ctx, total)))]
+    if channel.is_loading:
+        intro.append(render_undecided(channel, len(people), speech))
+    elif len(people) > len(shown):
+        intro.append(
+            speech.text(
+                "These are the first {shown} of {total}. The others come next.",
+                shown=len(shown),
+                total=len(people),
+            )
+        )
+    hidden = {**_list_args(ctx, channel), SHOWN: ",".join(person.code for person in shown)}
+    title = speech.words("Add as members")
+    inputs = (build_people_input(channel, shown, speech),)
+    return Form(title, ADD_PEOPLE, inputs, title, ctx.language, tuple(hidden.items()), tuple(intro))
+
+
+def _say_quorum(ctx: Context, members: int) -> Spans:
+    """The quorum of the draft, or otherwise of an ordinary vote of all members."""
+    vote = _find_draft(ctx)
+    usual = next((one for one in ctx.tx.community.profiles if one.body is Body.PLENARY), None)
+    rules = vote.rule if vote else usual
+    if rules is None or rules.roll is not Roll.EVERYBODY:
+        return ()
+    return ctx.speech.phrase(describe_quorum(rules.quorum, members))
+
+
+def _store_choice(ctx: Context, channel: ClubChannel) -> int:
+    """Adds the selected people, leaves out the form's others, and returns the number of new members."""
+    tx = ctx.tx
+    fields = ctx.request.args.fields
+    shown = set(fields[SHOWN].split(","))
+    chosen = set(fields.get("people", "").split(","))
+    tx.groups.lock(tx.groups.plenary.id)  # two secretaries may send the form at once
+    people = [person for person in list_undecided(tx, channel) if person.code in shown]
+    for person in people:
+        if person.code in chosen:
+            _introduce(ctx, channel, person)
+        else:
+            tx.channel_people.leave_out(person.key)
+    _connect_listed(ctx, channel)
+    return sum(person.code in chosen for person in people)
+
+
+def _connect_listed(ctx: Context, channel: ClubChannel) -> None:
+    """Gives members from a loaded list their account in the channel, so that they are asked to vote too."""
+    awaited = {member.id for member in ctx.tx.people.list_without_account() if member.organisation_id}
+    for person in ctx.tx.channel_people.list_people(channel) if awaited else ():
+        owners = ctx.tx.people.find_by_address(person.hints.mail) if person.hints.mail else ()
+        if len(owners) == 1 and owners[0].id in awaited:
+            awaited.remove(owners[0].id)
+            _introduce(ctx, channel, person)
+
+
+def _introduce(ctx: Context, channel: ClubChannel, person: ChannelPerson) -> None:
+    theirs = replace(ctx.request, identity=person.key, conversation=channel.key, hints=person.hints)
+    introduce_person(ctx.tx, theirs, ctx.speeches)
+    ctx.tx.channel_people.drop_profile(person.key)
+
+
+def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
+    """The new number of members and their quorum, in the draft's preview if there is one."""
+    speech = ctx.speech
+    news = speech.words("I have added nobody")
+    if added:
+        news = speech.count_words("I have added {count} member", "I have added {count} members", added)
+    total = count_voting_members(ctx.tx)
+    quorum = _say_quorum(ctx, total)
+    notes = _warn_about_open_votes(ctx) if added else ()
+    if vote := _find_draft(ctx):
+        receipt = speech.paragraph(*join_sentences((news, "."), quorum))
+        return preview_draft(ctx, vote, read_profile(ctx.tx, vote), news=(receipt, *notes))
+    size = speech.count("{count} member can vote.", "{count} members can vote.", total)
+    body = (speech.paragraph(*join_sentences(size, quorum)), *notes)
+    remaining = len(list_undecided(ctx.tx, channel))
+    if not remaining and not channel.is_loading:
+        return ctx.show(news, *body, ctx.button("People", "people"))
+    more = ctx.button("Add the others", ADD_PEOPLE, str(channel.id), style=Style.PRIMARY, form=True)
+    return ctx.show(news, *body, render_undecided(channel, remaining, speech), more).as_step()
+
+
+def _warn_about_open_votes(ctx: Context) -> tuple[Text, ...]:
+    if not ctx.tx.votes.open_in(ctx.tx.groups.plenary.id):
+        return ()
+    return (ctx.speech.text("New members cannot take part in votes that are already open.", Style.NOTICE),)

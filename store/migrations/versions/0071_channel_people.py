@@ -1,0 +1,26 @@
+"""Stores the people in a club's channels whom a secretary can add, and those who are left out."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0071"
+down_revision = "0070"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("rosters", sa.Column("name", sa.Text, nullable=True))
+    op.add_column("rosters", sa.Column("lacks_profiles", sa.Integer, nullable=True))
+    op.add_column("channel_members", sa.Column("profile", sa.Text, nullable=True))
+    op.add_column("channel_members", sa.Column("looked_up_at", big, nullable=True))
+    op.create_table(
+        "left_out_accounts",
+        sa.Column("hash", sa.Text, primary_key=True),
+        sa.Column("is_erased", sa.Integer, nullable=False),
+        sa.Column("seen_at", big, nullable=False),
+        sqlite_with_rowid=False,
+        sqlite_strict=True,
+    )
