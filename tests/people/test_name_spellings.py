@@ -148,7 +148,14 @@ def list_columns() -> Iterator[Column[Any]]:
     """Every column with people's words. `tests/store/test_inventory.py` checks that none is missing."""
     for table in metadata.sorted_tables:
         holding = HOLDINGS[table.name]
-        if table.name not in ("members", "identities", "conversations", "mailboxes", "archive"):
+        if table.name not in (
+            "members",
+            "identities",
+            "conversations",
+            "mailboxes",
+            "channel_members",
+            "archive",
+        ):
             yield from (table.c[name] for name in (*holding.own.split(), *holding.words.split()))
 
 
