@@ -36,6 +36,7 @@ from bot.domain.votes.rolls import as_unit, build_members_roll, build_plenary_ro
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import OUTAGE, Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
 from bot.facts.addresses import is_reachable
+from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
 from bot.facts.hall import list_in_room, list_voters_in_hall
 from bot.facts.meetings import find_current_meeting, read_meeting
