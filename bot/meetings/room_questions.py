@@ -145,10 +145,10 @@ def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) ->
         return None
     preview = preview_question(ctx, RoomQuestion(meeting, profile, values))
     if isinstance(preview, Reply):
-        return preview
+        return Reply(preview.view).as_step()
     notes = (replace(line, style=Style.MUTED) for line in marks)
     card = ctx.speech.card(preview.title, _build_open_button(ctx, preview, values), *preview.body, *notes)
-    return Reply(card, is_question=True)
+    return Reply(card).as_step()
 
 
 def _build_open_button(ctx: Context, preview: Proposal, values: Mapping[str, str]) -> Button:
