@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Select, bindparam, select
+from sqlalchemy import Select, bindparam, delete, select
 
 from bot.domain.meetings.attendance import Mark, Presence
 from store.schema.meetings import marks, sessions
@@ -32,6 +32,11 @@ class Attendance(Subject):
         """Attendance entries in order; with `before`, only those made by then."""
         rows = self._sql.rows(_marks, meeting=meeting_id)
         return [read_row(Mark, row) for row in rows if before is None or row.at < before]
+
+    def keep_first(self, meeting_id: int, count: int) -> None:
+        """Deletes a meeting's later entries."""
+        later = [row.id for row in self._sql.rows(_marks, meeting=meeting_id)[count:]]
+        self._sql.execute(delete(marks).where(marks.c.id.in_(later)))
 
     def of_organisation(self, meeting_id: int, organisation_id: int) -> Sequence[Mark]:
         """The attendance entries of one organisation, in order."""

@@ -75,7 +75,9 @@ class MeetingDays(Subject):
 
     def list_actions(self, meeting_id: int) -> Sequence[ActionPoint]:
         """A meeting's actions with the owners that it chose. A correction counts, a hand-over does not."""
-        kept = self._sql.execute(select(day_owners).join(actions).filter_by(meeting_id=meeting_id))
+        kept = self._sql.execute(
+            select(day_owners).join(actions).filter_by(meeting_id=meeting_id, withdrawn_at=None)
+        )
         agreed = {action.id: action for action in Actions(self._sql).of_meeting(meeting_id)}
         for row in kept.all():
             owner = {"member_id": row.member_id or 0, "organisation_id": row.organisation_id}

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from functools import partial
 
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
 from bot.domain.meetings.minute_texts import MinuteText
 from store.schema.meetings import minute_texts
@@ -29,6 +29,9 @@ class MinuteTexts(Subject):
     def set(self, meeting_id: int, text: MinuteText, member_id: int | None) -> None:
         """Replaces the text with the same key and language."""
         self._sql.upsert(minute_texts, _KEY, **self._list_values(meeting_id, text, member_id))
+
+    def drop(self, meeting_id: int, key: str, language: str) -> None:
+        self._sql.execute(delete(minute_texts).filter_by(meeting_id=meeting_id, key=key, language=language))
 
     def _list_values(self, meeting_id: int, text: MinuteText, member_id: int | None) -> dict[str, object]:
         return {**asdict(text), "meeting_id": meeting_id, "member_id": member_id, "at": self._sql.now}

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import asdict
 
-from sqlalchemy import ColumnElement, exists, func, or_, select, update
+from sqlalchemy import ColumnElement, delete, exists, func, or_, select, update
 
+from bot.domain.meetings.corrections import MinutedFact
 from bot.domain.meetings.minutes import Erased, Minutes, Number, Version
 from bot.domain.meetings.search import PieceKind
 from store.schema.archive import archive
 from store.schema.groups import community
-from store.schema.meetings import meetings, note_calls, note_versions, notes
+from store.schema.meetings import meetings, minuted_facts, note_calls, note_versions, notes
+from store.statements.queries import read_row
 from store.statements.sql import Sql
 from store.statements.subject import Subject, remembered
 
@@ -58,6 +61,24 @@ class MinuteBook(Subject):
         new = {"version": number, "content": content, "member_id": member_id, "at": self._sql.now}
         self._sql.insert(note_versions, meeting_id=meeting_id, **new)
         return self._require(meeting_id)
+
+    @remembered
+    def list_facts(self, meeting_id: int) -> Sequence[MinutedFact]:
+        """The facts behind the latest version."""
+        return [
+            read_row(MinutedFact, row) for row in self._sql.rows_by(minuted_facts.c.meeting_id, meeting_id)
+        ]
+
+    def set_facts(self, meeting_id: int, facts: Sequence[MinutedFact]) -> None:
+        stored = self.list_facts(meeting_id)
+        for gone in (fact for fact in stored if fact not in facts):
+            self._sql.execute(
+                delete(minuted_facts).filter_by(meeting_id=meeting_id, kind=gone.kind, key=gone.key)
+            )
+        for new in (fact for fact in facts if fact not in stored):
+            self._sql.upsert(
+                minuted_facts, ("meeting_id", "kind", "key"), meeting_id=meeting_id, **asdict(new)
+            )
 
     def add_call(self, meeting_id: int, vote_id: int) -> None:
         self._sql.insert(note_calls, vote_id=vote_id, meeting_id=meeting_id)

@@ -8,6 +8,7 @@ from enum import Enum, auto
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.keys import join_key
+from bot.domain.meetings.corrections import FactKind
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, Version, can_take
@@ -15,6 +16,7 @@ from bot.domain.meetings.sessions import EARLY
 from bot.domain.votes.history import StepKind, find_chair_deadline, is_final
 from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
+from bot.facts.corrections import list_differences
 from bot.facts.meetings import list_votes_held, read_meeting
 from bot.facts.votes import is_ready_to_certify
 from bot.ports import Transaction
@@ -30,7 +32,7 @@ class Wait(Enum):
     RESULT = auto()
     """a vote is open, or its tie is not decided"""
     NEW_VERSION = auto()
-    """a result, a decision or a note has changed, so members have to read the minutes again"""
+    """a result has changed or corrections are unsent, so members have to read the minutes again"""
     AGREEMENT = auto()
     FINALITY = auto()
     """a result is not final yet"""
@@ -43,16 +45,17 @@ class Obstacle:
     """the vote that `RESULT` and `FINALITY` wait for"""
 
 
-def find_obstacle(tx: Transaction, minutes: Minutes) -> Obstacle | None:
+def find_obstacle(tx: Transaction, minutes: Minutes, *, by_hand: bool = False) -> Obstacle | None:
     """What unpublished minutes wait for; None if they can be published now.
 
-    Other changes need no new agreement, because `publish_minutes` brings the text up to date.
+    A secretary can publish `by_hand` without her unsent corrections, unless they change a decision or a note.
     """
     meeting = read_meeting(tx, minutes.meeting_id)
     if awaited := list_awaited_votes(tx, meeting):
         return Obstacle(Wait.RESULT, max(awaited, key=lambda vote: vote.closes_at))
     state = read_minutes_state(tx, minutes)
-    if state is not MinutesState.DRAFT and needs_new_version(tx, minutes):
+    is_outdated = has_changed_record if by_hand else needs_new_version
+    if state is not MinutesState.DRAFT and is_outdated(tx, minutes):
         return Obstacle(Wait.NEW_VERSION)
     if state is not MinutesState.AGREED:
         return Obstacle(Wait.AGREEMENT)
@@ -80,7 +83,7 @@ def find_meeting_at_hand(tx: Transaction) -> Meeting | None:
 
 def list_votes_to_make_final(tx: Transaction, minutes: Minutes) -> list[Vote]:
     """The results that a secretary makes final by publishing. Empty if the minutes wait for more."""
-    obstacle = find_obstacle(tx, minutes)
+    obstacle = find_obstacle(tx, minutes, by_hand=True)
     if obstacle is None or obstacle.wait is not Wait.FINALITY:
         return []
     pending = _list_pending_votes(tx, read_meeting(tx, minutes.meeting_id))
@@ -149,7 +152,18 @@ def name_entry_version(entry: Entry) -> str:
 
 
 def needs_new_version(tx: Transaction, minutes: Minutes) -> bool:
-    return has_changed_result(tx, minutes) or _has_changed_entry(tx, minutes)
+    return has_changed_result(tx, minutes) or bool(list_differences(tx, minutes))
+
+
+def has_unsent_corrections(tx: Transaction, minutes: Minutes) -> bool:
+    is_sent = read_minutes_state(tx, minutes) in (MinutesState.CIRCULATED, MinutesState.AGREED)
+    return is_sent and bool(list_differences(tx, minutes))
+
+
+def has_changed_record(tx: Transaction, minutes: Minutes) -> bool:
+    """Whether a result, a decision or a note differs from the latest version."""
+    kinds = (difference.fact.kind for difference in list_differences(tx, minutes))
+    return has_changed_result(tx, minutes) or FactKind.ENTRY in kinds
 
 
 def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
@@ -159,8 +173,6 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
         return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
     before = set(version.results)
     now = set(list_results(tx, meeting))
-    if version.entries is None:  # an earlier release drafted it, and its rule holds
-        return before != now
     # Seats are taken when a result becomes final, so a seat that is new is no change.
     return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
 
@@ -175,19 +187,15 @@ def list_votes_final_since(tx: Transaction, meeting: Meeting, version: Version) 
     return [vote for vote in list_minuted_votes(tx, meeting) if is_later(vote)]
 
 
-def _has_changed_entry(tx: Transaction, minutes: Minutes) -> bool:
-    before = minutes.latest.entries
-    return before is not None and before != list_entry_versions(tx, read_meeting(tx, minutes.meeting_id))
-
-
 def read_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
     """The state of the minutes, by the result of their last consensus call."""
     return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
 
 
 def find_deciding_vote(tx: Transaction, minutes: Minutes) -> Vote | None:
-    """The open vote that follows an objection. Until its result, the minutes cannot change."""
-    return next((vote for vote in list_minutes_calls(tx, minutes)[1:] if vote.state is VoteState.OPEN), None)
+    """The vote that follows an objection. From its opening until it is final, the minutes are fixed."""
+    motions = list_minutes_calls(tx, minutes)[1:]
+    return next((vote for vote in motions if vote.opened_at and not is_final(vote)), None)
 
 
 def can_be_corrected(tx: Transaction, minutes: Minutes) -> bool:

@@ -6,6 +6,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.domain.meetings.corrections import Change, Correction
 from bot.domain.meetings.minutes import Part
 from bot.domain.spelling import canonical_json
 from bot.minutes.cards.parts import ORDER
@@ -34,6 +35,8 @@ class Content:
     """the names that visitors must not read, by label; releases stored a list. None if nothing is hidden"""
     replaced: frozenset[tuple[Part, Language]] = frozenset()
     """the parts that the secretariat has replaced as a whole"""
+    changes: Sequence[Correction] = ()
+    """the corrections with which it was sent to the voters"""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -49,6 +52,8 @@ class Content:
             stored["typed_names"] = self.typed_names
         if self.replaced:
             stored["replaced"] = sorted(self.replaced)
+        if self.changes:
+            stored["changes"] = [[one.change, one.item] for one in self.changes]
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
@@ -100,4 +105,5 @@ def read_content(content: str) -> Content:
         stored.get("entries"),
         stored.get("typed_names"),
         frozenset((Part(part), language) for part, language in stored.get("replaced", ())),
+        tuple(Correction(Change(change), item) for change, item in stored.get("changes", ())),
     )

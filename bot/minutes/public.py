@@ -81,7 +81,7 @@ def _keep_public(card: Card, part: Part, public: Collection[str]) -> Card:
     body: list[Element] = []
     for passage in _split_passages(card.body):
         kept = [e for e in passage if not isinstance(e, Prose) or strip_marks(e.words) in public]
-        if not _is_signature(passage[-1]):
+        if not is_signature(passage[-1]):
             body += passage
         elif len(kept) > 1 or len(kept) == len(passage):
             body += kept
@@ -94,7 +94,7 @@ def _split_passages(body: Sequence[Element]) -> Iterator[Sequence[Element]]:
     """Each passage ends with a heading, with a signature, or with the part."""
     start = 0
     for end, element in enumerate(body, 1):
-        if _is_heading(element) or _is_signature(element) or end == len(body):
+        if _is_heading(element) or is_signature(element) or end == len(body):
             yield body[start:end]
             start = end
 
@@ -103,7 +103,7 @@ def _is_heading(element: Element) -> bool:
     return isinstance(element, Text) and element.style is Style.SUBHEADING
 
 
-def _is_signature(element: Element) -> bool:
+def is_signature(element: Element) -> bool:
     spans = element.spans if isinstance(element, Text) and not _is_heading(element) else ()
     return any(isinstance(span, Person) for span in spans)
 

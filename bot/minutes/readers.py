@@ -20,7 +20,7 @@ def is_for_members(tx: Transaction, minutes: Minutes, version: Version) -> bool:
     """Whether a version was sent round, and nobody has struck words from it since."""
     if version == minutes.latest and read_minutes_state(tx, minutes) is not MinutesState.DRAFT:
         return True
-    was_sent = any(_is_about(tx, vote, minutes, version) for vote in _list_votes(tx, minutes))
+    was_sent = any(_is_about(tx, vote, minutes, version) for vote in list_rounds(tx, minutes))
     return was_sent and not _has_struck_words(tx, minutes, version)
 
 
@@ -29,7 +29,7 @@ def find_members_version(tx: Transaction, minutes: Minutes) -> Version | None:
     return next((one for one in reversed(minutes.versions) if is_for_members(tx, minutes, one)), None)
 
 
-def _list_votes(tx: Transaction, minutes: Minutes) -> Iterator[Vote]:
+def list_rounds(tx: Transaction, minutes: Minutes) -> Iterator[Vote]:
     """Every consensus call about the minutes, and the motions that have followed."""
     for call in minutes.calls:
         number: int | None = call

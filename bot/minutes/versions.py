@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime
 
+from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting, Phase
@@ -14,6 +17,7 @@ from bot.domain.votes.consensus import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.channels import show_to_community
+from bot.facts.corrections import keep_present_facts
 from bot.facts.meetings import find_phases, read_meeting
 from bot.facts.minutes import (
     can_publish,
@@ -26,10 +30,12 @@ from bot.facts.minutes import (
 from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, wake_routine, will_plenary_take
 from bot.minutes.cards.minutes import write_number
+from bot.minutes.content import Content, read_content
 from bot.minutes.drafts import draft_content
 from bot.minutes.earlier_drafts import list_earlier_texts
 from bot.minutes.prompts import MINUTES_CORRECTED, MINUTES_STEP
 from bot.minutes.search import index_minutes
+from bot.minutes.sent_content import correct_content, update_content
 from bot.minutes.typed_names import note_typed_names
 from bot.phrases import Speeches
 from bot.ports import Transaction
@@ -39,13 +45,39 @@ from bot.votes.officers import list_certifiers
 
 
 def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
-    """Stores a version if anything has changed. During a consensus call, the other voters get a message."""
+    """Stores a version of unsent minutes from today's facts, if anything has changed."""
     before = tx.minutes.get(meeting.id)
-    spoken = [speeches(language) for language in tx.community.languages]
-    for earlier in list_earlier_texts(tx, before, spoken[0]):
-        tx.minute_texts.add(meeting.id, earlier, by)
-    content = draft_content(tx, meeting, before, spoken)
-    text = note_typed_names(tx, meeting.id, content).to_json()
+    if before:
+        _keep_earlier_texts(tx, before, speeches, by)
+    spoken = map(speeches, tx.community.languages)
+    content = note_typed_names(tx, meeting.id, draft_content(tx, meeting, before, spoken))
+    keep_present_facts(tx, meeting.id)
+    return _store_version(tx, meeting, content, by)
+
+
+def send_corrections(tx: Transaction, before: Minutes, speeches: Speeches, by: int) -> Minutes:
+    """Stores the corrected version, and tells the voters of an open call. Agreed minutes become a draft."""
+    meeting = read_meeting(tx, before.meeting_id)
+    content = correct_content(tx, meeting, before, [speeches(code) for code in tx.community.languages])
+    _keep_earlier_texts(tx, before, speeches, by)
+    keep_present_facts(tx, meeting.id)
+    minutes = _store_version(tx, meeting, note_typed_names(tx, meeting.id, content), by)
+    vote = list_minutes_calls(tx, minutes)[-1]
+    if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
+        _circulate_again(tx, minutes, vote, by)
+    follow_changed_entry(tx, meeting.id)
+    return minutes
+
+
+def _keep_earlier_texts(tx: Transaction, minutes: Minutes, speeches: Speeches, by: int | None) -> None:
+    """Stores the corrections of an earlier release as texts, because the next version may lack them."""
+    for earlier in list_earlier_texts(tx, minutes, speeches(tx.community.languages[0])):
+        tx.minute_texts.add(minutes.meeting_id, earlier, by)
+
+
+def _store_version(tx: Transaction, meeting: Meeting, content: Content, by: int | None) -> Minutes:
+    before = tx.minutes.get(meeting.id)
+    text = content.to_json()
     if before and before.latest.content == text:
         return before
     minutes = tx.minutes.add(meeting.id, text, by)
@@ -55,9 +87,6 @@ def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int
         {"version": minutes.latest.number, "hash": minutes.latest.hash},
         by,
     )
-    for vote in list_minutes_calls(tx, minutes)[-1:]:
-        if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
-            _circulate_again(tx, minutes, vote, by)
     return minutes
 
 
@@ -69,12 +98,18 @@ def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote, by: int | No
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
     readers = vote_facts.list_asked(tx, vote) - {by}
-    tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, readers)
+    tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, readers, str(minutes.latest.number))
 
 
 def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
-    """Brings agreed minutes up to date and publishes them. The caller has asked `find_obstacle`."""
-    draft_minutes(tx, meeting, speeches, None)
+    """Publishes the agreed version. The caller has asked `find_obstacle`."""
+    agreed = read_content(expect(tx.minutes.get(meeting.id)).latest.content)
+    if agreed.has_earlier_layout:  # it has members' updates, and results that cannot be marked as final
+        draft_minutes(tx, meeting, speeches, None)
+    else:
+        content = update_content(tx, meeting, agreed, speeches)
+        _store_version(tx, meeting, _hide_new_names(tx, meeting, content), None)
+    tx.minutes.set_facts(meeting.id, ())
     published = tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
     key = Key.MINUTES.of(meeting.id)
     facts = {"number": write_number(tx, published), "hash": published.latest.hash}
@@ -85,8 +120,21 @@ def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: i
     return published
 
 
+def _hide_new_names(tx: Transaction, meeting: Meeting, agreed: Content) -> Content:
+    """Also hides the names of people who have joined since. The other names keep their agreed labels."""
+    noted = note_typed_names(tx, meeting.id, agreed)
+    if not (isinstance(agreed.typed_names, Mapping) and isinstance(noted.typed_names, Mapping)):
+        return noted
+    labels = {name: label for label, names in agreed.typed_names.items() for name in names}
+    merged: dict[str, list[str]] = {}
+    for label, names in noted.typed_names.items():
+        for name in names:
+            merged.setdefault(labels.get(name, label), []).append(name)
+    return replace(noted, typed_names=merged)
+
+
 def follow_changed_entry(tx: Transaction, meeting_id: int) -> None:
-    """Takes back the notice that Plenary will publish the minutes, after a decision or a note has changed."""
+    """Takes back the notice that Plenary will publish the minutes, after a correction."""
     if find_notice(tx, Routine.PUBLISH, meeting_id):
         wake_routine(tx)
 

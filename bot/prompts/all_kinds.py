@@ -88,6 +88,7 @@ MESSAGE_KINDS: tuple[PromptKind, ...] = (
     meetings.ACTION_TAKEN,
     meetings.SIGNED_OFF,
     minutes.MINUTES_CORRECTED,
+    votes.MINUTES_COMMENT,
     minutes.MINUTES_STEP,
     people.ACCOUNT_CLOSED,
     people.ACCOUNT_ENDED,

@@ -22,7 +22,7 @@ from bot.facts.prompts import NEWS_FOR, tell
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
-from bot.votes.cards import consensus, mails, notices, reminders
+from bot.votes.cards import consensus, mails, minutes_news, notices, reminders
 from bot.votes.cards import officers as officer_cards
 from bot.votes.officers import list_judges
 
@@ -190,6 +190,9 @@ RETRACTED = PromptKind(
 )
 
 UNCLEAR = PromptKind("unclear", notices.render_doubt, afterwards=notices.render_vote_over, topic=_name_topic)
+MINUTES_COMMENT = PromptKind(
+    "note-comment", minutes_news.render_comment, topic=marked("A comment on the minutes"), right=Action.DECIDE
+)
 HIDDEN = PromptKind("hidden", notices.render_hidden, afterwards=notices.render_vote_over, topic=_name_topic)
 
 TIE = PromptKind(

@@ -13,9 +13,11 @@ from bot.domain.policy import Action, Target
 from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
+from bot.facts.minutes import find_minutes_of
 from bot.facts.prompts import tell
 from bot.ports import Transaction
-from bot.votes.prompts import UNCLEAR
+from bot.votes.officers import list_certifiers
+from bot.votes.prompts import MINUTES_COMMENT, UNCLEAR
 
 _SUBJECTS: Mapping[str, Key] = {
     Key.VOTE: Key.VOTE,
@@ -100,6 +102,9 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark
     if kind is RemarkKind.UNCLEAR:
         concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
         tell(ctx.tx, join_key("unclear", remark.id), UNCLEAR, vote.id, concerned, str(remark.id))
+    elif find_minutes_of(ctx.tx, vote):
+        secretaries = {member.id for member in list_certifiers(ctx.tx)} - {ctx.member.id}
+        tell(ctx.tx, join_key(MINUTES_COMMENT.name, remark.id), MINUTES_COMMENT, remark.id, secretaries)
     return remark
 
 

@@ -108,6 +108,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "minutes": Holding(Kept.WORK, words="text", codes="kind"),
     "minute_versions": Holding(Kept.WORDINGS, words="text"),
     "minute_texts": Holding(Kept.WORK, words="text", codes="key language source"),
+    "minuted_facts": Holding(Kept.WORK, words="text", codes="kind key detail"),
     "actions": Holding(Kept.WORK, words="text"),
     "day_organisations": Holding(words="name"),
     "day_people": _erased_with_member(Kept.ROLES, codes="role"),

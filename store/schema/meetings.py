@@ -6,6 +6,7 @@ from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text
 
 from bot.domain.meetings.agenda import ItemKind, ItemState
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.corrections import FactKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Erased
@@ -139,7 +140,7 @@ marks = table(
     Column("said_by", Id, ForeignKey("members.id"), nullable=False),
     instant("at"),
 )
-"""Reported attendance. Rows never change."""
+"""Reported attendance. Rows never change, but discarding a correction of the minutes deletes its rows."""
 
 
 notes = table(
@@ -253,6 +254,19 @@ minute_texts = table(
 )
 
 
+minuted_facts = table(
+    "minuted_facts",
+    Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
+    Column("kind", Choice(FactKind), primary_key=True),
+    Column("key", Text, primary_key=True),
+    Column("text", Text),
+    words("detail"),
+    Column("member_id", Id, ForeignKey("members.id")),
+    instant_if_any("due_at"),
+)
+"""The facts behind the latest version of unpublished minutes. `member_id` owns an action."""
+
+
 actions = table(
     "actions",
     number(),
@@ -267,6 +281,7 @@ actions = table(
     Column("done_by", Id, ForeignKey("members.id")),
     Column("group_id", Id),
     Column("item_id", Id),
+    instant_if_any("withdrawn_at"),
     numbered=True,
 )
 

@@ -26,6 +26,10 @@ _STRUCK = "struck from the minutes"
 _DRAFTED = "removed after a version of the minutes"
 _VERSIONS = "SELECT content AS words FROM note_versions"
 _PUBLISHED = f"{_VERSIONS} JOIN notes USING (meeting_id) WHERE published_at"
+_SENT = """
+    SELECT text AS words FROM minuted_facts JOIN note_calls USING (meeting_id)
+    UNION ALL SELECT text FROM minutes JOIN note_calls USING (meeting_id)"""
+"""Voters read struck words until the correction is sent, and for good if it is discarded."""
 
 
 class Ledger:
@@ -57,7 +61,8 @@ class Ledger:
         old, new = change.old, change.new
         if change.table == "members" and old.get("name") in NAMES and self._is_erased(old["id"]):
             yield old["name"].split()[-1], "erased name"
-        if any(new.get(column) and not old.get(column) for column in ("hidden", "withdrawn_at")):
+        is_removed = any(new.get(column) and not old.get(column) for column in ("hidden", "withdrawn_at"))
+        if is_removed and change.table != "actions":  # its owner must learn which action was withdrawn
             yield from ((place, self._name_removal(place, change.table)) for place in find_places(old))
         if change.table == "note_versions" and not old:
             again = (place for place in find_places(new) if self._gone.get(place) == _DRAFTED)
@@ -96,6 +101,8 @@ class Ledger:
             if word not in text or self._has_written(word, person, member_id):
                 continue
             if reason == _STRUCK and self._reads_drafts(member_id):
+                continue
+            if reason == _STRUCK and self._contains(_SENT, word):
                 continue
             if self._contains(_STANDING, word):
                 del self._gone[word]

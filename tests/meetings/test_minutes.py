@@ -254,7 +254,7 @@ def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: He
 
     assert state(minuted) is MinutesState.AGREED
     assert minuted.told("note") == {"clerk"}
-    assert "It is agreed as it is: version 1" in minuted.says("clerk", "correct 1 agenda en No")
+    assert "It is agreed as it is: version 1" in minuted.says("clerk", "note 1 draft")
     question = minuted.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
     assert "can no longer change" in str(question)
     assert state(minuted) is MinutesState.AGREED
@@ -275,6 +275,7 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
     assert state(held) is MinutesState.CIRCULATED
 
     held.says("clerk", "correct 1 attendance en Dede Aid was online on the second day.")
+    held.office.does("clerk", "note 1 draft")
     assert held.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
     held.says("Dede", f"retract {call}")
     held.passes(days=1)
@@ -289,6 +290,7 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
 def test_nobody_is_asked_to_read_a_correction_once_the_minutes_are_agreed(held: HeldMeeting) -> None:
     held.circulate()
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    held.office.does("clerk", "note 1 draft")
     assert held.office.shows("Alba", "note-corrected", held.first.id, held.office.now)
 
     held.passes(days=10)
@@ -319,6 +321,7 @@ def test_a_late_correction_leaves_two_days_to_object_to_it(held: HeldMeeting) ->
     held.passes(days=9, hours=23)
 
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    held.office.does("clerk", "note 1 draft")
     held.passes(hours=47)
     assert state(held) is MinutesState.CIRCULATED
     held.passes(hours=1)
@@ -373,7 +376,8 @@ def opens(held: HeldMeeting, motion: int) -> None:
 
 def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(held: HeldMeeting) -> None:
     motion = objected_and_moved(held)
-    assert "This is version 2." in held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    held.office.does("clerk", "note 1 draft")
     opens(held, motion)
     assert state(held) is MinutesState.CIRCULATED
 
@@ -381,7 +385,7 @@ def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(hel
     assert f"vote {motion}" in held.says("clerk", "note 1 draft")
     for line in ("note 1", "decide 1 We buy fuel.", "desk"):
         labels = {button.label for button in held.office.chats("clerk", line).buttons}
-        assert labels.isdisjoint({"Correct it", "Draft it again"}), line
+        assert labels.isdisjoint({"Correct it", "Send the corrections"}), line
     held.passes(days=5)
     assert state(held) is MinutesState.DRAFT
     assert "This is version 3." in held.says("clerk", "correct 1 agenda en Prices were discussed.")

@@ -37,6 +37,7 @@ def test_only_a_voter_is_offered_to_object_and_only_an_objector_to_withdraw(held
 
     held.says("Dede", f"object {call} We were online.")
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
+    held.office.does("clerk", "note 1 draft")
 
     messages = held.messages("note-corrected")
     assert [button.label for button in messages["Dede"].buttons][1:] == ["Withdraw objection"]

@@ -124,7 +124,7 @@ def test_a_decision_that_is_changed_during_the_round_needs_no_second_round(held:
     held.circulate()
     send(held, as_form(submit(held, f"{ENGLISH[0]}\n1.2. Buy two forklifts").view))
     question = held.office.chats("clerk", "withdraw-decision 1.1")
-    held.office.presses("clerk", held.office.presses("clerk", question, "Withdraw"), "Draft it again")
+    held.office.presses("clerk", held.office.presses("clerk", question, "Withdraw"), "Send the corrections")
     held.passes(days=10)
 
     held.office.confirms("clerk", "note 1 publish")

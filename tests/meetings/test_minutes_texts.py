@@ -178,10 +178,11 @@ def test_decisions_and_actions_are_translated_and_only_their_own_forms_change_th
 def test_an_edit_during_the_round_reaches_the_voters_and_needs_no_second_round(held: HeldMeeting) -> None:
     held.circulate()
     form = open_editor(held, "Fuel")
-    assert "everybody who can vote gets a message" in str(form.intro)
+    assert "stay in a draft until you send them" in str(form.intro)
 
     save(held, form, {DISCUSSION: "Prices were discussed."})
 
+    held.office.does("clerk", "note 1 draft")
     assert held.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
     held.passes(days=10)
     assert "It is agreed as it is" in save(held, form, {DISCUSSION: "Too late."})

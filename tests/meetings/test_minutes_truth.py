@@ -88,7 +88,7 @@ def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held:
 
     assert "A decision or a note has changed" in held.says("clerk", "note 1 publish")
     assert "a decision or a note has changed since then" in read(held.edition())
-    held.says("clerk", "note 1 draft")
+    held.office.does("clerk", "note 1 draft")
 
     assert find_wait(held) is Wait.AGREEMENT
     assert "Nairobi" not in read(held.edition())

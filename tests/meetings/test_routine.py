@@ -370,8 +370,8 @@ def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(
     assert agreed.office.do(lambda tx: tx.decisions.of_meeting(1))
     agreed.passes(days=2)
     assert agreed.note().number is None
-    assert "Draft it again" in read_tasks(agreed)
-    agreed.circulate()
+    assert "Send the corrections" in read_tasks(agreed)
+    agreed.office.confirms("clerk", "note 1 draft")
     agreed.passes(days=15)
     assert agreed.told("routine-publish") == {"clerk"}
     agreed.passes(hours=23)

@@ -29,8 +29,8 @@ pytestmark = pytest.mark.slow
 PACKED = Path(__file__).with_name("271ebfa") / "clubs.tar.xz"
 
 
-def unpack(folder: Path, name: str) -> Path:
-    with tarfile.open(PACKED) as packed:
+def unpack(folder: Path, name: str, archive: Path | None = None) -> Path:
+    with tarfile.open(archive or PACKED) as packed:
         extract_all(packed, folder)
     return folder / name
 
@@ -38,8 +38,8 @@ def unpack(folder: Path, name: str) -> Path:
 class OldClub(Timely):
     """A stored club, just after the first start of the current version."""
 
-    def __init__(self, folder: Path, name: str) -> None:
-        folder = unpack(folder, name)
+    def __init__(self, folder: Path, name: str, archive: Path | None = None) -> None:
+        folder = unpack(folder, name, archive)
         self.source = (folder / "community.yaml").read_text("utf-8")
         self._stopped_at = datetime.fromisoformat((folder / "now").read_text("utf-8"))
         super().__init__(folder, url=f"sqlite:///{folder / 'plenary.db'}")
@@ -99,6 +99,25 @@ def test_minutes_that_go_round_are_published(tmp_path: Path) -> None:
         club.wait(2)
 
         assert "Minutes No. 2026/1" in club.reads(SECRETARY, "note 1")
+
+
+@pytest.mark.parametrize("is_corrected", [False, True])
+def test_minutes_that_go_round_get_no_new_statement(tmp_path: Path, is_corrected: bool) -> None:
+    """The desk showed only item 1, so today's draft would call the others “not reached”."""
+    with OldClub(tmp_path, "going-round", PACKED.with_name("more_clubs.tar.xz")) as club:
+        assert "Nothing has changed" in club.reads(SECRETARY, "note 1 draft")
+        if is_corrected:
+            club.does(SECRETARY, "decide 1 We buy a lathe.")
+            club.does(SECRETARY, "note 1 draft")
+        for days in (10, 2, 2):
+            club.wait(days)
+
+        published = club.reads(MEMBER, "read-minutes 1")
+
+        assert "Minutes No. 2026/1" in published
+        assert "We went through the whole agenda." in published
+        assert "not reached" not in published
+        assert ("We buy a lathe." in published) is is_corrected
 
 
 def test_an_election_follows_the_files_own_profile(tmp_path: Path) -> None:

@@ -211,6 +211,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "correct-attendance": (str(world.meeting),),
                 "correct-parts": (str(world.meeting),),
                 "correct-passage": (str(world.meeting), "1"),
+                "discard-corrections": (str(world.meeting),),
+                "minute-action": (str(world.meeting), "Count", f"#{world.members['lead']}", "in 5d"),
                 "edit-minutes": (str(world.meeting),),
                 "translate-minutes": (str(world.meeting),),
             }.items()
@@ -221,6 +223,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             for name, args in {
                 "correct-discussion": (f"{world.meeting}.1", "Costs differ."),
                 "withdraw-decision": (f"{world.meeting}.1",),
+                "withdraw-action": (str(world.action),),
                 "save-notes": (str(world.items["Fleet"]), "Costs differ."),
                 "item-decision": (str(world.items["Fleet"]), "We meet in Dakar."),
                 "item-action": (str(world.items["Fleet"]), "Count", f"#{world.members['lead']}", "in 5d"),

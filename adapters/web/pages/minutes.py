@@ -18,7 +18,7 @@ from adapters.web.visits import HERE, Audience, Content
 from bot.domain.community import Logo, choose_name
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Part
-from bot.facts.minutes import read_minutes_state
+from bot.facts.minutes import has_unsent_corrections, read_minutes_state
 from bot.facts.people import name_in_document
 from bot.minutes import content as minutes_versions
 from bot.minutes.cards import minutes as cards
@@ -105,7 +105,8 @@ def _find_minutes(
     version = next((version for version in minutes.versions if version.number == number), None)
     if number and version is None:
         return None
-    if not number and state is not MinutesState.DRAFT:
+    has_draft = state is MinutesState.DRAFT or (visit.leads and has_unsent_corrections(tx, minutes))
+    if not number and not has_draft:
         version = minutes.latest
     if visit.leads:
         return MinutesPage(meeting, minutes, state, version, tuple(Edition), reads_drafts=True)

@@ -14,13 +14,13 @@ from bot.facts.minutes import can_be_corrected
 from bot.facts.usage import shows_codes
 from bot.groups.cards.reports import name_state
 from bot.minutes import content as minutes_versions
-from bot.minutes import drafts
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
 from bot.minutes.cards.steps import find_next_step
 from bot.minutes.cards.summary import read_summary
 from bot.minutes.public import select_edition
 from bot.minutes.references import read_item_number
+from bot.minutes.sent_content import preview_content
 from bot.minutes.typed_names import list_possible_names
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -51,16 +51,14 @@ class MinutesPage:
         return f"/notes/{self.meeting.id}" + (f"/{self.version.number}" if self.version else "")
 
     def choose_public_edition(self) -> MinutesPage:
-        """For the secretariat it follows the facts, because publishing brings the text up to date."""
+        """The secretariat reads what would be published, with its unsent corrections."""
         version = None if self.reads_drafts and not self.minutes.number else self.version
         return replace(self, version=version, editions=(Edition.PUBLIC,))
 
     def read_content(self, tx: Transaction, speech: Speech) -> minutes_versions.Content:
         if self.version:
             return minutes_versions.read_content(self.version.content)
-        return drafts.draft_content(
-            tx, self.meeting, self.minutes if self.minutes.versions else None, (speech,)
-        )
+        return preview_content(tx, self.meeting, speech)
 
     def gives_content(self, tx: Transaction, speech: Speech) -> bool:
         """Whether the reader may have the bytes that are hashed. Those may say more than the edition."""
@@ -108,6 +106,8 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     printed = {section.item for section in sections}
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
+    if wanted.version is None and not is_preview:
+        word, tone = _STATES[MinutesState.DRAFT]
     return {
         "meeting": wanted.meeting,
         "address": wanted.address,
@@ -123,7 +123,8 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "other_editors": [one for one in editors if str(one.passage.number) not in printed],
         "replaced": render_replaced(content, speech) if edits else (),
         "step": find_next_step(tx, wanted.meeting, speech) if runs else None,
-        "may_change": edits,
+        "is_sent": wanted.state is not MinutesState.DRAFT,
+        "comments": cards.render_comments(tx, minutes, speech) if visit.sees and not is_preview else (),
         "is_preview": is_preview,
         "shows_codes": shows_codes(tx),
         "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),

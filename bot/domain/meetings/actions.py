@@ -23,6 +23,7 @@ class ActionPoint:
     done_by: int | None = None
     item_id: int | None = None
     """the item of the agenda during which it was given"""
+    withdrawn_at: datetime | None = None
 
     def is_overdue(self, now: datetime) -> bool:
         return self.done_at is None and self.due_at <= now

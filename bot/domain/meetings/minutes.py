@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from bot.domain.meetings.corrections import Change, Correction
 from bot.domain.spelling import hash_text
 
 
@@ -51,7 +52,7 @@ class MinutesStep(StrEnum):
     """A step that the secretariat can take, as it is typed."""
 
     DRAFT = "draft"
-    """also to draft it again or to correct it"""
+    """also to send the corrections of minutes that were sent round"""
     CIRCULATE = "circulate"
     PUBLISH = "publish"
 
@@ -59,7 +60,7 @@ class MinutesStep(StrEnum):
 def can_take(step: MinutesStep, state: MinutesState) -> bool:
     match step:
         case MinutesStep.DRAFT:
-            return state in (MinutesState.DRAFT, MinutesState.CIRCULATED)
+            return state is not MinutesState.PUBLISHED
         case MinutesStep.CIRCULATE:
             return state is MinutesState.DRAFT
         case MinutesStep.PUBLISH:
@@ -94,8 +95,20 @@ class Version:
         return entries
 
     @property
+    def changes(self) -> list[Correction]:
+        """The corrections with which it was sent to the voters."""
+        return [
+            Correction(Change(change), item) for change, item in json.loads(self.content).get("changes", ())
+        ]
+
+    @property
+    def has_overlay(self) -> bool:
+        """Whether it stores corrections next to the drafted text, as earlier releases did."""
+        return bool(json.loads(self.content).get("corrections"))
+
+    @property
     def overturns(self) -> int | None:
-        """The call whose agreement no longer holds, because a result, decision or note has changed since."""
+        """The call whose agreement no longer holds, because the minutes were corrected after it."""
         call: int | None = json.loads(self.content).get("overturns")
         return call
 
@@ -129,3 +142,10 @@ class Minutes:
     @property
     def latest(self) -> Version:
         return self.versions[-1]
+
+    def list_opening_changes(self, call: int) -> list[Correction]:
+        """The corrections that have started a new round. Empty unless the round before it was agreed."""
+        previous = self.calls[: self.calls.index(call)][-1:]
+        if not previous:
+            return []
+        return next((version.changes for version in self.versions if version.overturns in previous), [])

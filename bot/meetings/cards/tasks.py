@@ -232,5 +232,5 @@ def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> It
         correct = speech.button("Correct it", "edit-minutes", str(meeting.id))
         yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
     elif step.button and step.button.command != "certify":
-        buttons = (step.button, read) if tx.minutes.get(meeting.id) else (step.button,)
+        buttons = (step.button, read, *step.others) if tx.minutes.get(meeting.id) else (step.button,)
         yield Task(Need.MINUTES, step.title, about, buttons=buttons)

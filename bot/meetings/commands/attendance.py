@@ -30,6 +30,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
 from bot.meetings.room_questions import carry_question, return_to_question
+from bot.minutes.versions import follow_changed_entry
 from bot.requests import Args, Reply
 from bot.views import Button, Choice, Form, Several, Strong, Style, Text, plain
 
@@ -120,6 +121,7 @@ def _mark(
     """Marks organisations, and returns what has happened."""
     for organisation in organisations:
         ctx.tx.attendance.mark(session.id, organisation.id, how, ctx.member.id)
+        follow_changed_entry(ctx.tx, session.meeting_id)
         ctx.log(
             "marked",
             Key.MEETING.of(meeting.id),

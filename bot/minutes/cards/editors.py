@@ -101,7 +101,8 @@ def list_outcome_rows(tx: Transaction, passage: Passage, speech: Speech) -> Iter
             yield Row(speech.words("Decided"), "good", (outcome.text,), (change, withdraw))
         else:
             change = speech.button("Change", "change-action", subject)
-            yield Row(speech.words("Action"), "info", (outcome.text,), (change,))
+            withdraw = speech.button("Withdraw", "withdraw-action", subject)
+            yield Row(speech.words("Action"), "info", (outcome.text,), (change, withdraw))
     for vote in passage.votes:
         result = join_sentences(say_result(tx, vote, speech), speech.say("A result cannot be edited."))
         yield Row(speech.words("Vote"), "", result)

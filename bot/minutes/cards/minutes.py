@@ -14,9 +14,10 @@ from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import (
+    has_changed_record,
+    has_unsent_corrections,
     list_minutes_calls,
     list_votes_final_since,
-    needs_new_version,
     read_minutes_state,
 )
 from bot.facts.usage import shows_codes, uses_mandates
@@ -26,12 +27,15 @@ from bot.minutes.cards.sheet import Sheet
 from bot.minutes.cards.summary import read_summary
 from bot.minutes.content import Content
 from bot.minutes.public import select_edition
+from bot.minutes.readers import list_rounds
 from bot.minutes.typed_names import hide_typed_names
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Code, Element, Link, Spans, Style, Text, join_list, join_sentences
 from bot.votes.cards import consensus, endorsements, questions
+from bot.votes.cards.minutes_news import add_corrections
 from bot.votes.cards.notices import render_vote_over
+from bot.votes.cards.remarks import render_discussion
 
 
 def name_minutes(tx: Transaction, speech: Speech) -> str:
@@ -141,6 +145,8 @@ def _say_state(tx: Transaction, minutes: Minutes, version: Version | None, speec
     state = read_minutes_state(tx, minutes)
     if state is MinutesState.DRAFT:
         return speech.say("This is a draft.")
+    if version is None and has_unsent_corrections(tx, minutes):
+        return speech.say("This draft has corrections that are not sent yet.")
     if version and version != minutes.latest:
         return speech.say("A later version replaces this one.")
     if state is MinutesState.CIRCULATED:
@@ -161,7 +167,7 @@ def _render_later_news(
     if votes := list_votes_final_since(tx, read_meeting(tx, minutes.meeting_id), version):
         names = join_list((questions.name_vote(vote, speech),) for vote in votes)
         news.append(speech.say("Final since then: {votes}.", votes=names))
-    if needs_new_version(tx, minutes):
+    if has_changed_record(tx, minutes):
         news.append(speech.say("A result, a decision or a note has changed since then."))
     if not news:
         return []
@@ -296,8 +302,9 @@ def render_corrected(
     )
     card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, speech)
     if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
-        return speech.card(title, *card.buttons)
-    return card
+        card = speech.card(title, *card.buttons)
+    changes = next((one.changes for one in minutes.versions if str(one.number) == prompt.unit), [])
+    return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, speech)
 
 
 def render_corrected_ending(
@@ -309,3 +316,9 @@ def render_corrected_ending(
     return (
         render_vote_over(tx, replace(prompt, subject_id=calls[-1].id), member, speech, url) if calls else None
     )
+
+
+def render_comments(tx: Transaction, minutes: Minutes, speech: Speech) -> list[tuple[Element, ...]]:
+    """The comments of all rounds, the newest first. Only members may read them."""
+    votes = reversed([*list_rounds(tx, minutes)])
+    return [remark for vote in votes for remark in render_discussion(tx, vote, speech)]

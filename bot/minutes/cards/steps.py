@@ -19,11 +19,13 @@ from bot.facts.routine import waits_for_certifier, will_plenary_take
 from bot.facts.votes import find_call
 from bot.minutes.cards.minutes import write_title
 from bot.minutes.readers import find_members_version
+from bot.minutes.unsent import find_unsent
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
 from bot.votes.cards.endorsements import link_minutes
+from bot.votes.cards.minutes_news import say_corrections
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +39,8 @@ class NextStep:
     """Plenary takes the step; the button is for somebody who does not want to wait"""
     fails_at: datetime | None = None
     """when the minutes are not agreed, if an objection is still left"""
+    others: tuple[Button, ...] = ()
+    """what the secretariat can do instead"""
 
 
 def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
@@ -47,21 +51,31 @@ def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextSte
     if minutes is None:
         return _build_drafting_step(tx, meeting, speech)
     obstacle = facts.find_obstacle(tx, minutes)
+    if obstacle and obstacle.wait is facts.Wait.NEW_VERSION and not facts.find_deciding_vote(tx, minutes):
+        return _build_correcting_step(tx, minutes, speech)
     if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
         return _build_publishing_step(tx, meeting, speech)
     if obstacle.vote:
         return _find_step_of_vote(tx, obstacle.vote, speech)
-    if obstacle.wait is facts.Wait.NEW_VERSION and not facts.find_deciding_vote(tx, minutes):
-        title = (
-            speech.words("A result has changed")
-            if facts.has_changed_result(tx, minutes)
-            else speech.words("A decision or a note has changed")
-        )
-        again = speech.button("Draft it again", "note", str(meeting.id), MinutesStep.DRAFT.value)
-        return NextStep(title, speech.say("The minutes need a new version."), again)
     if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
         return _find_step_of_draft(tx, meeting, speech)
     return _find_step_of_call(tx, minutes, speech)
+
+
+def build_sending_button(meeting_id: int, speech: Speech) -> Button:
+    return speech.button("Send the corrections", "note", str(meeting_id), MinutesStep.DRAFT.value)
+
+
+def _build_correcting_step(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
+    title = (
+        speech.words("A result has changed")
+        if facts.has_changed_result(tx, minutes)
+        else speech.words("The corrections are not sent yet")
+    )
+    names = say_corrections(find_unsent(tx, minutes).corrections, speech)
+    discard = speech.button("Discard corrections", "discard-corrections", str(minutes.meeting_id))
+    others = (discard,) if facts.has_unsent_corrections(tx, minutes) else ()
+    return NextStep(title, names, build_sending_button(minutes.meeting_id, speech), others=others)
 
 
 def _find_step_of_call(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
@@ -139,8 +153,7 @@ def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> lis
         buttons.append(speech.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
     if step and step.button:
         buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
-    elif state is MinutesState.CIRCULATED and may_change:
-        buttons.append(speech.button("Draft it again", "note", meeting, MinutesStep.DRAFT.value))
+        buttons += step.others
     return buttons
 
 
@@ -176,7 +189,7 @@ def render_next_step(
     if minutes is None or meeting is None or step is None or state not in _NEWS:
         return None
     return speech.card(
-        speech.words(_NEWS[state], meeting=meeting),
+        speech.words(_NEWS[MinutesState.DRAFT if step.others else state], meeting=meeting),
         speech.paragraph(f"{step.title}. ", *step.text),
         speech.button("Read the minutes", "note", str(minutes.meeting_id)),
         *build_step_buttons(tx, minutes, speech),

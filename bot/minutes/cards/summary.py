@@ -7,7 +7,7 @@ It also has the day of each item, and the items that were not reached.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from bot.domain.elections.elections import Election, ElectionState
@@ -31,7 +31,7 @@ from bot.minutes.cards.votes import (
 )
 from bot.phrases import Speech
 from bot.ports import Transaction
-from bot.views import Card, Element, Fields, Link, Spans, Strong, Text, join_list, plain
+from bot.views import Card, Element, Fields, Language, Link, Spans, Strong, Text, join_list, plain
 from bot.votes.cards.questions import name_vote
 
 
@@ -81,15 +81,23 @@ def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
         entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
         for entry in list_decisions(tx, meeting)
     }
-    lists = (Fields(tuple(_write_pairs(one)), speech.language) for one in (votes, elections, decisions))
-    participation = speech.paragraph(*say_participation(tx, meeting, speech))
-    course = _write_course(read_course(tx, meeting, speech), speech)
-    return speech.card(speech.words("Decided"), participation, *lists, *course)
+    participation = say_participation(tx, meeting, speech)
+    summary = Summary(participation, votes, elections, decisions, read_course(tx, meeting, speech))
+    return speech.card(speech.words("Decided"), *_write_summary(summary, speech.language))
 
 
-def _write_course(course: Course, speech: Speech) -> tuple[Fields, Fields]:
-    days = ((number, (day.date.isoformat(), day.title)) for number, day in course.days.items())
-    return speech.fields(days), speech.fields(course.unreached.items())
+def replace_summary(card: Card, summary: Summary) -> Card:
+    """An unchanged summary keeps its stored form, so that the hash of its version stays."""
+    if summary == read_summary(card):
+        return card
+    return replace(card, body=_write_summary(summary, card.language))
+
+
+def _write_summary(summary: Summary, language: Language) -> tuple[Element, ...]:
+    outcomes = map(_write_pairs, (summary.votes, summary.elections, summary.decisions))
+    days = ((number, (day.date.isoformat(), day.title)) for number, day in summary.course.days.items())
+    lists = (Fields(tuple(pairs), language) for pairs in (*outcomes, days, summary.course.unreached.items()))
+    return Text(summary.participation, language), *lists
 
 
 def _read_course(stored: Sequence[Element]) -> Course:
@@ -158,14 +166,14 @@ def _sum_up_election(
 ) -> Outcome:
     votes = list_election_votes(tx, meeting, election)
     item = items.get(votes[0].id, NO_ITEM) if votes else own_item
-    result = _say_elected(tx, election, speech)
+    result = say_elected(tx, election, speech)
     counted = [vote for vote in votes if vote.state in COUNTED_STATES]
     if not counted:
         return Outcome(item, result)
     return Outcome(item, result, _link_count(counted[-1], speech))
 
 
-def _say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
+def say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
     votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
     votes = [vote for vote in votes if vote.state is not VoteState.VOID]  # such as a replaced draft
     seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)

@@ -170,7 +170,7 @@ def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[
     counts: list[Element] = []
     for election in list_minuted_elections(tx, meeting):
         body.append(speech.paragraph(elections.name_election(tx, election, speech), style=Style.SUBHEADING))
-        body.append(_render_seats(tx, election, speech))
+        body.append(render_seats(tx, election, speech))
         labels = list_candidate_labels(tx, election, speech)
         for vote in list_election_votes(tx, meeting, election):
             body += mark_persons((_render_question(vote, speech), *_render_result(tx, vote, speech)), labels)
@@ -204,7 +204,7 @@ def _flatten_heading(element: Element) -> Element:
     return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
 
 
-def _render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
+def render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
     holders = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
     rows: list[tuple[Cell, ...]] = []
     for slug in election.seats:

@@ -185,7 +185,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "correct-parts",
     Action.ADMINISTER,
     hidden=True,
-    never_asks=True,  # its form says who gets a message
+    never_asks=True,  # it only changes a draft
     summary="Correct the minutes",
     example="correct-parts 1",
     params=(*_KEYS, *PART_BOXES, TRANSLATION),
@@ -298,7 +298,7 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
     "correct-passage",
     Action.ADMINISTER,
     hidden=True,
-    never_asks=True,  # its form says who gets a message
+    never_asks=True,  # it only changes a draft
     summary="Correct an item of the minutes",
     example="correct-passage 1 2",
     params=(_KEYS[0], Param("number", Takes.NUMBER, "Item", key=True), _KEYS[2], _TEXT, TRANSLATION),

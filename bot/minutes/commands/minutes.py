@@ -9,8 +9,6 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
-from bot.domain.expecting import expect
-from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesStep
@@ -22,28 +20,38 @@ from bot.domain.votes.rule import draft_rule
 from bot.elections.stages import say_in_each
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import (
-    find_deciding_vote,
+    can_be_corrected,
     find_obstacle,
-    has_changed_result,
-    list_awaited_votes,
+    has_unsent_corrections,
+    is_being_written,
     list_minuted_votes,
     list_minutes_calls,
     list_votes_to_make_final,
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.votes import is_open, is_ready_to_certify
+from bot.facts.votes import is_open
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
-from bot.minutes.cards.steps import build_step_buttons, find_next_step, render_unsent
+from bot.minutes.cards.steps import build_sending_button, build_step_buttons, find_next_step, render_unsent
+from bot.minutes.commands.refusals import (
+    build_unsent_refusal,
+    build_waiting_refusal,
+    refuse_agreed,
+    refuse_awaited_votes,
+    refuse_before_start,
+    refuse_ended_call,
+    refuse_settled,
+)
 from bot.minutes.content import read_content
-from bot.minutes.drafts import draft_content
-from bot.minutes.readers import find_members_version
-from bot.minutes.versions import draft_minutes, publish_minutes
+from bot.minutes.readers import find_members_version, list_rounds
+from bot.minutes.sent_content import preview_content
+from bot.minutes.versions import draft_minutes, publish_minutes, send_corrections
 from bot.phrases import marked
 from bot.requests import Reply
-from bot.views import Actions, Button, Text
+from bot.views import Actions, Button, Element, Style, Text
 from bot.votes.cards.consensus import build_own_buttons
+from bot.votes.cards.minutes_news import say_corrections
 from bot.votes.cards.questions import say_numbered_question
 from bot.votes.finality import make_final
 from bot.votes.opening import open_vote
@@ -107,14 +115,35 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     buttons = [*buttons, *_offer_objecting(ctx, minutes)]
     notes = (_explain_wait(ctx, minutes), private)
     sign_in = ctx.button("Sign in", "web", f"notes/{minutes.meeting_id}") if may_sign_in else None
-    return ctx.show(card.title, *before, *card.body, *notes, *buttons, sign_in)
+    return ctx.show(
+        card.title, *before, *card.body, *notes, *buttons, *_offer_comments(ctx, minutes), sign_in
+    )
+
+
+def _offer_comments(ctx: Context, minutes: Minutes) -> list[Button]:
+    """Leads to the latest round that has comments."""
+    rounds = list_rounds(ctx.tx, minutes)
+    discussed = [vote for vote in rounds if any(one.stands for one in ctx.tx.remarks.of_vote(vote.id))]
+    return [ctx.button("Read comments", "comments", str(vote.id)) for vote in discussed[-1:]]
+
+
+def offer_sending(ctx: Context, meeting_id: int) -> list[Element | Button]:
+    """The end of the receipt for a correction; empty if the minutes have no unsent one."""
+    minutes = ctx.tx.minutes.get(meeting_id)
+    if minutes is None or not has_unsent_corrections(ctx.tx, minutes):
+        return []
+    notice = ctx.speech.text("The minutes have corrections that are not sent yet.", Style.NOTICE)
+    may_send = ctx.is_allowed(Action.ADMINISTER) and can_be_corrected(ctx.tx, minutes)
+    return [notice, build_sending_button(meeting_id, ctx.speech)] if may_send else [notice]
 
 
 def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
-    """Tells a secretary what the minutes wait for, when there is nothing to press."""
+    """Tells a secretary what the minutes wait for, if no button says it."""
     if not ctx.is_allowed(Action.ADMINISTER):
         return None
     step = find_next_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.speech)
+    if step and step.others:
+        return ctx.speech.paragraph(f"{step.title}. ", *step.text)
     return ctx.speech.paragraph(*step.text) if step and step.button is None else None
 
 
@@ -132,23 +161,25 @@ def read_minutes(ctx: Context) -> Reply:
     minutes = find_minutes(ctx)
     if _is_too_early(ctx, minutes):
         return Reply(render_unsent(ctx.tx, minutes, ctx.speech, ctx.url))
-    has_draft = ctx.is_allowed(Action.DECIDE) and read_minutes_state(ctx.tx, minutes) is MinutesState.DRAFT
+    is_unsent = is_being_written(ctx.tx, minutes.meeting_id)
+    has_draft = ctx.is_allowed(Action.DECIDE) and (is_unsent or has_unsent_corrections(ctx.tx, minutes))
     version = None if has_draft else find_members_version(ctx.tx, minutes)
     content = (
         read_content(version.content)
         if version
-        else draft_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), minutes, (ctx.speech,))
+        else preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.speech)
     )
     card = cards.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.speech)
+    comments = _offer_comments(ctx, minutes)
     if not ctx.is_allowed(Action.ADMINISTER):
-        return Reply(card)
+        return ctx.show(card.title, *card.body, *comments)
     additions = (
         ctx.button("Add a note", "discussion", form=True),
         ctx.button("Record a decision", "decide", str(minutes.meeting_id)),
         ctx.button("Give an action", "action", form=True),
     )
     steps = build_step_buttons(ctx.tx, minutes, ctx.speech)
-    return ctx.show(card.title, *card.body, None if version else Actions(additions), *steps)
+    return ctx.show(card.title, *card.body, Actions(additions) if is_unsent else None, *steps, *comments)
 
 
 def _find_latest(ctx: Context) -> Minutes:
@@ -179,12 +210,15 @@ def find_minutes(ctx: Context) -> Minutes:
 
 
 def _draft(ctx: Context) -> Reply:
-    """Drafts the minutes from what is recorded now. This can be repeated until they are agreed."""
+    """Drafts the minutes from what is recorded now. Once they are sent round, it sends the corrections."""
+    _lock_plenary(ctx)
     meeting = find_minuted_meeting(ctx)
     refuse_before_start(ctx, meeting)
     before = ctx.tx.minutes.get(meeting.id)
     if before:
-        refuse_settled(ctx, before, may_follow=True)
+        refuse_settled(ctx, before)
+        if not is_being_written(ctx.tx, meeting.id):
+            return _send_corrections(ctx, before)
     minutes = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
     question = ctx.speech.words("Draft the minutes of {meeting}?", meeting=meeting)
     ctx.propose(question, yes=ctx.speech.words("Draft the minutes"))
@@ -196,95 +230,69 @@ def _draft(ctx: Context) -> Reply:
     return _show_minutes(ctx, minutes, headline)
 
 
-def refuse_before_start(ctx: Context, meeting: Meeting) -> None:
-    if ctx.now < meeting.starts_at:
-        raise Refusal(
-            "There is nothing to write up yet. {meeting} begins {at}.",
-            meeting=meeting,
-            at=meeting.starts_at,
+def _send_corrections(ctx: Context, before: Minutes) -> Reply:
+    if not needs_new_version(ctx.tx, before):
+        refuse_agreed(ctx, before)
+        unchanged = ctx.speech.text(
+            "Nothing has changed since version {number}.", number=before.latest.number
         )
-
-
-def refuse_settled(ctx: Context, minutes: Minutes, *, may_follow: bool = False) -> None:
-    """Refuses to change agreed minutes, unless they `may_follow` a result, decision or note that has changed.
-
-    Locks the last call about them until the change is stored.
-    """
-    for number in minutes.calls[-1:]:
-        ctx.tx.votes.lock(number)
-    state = read_minutes_state(ctx.tx, minutes)
-    if state is MinutesState.PUBLISHED:
-        raise Refusal(
-            "It is published as {number} and cannot change.",
-            number=cards.write_number(ctx.tx, minutes),
-            remedy="The next meeting can record a correction.",
-        )
-    is_outdated = state is MinutesState.AGREED and needs_new_version(ctx.tx, minutes)
-    if is_outdated and not may_follow:
-        raise _build_waiting_refusal(ctx, minutes)
-    if state is MinutesState.AGREED and not is_outdated:
-        raise Refusal(
-            "It is agreed as it is: version {number}.",
-            number=minutes.latest.number,
-            remedy="Publish it. The next meeting can record a correction.",
-        ).offer("Publish", "note", str(minutes.meeting_id), MinutesStep.PUBLISH.value)
-    if vote := find_deciding_vote(ctx.tx, minutes):
-        raise Refusal(
-            "It is being voted on as it is: vote {number}.",
-            number=vote.id,
-            remedy="Wait for the result. If it is not agreed, correct it then.",
-        ).offer("Details", "vote", str(vote.id))
-
-
-def _build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
-    """Says what the minutes wait for, and offers the step that helps."""
-    obstacle = expect(find_obstacle(ctx.tx, minutes))
-    vote = obstacle.vote
-    if vote is None:
-        changed = (
-            marked("A result has changed since version {number}.")
-            if has_changed_result(ctx.tx, minutes)
-            else marked("A decision or a note has changed since version {number}.")
-        )
-        refusal = Refusal(changed, number=minutes.latest.number, remedy="The minutes need a new version.")
-        return refusal.offer("Draft it again", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
-    if vote.result is None:
-        refusal = Refusal(
-            "Vote {number} of this meeting is still open. It closes {at}.",
-            number=vote.id,
-            at=vote.closes_at,
-            remedy="The minutes wait for its result.",
-        )
+        return _show_minutes(ctx, before, unchanged)
+    refuse_ended_call(ctx, before)
+    refuse_awaited_votes(ctx, before)
+    minutes = send_corrections(ctx.tx, before, ctx.speeches, ctx.member.id)
+    question = ctx.speech.words("Send the corrections?")
+    names = ctx.speech.paragraph(*say_corrections(minutes.latest.changes, ctx.speech))
+    warnings = render_replaced(read_content(minutes.latest.content), ctx.speech)
+    yes = ctx.speech.words("Send the corrections")
+    if is_being_written(ctx.tx, minutes.meeting_id):
+        minutes = _open_call(ctx, minutes)
+        again = ctx.speech.text("The minutes were agreed, so this starts a new round.")
+        ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes)
     else:
-        refusal = Refusal(
-            "The result of vote {number} is not final yet.",
-            number=vote.id,
-            remedy="The minutes wait for that.",
-        )
-    if is_ready_to_certify(ctx.tx, vote):
-        return refusal.offer("Make it final", "certify", str(vote.id))
-    return refusal.offer("Details", "vote", str(vote.id))
+        ctx.propose(question, names, *warnings, yes=yes)
+    return _show_minutes(ctx, minutes, ctx.speech.text("The corrections are sent."), names)
 
 
 def _circulate(ctx: Context) -> Reply:
     """Opens a consensus call about the minutes among the organisations that signed up for the meeting."""
-    plenary = _lock_plenary(ctx)
+    _lock_plenary(ctx)
     draft = find_minutes(ctx)
     refuse_settled(ctx, draft)
+    if not is_being_written(ctx.tx, draft.meeting_id) and needs_new_version(ctx.tx, draft):
+        raise build_unsent_refusal(draft)
+    refuse_agreed(ctx, draft)
     if read_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
         raise Refusal(
             "It has already been sent out for corrections.",
-            remedy="If you correct it, everybody who can vote gets a message.",
+            remedy="Corrections stay in a draft until you send them.",
         )
-    profile, meeting = _find_profile(ctx), read_meeting(ctx.tx, draft.meeting_id)
-    if list_awaited_votes(ctx.tx, meeting):
-        raise _build_waiting_refusal(ctx, draft)
-    draft = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    refuse_awaited_votes(ctx, draft)
+    meeting = read_meeting(ctx.tx, draft.meeting_id)
+    sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id))
+    ctx.confirm(
+        ctx.speech.words("Send the minutes of {meeting} round?", meeting=meeting),
+        _render_window(ctx),
+        *render_replaced(read_content(sent.latest.content), ctx.speech),
+        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
+        yes=ctx.speech.words("Send it round"),
+    )
+    return _show_minutes(ctx, sent, ctx.speech.text("Sent round to all voters."))
+
+
+def _render_window(ctx: Context) -> Text:
+    return ctx.speech.text(
+        "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
+        length=_find_profile(ctx).window,
+    )
+
+
+def _open_call(ctx: Context, draft: Minutes) -> Minutes:
+    profile = _find_profile(ctx)
     question = say_in_each(
         ctx.tx.community.languages, ctx.speeches, lambda speech: cards.write_question(ctx.tx, draft, speech)
     )
     call = ctx.tx.votes.add_draft(
-        plenary.id,
+        ctx.tx.groups.plenary.id,
         ctx.member.id,
         draft_rule(profile, question, ()),
         ctx.now + profile.window,
@@ -296,26 +304,12 @@ def _circulate(ctx: Context) -> Reply:
     ctx.tx.minutes.add_call(draft.meeting_id, call.id)
     open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
     ctx.log("note-circulated", Key.MINUTES.of(draft.meeting_id), vote=call.id)
-    ctx.confirm(
-        ctx.speech.words("Send the minutes of {meeting} round?", meeting=meeting),
-        ctx.speech.text(
-            "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
-            length=profile.window,
-        ),
-        *render_replaced(read_content(draft.latest.content), ctx.speech),
-        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
-        yes=ctx.speech.words("Send it round"),
-    )
-    return _show_minutes(
-        ctx,
-        replace(draft, calls=(*draft.calls, call.id)),
-        ctx.speech.text("Sent round to all voters."),
-    )
+    return replace(draft, calls=(*draft.calls, call.id))
 
 
-def _lock_plenary(ctx: Context) -> Group:
-    """The plenary, locked so that two steps cannot happen at the same time."""
-    return ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
+def _lock_plenary(ctx: Context) -> None:
+    """Locks the plenary, so that two steps cannot happen at the same time."""
+    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
 
 
 def _find_profile(ctx: Context) -> Profile:
@@ -345,13 +339,17 @@ def _publish(ctx: Context) -> Reply:
     pending = list_votes_to_make_final(ctx.tx, agreed)
     for vote in pending:
         make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
-    if find_obstacle(ctx.tx, agreed):
-        raise _build_waiting_refusal(ctx, agreed)
+    if find_obstacle(ctx.tx, agreed, by_hand=True):
+        raise build_waiting_refusal(ctx, agreed)
+    has_unsent = has_unsent_corrections(ctx.tx, agreed)
+    if has_unsent and read_content(agreed.latest.content).has_earlier_layout:  # publishing drafts it again
+        raise build_unsent_refusal(agreed)
     published = publish_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
     numbered = cards.write_number(ctx.tx, published)
     ctx.confirm(
         ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
         ctx.speech.text("Published minutes get their number and can no longer change."),
+        ctx.speech.text("The unsent corrections will not be in them.", Style.NOTICE) if has_unsent else None,
         *(
             ctx.speech.text(
                 "This result becomes final too: {vote}", vote=say_numbered_question(vote, ctx.speech)

@@ -9,20 +9,21 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import LONGEST_TITLE
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minute_texts import MinuteText
-from bot.domain.meetings.minutes import Minutes, MinutesState
+from bot.domain.meetings.minutes import Minutes
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.text_limits import check_length
-from bot.facts.minutes import read_minutes_state
+from bot.facts.minutes import is_being_written
 from bot.minutes.cards import editors
-from bot.minutes.commands.minutes import find_minuted_meeting, refuse_before_start, refuse_settled
+from bot.minutes.commands.minutes import find_minuted_meeting, offer_sending
+from bot.minutes.commands.refusals import refuse_before_start, refuse_settled
 from bot.minutes.content import read_content
 from bot.minutes.drafts import read_texts
 from bot.minutes.item_notes import write_notes
 from bot.minutes.passages import Passage, list_passages
 from bot.minutes.texts import Kind, Original, Texts, digest_text
-from bot.minutes.versions import draft_minutes
+from bot.minutes.versions import draft_minutes, follow_changed_entry
 from bot.requests import Reply
-from bot.views import Element, Language, Text
+from bot.views import Button, Element, Language, Text
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,8 +51,8 @@ class Editing:
         ]
 
     def render_round(self) -> list[Text]:
-        if self.minutes and read_minutes_state(self.ctx.tx, self.minutes) is MinutesState.CIRCULATED:
-            return [self.ctx.speech.text("If you correct it, everybody who can vote gets a message.")]
+        if not is_being_written(self.ctx.tx, self.meeting.id):
+            return [self.ctx.speech.text("Corrections stay in a draft until you send them.")]
         return []
 
     def save_original(self, original: Original, text: str) -> None:
@@ -80,10 +81,13 @@ class Editing:
         self.ctx.tx.minute_texts.set(self.meeting.id, text, self.ctx.member.id)
 
     def finish(self, key: str, *shown: Element) -> Reply:
-        """Stores a new version, once the minutes have a first one, and offers to translate the passage."""
+        """Stores a new version of a draft, or offers to send the correction. It also offers to translate."""
         ctx = self.ctx
-        body: list[Element] = []
-        if self.minutes:
+        body: list[Element | Button] = []
+        if not is_being_written(ctx.tx, self.meeting.id):
+            follow_changed_entry(ctx.tx, self.meeting.id)
+            body += (*shown, *offer_sending(ctx, self.meeting.id))
+        elif self.minutes:
             latest = draft_minutes(ctx.tx, self.meeting, ctx.speeches, ctx.member.id).latest
             body.append(ctx.speech.text("This is version {number}.", number=latest.number))
             body += (*shown, *editors.render_replaced(read_content(latest.content), ctx.speech))

@@ -124,7 +124,7 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     "edit-minutes",
     Action.ADMINISTER,
     hidden=True,
-    never_asks=True,  # its form says who gets a message
+    never_asks=True,  # it only changes a draft
     summary="Correct the minutes",
     example="edit-minutes 1",
     params=(_MEETING, _PASSAGE, *_BOXES),
@@ -215,7 +215,7 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "translate-minutes",
     Action.ADMINISTER,
     hidden=True,
-    never_asks=True,  # its form says who gets a message
+    never_asks=True,  # it only changes a draft
     summary="Translate the minutes",
     example="translate-minutes 1",
     params=(_MEETING, _PASSAGE, _LANGUAGE, *_BOXES),

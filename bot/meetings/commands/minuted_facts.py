@@ -1,0 +1,117 @@
+"""Commands of the minutes' editor that change the meeting: adding an action, and discarding corrections."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
+from bot.domain.meetings.corrections import PLAIN, Change, FactKind, MinutedFact
+from bot.domain.meetings.minute_texts import MinuteText
+from bot.domain.policy import Action
+from bot.domain.prose import quote_plain
+from bot.domain.refusal import Refusal
+from bot.facts.corrections import Difference, keep_present_facts, list_differences
+from bot.facts.minutes import has_unsent_corrections
+from bot.facts.routine import wake_routine
+from bot.meetings.commands.actions import PARAMS, give_action, restore_action, take_back_action
+from bot.meetings.decisions import correct_entry
+from bot.minutes.commands.minutes import MEETING, find_minuted_meeting, find_minutes
+from bot.minutes.commands.saving import require_editable
+from bot.minutes.unsent import find_unsent
+from bot.requests import Reply
+from bot.votes.cards.minutes_news import say_corrections
+
+router = Router()
+
+
+@router.command(
+    "minute-action",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Give an action",
+    example="minute-action 1 “Share the list of warehouses” “Ana Reyes” 2027-05-14",
+    params=(replace(MEETING, key=True), *PARAMS),
+    submit="Give the action",
+    requires=require_editable,
+)
+def minute_action(ctx: Context) -> Reply:
+    """Adds an action that belongs to no item."""
+    return give_action(ctx, find_minuted_meeting(ctx).id, None)
+
+
+def _require_corrections(ctx: Context) -> None:
+    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
+    minutes = find_minutes(ctx)
+    if not has_unsent_corrections(ctx.tx, minutes):
+        refusal = Refusal("The minutes have no unsent corrections.")
+        raise refusal.offer("Read the minutes", "note", str(minutes.meeting_id))
+
+
+@router.command(
+    "discard-corrections",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Discard corrections",
+    example="discard-corrections 1",
+    params=(MEETING,),
+    requires=_require_corrections,
+)
+def discard_corrections(ctx: Context) -> Reply:
+    minutes = find_minutes(ctx)
+    corrections = [
+        one for one in find_unsent(ctx.tx, minutes).corrections if one.change is not Change.RESULTS
+    ]
+    for difference in list_differences(ctx.tx, minutes):
+        _restore(ctx, minutes.meeting_id, difference)
+    keep_present_facts(ctx.tx, minutes.meeting_id)
+    wake_routine(ctx.tx)
+    ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
+    ctx.confirm(
+        ctx.speech.words("Discard the corrections?"),
+        ctx.speech.paragraph(*say_corrections(corrections, ctx.speech)) if corrections else None,
+        ctx.speech.text("This undoes them everywhere, also in the lists of decisions and actions."),
+        yes=ctx.speech.words("Discard corrections"),
+        erases=True,
+    )
+    return ctx.done(
+        "The corrections are discarded", ctx.button("Read the minutes", "note", str(minutes.meeting_id))
+    )
+
+
+def _restore(ctx: Context, meeting_id: int, difference: Difference) -> None:
+    sent = difference.before
+    key = difference.fact.key
+    match difference.fact.kind:
+        case FactKind.ENTRY:
+            _restore_entry(ctx, int(key), sent)
+        case FactKind.TEXT:
+            _restore_text(ctx, meeting_id, key, sent)
+        case FactKind.ACTION if sent:
+            restore_action(ctx, sent)
+        case FactKind.ACTION:
+            take_back_action(ctx, expect(ctx.tx.actions.get(int(key))))
+        case FactKind.CHAIR:
+            ctx.tx.meetings.set_chair(meeting_id, expect(sent).text or "")
+        case FactKind.PLACE:
+            ctx.tx.meetings.set_place(meeting_id, expect(sent).text or "")
+        case FactKind.ATTENDANCE:
+            ctx.tx.attendance.keep_first(meeting_id, int(expect(sent).detail))
+
+
+def _restore_entry(ctx: Context, entry_id: int, sent: MinutedFact | None) -> None:
+    entry = expect(ctx.tx.decisions.get_by_id(entry_id))
+    text = (sent.text or "") if sent else ""
+    if sent and sent.detail == PLAIN and not entry.is_decision:  # corrected notes are always Markdown
+        text = quote_plain(text)
+    correct_entry(ctx.tx, entry, text, ctx.member.id)
+
+
+def _restore_text(ctx: Context, meeting_id: int, name: str, sent: MinutedFact | None) -> None:
+    key, _, language = name.partition(" ")
+    if sent:
+        ctx.tx.minute_texts.set(meeting_id, MinuteText(key, language, sent.text, sent.detail), ctx.member.id)
+    else:
+        ctx.tx.minute_texts.drop(meeting_id, key, language)

@@ -1,0 +1,109 @@
+"""Refuses the steps that the minutes cannot take in their state."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.domain.expecting import expect
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
+from bot.domain.refusal import Refusal
+from bot.domain.votes.history import is_final
+from bot.facts.meetings import read_meeting
+from bot.facts.minutes import (
+    find_deciding_vote,
+    find_obstacle,
+    has_changed_result,
+    list_awaited_votes,
+    list_minutes_calls,
+    read_minutes_state,
+)
+from bot.facts.votes import is_open, is_ready_to_certify
+from bot.minutes.cards import minutes as cards
+from bot.phrases import marked
+
+
+def refuse_before_start(ctx: Context, meeting: Meeting) -> None:
+    if ctx.now < meeting.starts_at:
+        raise Refusal(
+            "There is nothing to write up yet. {meeting} begins {at}.",
+            meeting=meeting,
+            at=meeting.starts_at,
+        )
+
+
+def refuse_settled(ctx: Context, minutes: Minutes) -> None:
+    """Refuses to change minutes that are published or being voted on.
+
+    Locks the last call about them until the change is stored.
+    """
+    for number in minutes.calls[-1:]:
+        ctx.tx.votes.lock(number)
+    if minutes.number:
+        raise Refusal(
+            "It is published as {number} and cannot change.",
+            number=cards.write_number(ctx.tx, minutes),
+            remedy="The next meeting can record a correction.",
+        )
+    if vote := find_deciding_vote(ctx.tx, minutes):
+        raise Refusal(
+            "It is being voted on as it is: vote {number}.",
+            number=vote.id,
+            remedy="Wait for the result. If it is not agreed, correct it then.",
+        ).offer("Details", "vote", str(vote.id))
+
+
+def refuse_agreed(ctx: Context, minutes: Minutes) -> None:
+    if read_minutes_state(ctx.tx, minutes) is MinutesState.AGREED:
+        refusal = Refusal("It is agreed as it is: version {number}.", number=minutes.latest.number)
+        raise refusal.offer("Publish", "note", str(minutes.meeting_id), MinutesStep.PUBLISH.value)
+
+
+def refuse_ended_call(ctx: Context, minutes: Minutes) -> None:
+    """Refuses between a call's deadline and its result, because nobody could object to a correction."""
+    call = list_minutes_calls(ctx.tx, minutes)[-1]
+    if call.opened_at and not is_open(ctx.tx, call) and not is_final(call):
+        raise Refusal(
+            "The result of vote {number} is not final yet.",
+            number=call.id,
+            remedy="The minutes wait for that.",
+        )
+
+
+def refuse_awaited_votes(ctx: Context, minutes: Minutes) -> None:
+    if list_awaited_votes(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id)):
+        raise build_waiting_refusal(ctx, minutes)
+
+
+def build_unsent_refusal(minutes: Minutes) -> Refusal:
+    refusal = Refusal("The minutes have corrections that are not sent yet.")
+    return refusal.offer("Send the corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
+
+
+def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
+    """Says what the minutes wait for, and offers the step that helps."""
+    obstacle = expect(find_obstacle(ctx.tx, minutes, by_hand=True))
+    vote = obstacle.vote
+    if vote is None:
+        changed = (
+            marked("A result has changed since version {number}.")
+            if has_changed_result(ctx.tx, minutes)
+            else marked("A decision or a note has changed since version {number}.")
+        )
+        refusal = Refusal(changed, number=minutes.latest.number, remedy="The minutes need a new version.")
+        return refusal.offer("Send the corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
+    if vote.result is None:
+        refusal = Refusal(
+            "Vote {number} of this meeting is still open. It closes {at}.",
+            number=vote.id,
+            at=vote.closes_at,
+            remedy="The minutes wait for its result.",
+        )
+    else:
+        refusal = Refusal(
+            "The result of vote {number} is not final yet.",
+            number=vote.id,
+            remedy="The minutes wait for that.",
+        )
+    if is_ready_to_certify(ctx.tx, vote):
+        return refusal.offer("Make it final", "certify", str(vote.id))
+    return refusal.offer("Details", "vote", str(vote.id))

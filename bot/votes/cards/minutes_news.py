@@ -1,0 +1,83 @@
+"""News in a consensus call about minutes: their corrections, and comments on them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import groupby
+from operator import attrgetter
+
+from bot.domain.instants import to_local
+from bot.domain.meetings.corrections import Change, Correction
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.people import Member
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.meetings import read_meeting
+from bot.facts.minutes import find_minutes_of
+from bot.facts.votes import read_vote
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Spans, Style, join_sentences, plain
+from bot.votes.cards import remarks
+
+_CHANGES = {
+    Change.TITLE: marked("the title"),
+    Change.REPORT: marked("a group’s report"),
+    Change.DISCUSSION: marked("the discussion"),
+    Change.NEW_DECISION: marked("a new decision"),
+    Change.DECISION: marked("a changed decision"),
+    Change.WITHDRAWN_DECISION: marked("a withdrawn decision"),
+    Change.NEW_ACTION: marked("a new action"),
+    Change.ACTION: marked("a changed action"),
+    Change.WITHDRAWN_ACTION: marked("a withdrawn action"),
+    Change.RESULTS: marked("the votes and elections"),
+    Change.ATTENDANCE: marked("the list of participants"),
+    Change.CHAIR: marked("the name of the chair"),
+    Change.MEETING: marked("the date or the place"),
+    Change.LAYOUT: marked("the layout and the order of the items"),
+}
+
+
+def say_corrections(corrections: Sequence[Correction], speech: Speech) -> Spans:
+    """“Item 2: the discussion. The list of participants.” It quotes nothing, because words may be struck."""
+    sentences: list[Spans] = []
+    for item, own in groupby(corrections, attrgetter("item")):
+        names = [speech.words(_CHANGES[correction.change]) for correction in own]
+        if item:
+            sentences.append(speech.say("Item {number}: {changes}.", number=item, changes=", ".join(names)))
+        else:
+            sentences += [(f"{name[0].upper()}{name[1:]}.",) for name in names]
+    return join_sentences(*sentences)
+
+
+def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correction], speech: Speech) -> Card:
+    """Makes the corrections the news of a message, if there are any."""
+    if not corrections:
+        return card
+    title = speech.count(
+        "{month}’s minutes have {count} correction",
+        "{month}’s minutes have {count} corrections",
+        len(corrections),
+        month=speech.month(to_local(meeting.starts_at, meeting.zone)),
+    )
+    names = speech.paragraph(*say_corrections(corrections, speech))
+    return replace(card, title=plain(title), body=(names, *card.body))
+
+
+def render_comment(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    remark = tx.remarks.get(prompt.subject_id)
+    if remark is None or remark.vote_id is None or not remark.stands:
+        return None
+    minutes = find_minutes_of(tx, read_vote(tx, remark.vote_id))
+    if minutes is None:
+        return None
+    meeting = read_meeting(tx, minutes.meeting_id)
+    return speech.card(
+        speech.words("{person} comments on the minutes", person=tx.people.member(remark.member_id).name),
+        remarks.render_text(remark, speech),
+        speech.paragraph(speech.title(meeting), style=Style.MUTED),
+        speech.button("Correct it", "edit-minutes", str(meeting.id)),
+        speech.button("Read the minutes", "web", f"notes/{meeting.id}"),
+    )

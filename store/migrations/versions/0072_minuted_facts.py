@@ -1,0 +1,69 @@
+"""Adds withdrawn actions, and stores the facts of unpublished minutes so that corrections can be found."""
+
+from __future__ import annotations
+
+import json
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0072"
+down_revision = "0071"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+_UNPUBLISHED = """
+SELECT notes.meeting_id, note_versions.content FROM notes JOIN note_versions
+ON note_versions.meeting_id = notes.meeting_id WHERE notes.published_at IS NULL
+AND note_versions.version = (SELECT max(version) FROM note_versions v WHERE v.meeting_id = notes.meeting_id)
+"""
+_COPIES = (
+    """INSERT INTO minuted_facts (meeting_id, kind, key, text, detail)
+    SELECT id, 'chair', '', coalesce(chair, ''), '' FROM meetings WHERE id = :meeting
+    UNION ALL SELECT id, 'place', '', coalesce(place, ''), '' FROM meetings WHERE id = :meeting
+    UNION ALL SELECT meeting_id, 'text', key || ' ' || language, text, source FROM minute_texts
+    WHERE meeting_id = :meeting""",
+    """INSERT INTO minuted_facts (meeting_id, kind, key, detail)
+    SELECT id, 'attendance', '', CAST((SELECT count(*) FROM marks JOIN sessions s ON s.id = marks.session_id
+    WHERE s.meeting_id = meetings.id AND s.dropped_at IS NULL) AS TEXT) FROM meetings WHERE id = :meeting""",
+    """INSERT INTO minuted_facts (meeting_id, kind, key, text, detail, member_id, due_at)
+    SELECT meeting_id, 'action', CAST(id AS TEXT), text, '',
+    CASE WHEN o.action_id IS NULL THEN actions.member_id ELSE o.member_id END, due_at
+    FROM actions LEFT JOIN day_owners o ON o.action_id = actions.id WHERE meeting_id = :meeting""",
+)
+_ENTRIES = "SELECT id, kind, number, text, markdown_from FROM minutes WHERE meeting_id = :meeting"
+_EARLIER = "SELECT version, text FROM minute_versions WHERE minute_id = :entry"
+
+
+def upgrade() -> None:
+    op.add_column("actions", sa.Column("withdrawn_at", big, nullable=True))
+    facts = op.create_table(
+        "minuted_facts",
+        sa.Column("meeting_id", big, sa.ForeignKey("meetings.id"), primary_key=True),
+        sa.Column("kind", sa.Text, primary_key=True),
+        sa.Column("key", sa.Text, primary_key=True),
+        sa.Column("text", sa.Text),
+        sa.Column("detail", sa.Text, nullable=False),
+        sa.Column("member_id", big, sa.ForeignKey("members.id")),
+        sa.Column("due_at", big),
+        sqlite_strict=True,
+    )
+    database = op.get_bind()
+    for meeting, content in database.execute(sa.text(_UNPUBLISHED)).all():
+        for copy in _COPIES:
+            database.execute(sa.text(copy), {"meeting": meeting})
+        _copy_entries(database, facts, meeting, json.loads(content).get("entries"))
+
+
+def _copy_entries(database: sa.Connection, facts: sa.Table, meeting: int, names: list[str] | None) -> None:
+    """Copies each decision and note in the version that the minutes name, as in "1.3 decision 2"."""
+    versions = {(words[0], words[1]): int(words[2]) for words in map(str.split, names or ())}
+    for entry in database.execute(sa.text(_ENTRIES), {"meeting": meeting}).all():
+        earlier = {row.version: row.text for row in database.execute(sa.text(_EARLIER), {"entry": entry.id})}
+        version = (
+            len(earlier) + 1 if names is None else versions.get((f"{meeting}.{entry.number}", entry.kind))
+        )
+        if version and (text := earlier.get(version, entry.text)):
+            is_markdown = entry.markdown_from is not None and version >= entry.markdown_from
+            values = {"key": str(entry.id), "text": text, "detail": "" if is_markdown else "plain"}
+            database.execute(facts.insert().values(meeting_id=meeting, kind="entry", **values))

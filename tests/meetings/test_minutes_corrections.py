@@ -1,0 +1,167 @@
+"""After the minutes are sent round, corrections collect in a draft, and publishing adds nothing."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.domain.meetings.minutes import MinutesState
+from bot.domain.votes.votes import Result
+from bot.facts.agenda import list_agenda_items
+from bot.facts.minutes import can_publish, read_minutes_state
+from bot.facts.votes import read_vote
+from bot.minutes.content import read_content
+from bot.minutes.drafts import draft_content
+from tests.crowd.publishing import list_additions
+from tests.meetings.noting import DELEGATES, HeldMeeting, read
+from tests.meetings.test_minutes import objected_and_moved, opens
+from tests.rigs.office import WORDS
+from tests.rigs.outgoing import deliver
+
+pytestmark = pytest.mark.slow
+
+SIDE_CHANGES = (
+    "change-action 1 “Pay for the list” Cora",
+    "minute-action 1 “Find two lawyers” Cora 2027-06-01",
+    "meeting 1 chair Alba",
+    "attendance 1 “Dede Aid” in",
+    "correct 1 agenda en Diesel was discussed.",
+)
+
+
+def read_state(held: HeldMeeting) -> MinutesState:
+    minutes = held.note()
+    return held.office.do(lambda tx: read_minutes_state(tx, minutes))
+
+
+def correct(held: HeldMeeting, *lines: str) -> None:
+    for line in lines:
+        assert '"refused":true' not in held.office.does("clerk", line), line
+
+
+def test_voters_get_one_message_that_names_all_corrections(held: HeldMeeting) -> None:
+    call = held.circulate()
+    deadline = held.office.do(lambda tx: read_vote(tx, call).closes_at)
+    items = held.office.do(lambda tx: list_agenda_items(tx, held.first))
+    number = next(place for place, item in enumerate(items, 1) if item.title.startswith("Fuel"))
+    correct(
+        held,
+        "correct-discussion 1.1 Diesel is dear.",
+        "correct-discussion 1.1 Petrol is dear.",
+        "item-action 1 “Find two lawyers” Cora 2027-06-01",
+        "attendance 1 “Dede Aid” in",
+        "action “Buy milk” Beni 2027-06-01",
+    )
+    assert not held.told("note-corrected")
+    assert "Petrol" not in held.says("Alba", "read-minutes 1")
+    assert "Petrol" in held.says("clerk", "read-minutes 1")
+
+    correct(held, "note 1 draft", "note 1 draft")
+
+    cards = [card for kind, _, card in held.office.do(deliver) if kind == "note-corrected"]
+    assert len(cards) == len(DELEGATES)
+    assert read(cards[0]).splitlines()[:2] == [
+        "October’s minutes have 3 corrections",
+        f"Item 1: a new action. Item {number}: the discussion. The list of participants.",
+    ]
+    minutes = read(held.edition())
+    assert all(words in minutes for words in ("Petrol", "Action: Find two lawyers", "4 of 5"))
+    assert not any(words in minutes for words in ("lower prices", "milk"))
+    assert held.office.do(lambda tx: read_vote(tx, call).closes_at) == deadline
+
+
+def test_discarding_restores_what_was_sent_round(held: HeldMeeting) -> None:
+    held.circulate()
+    sent = held.note()
+    correct(held, *SIDE_CHANGES, "withdraw-action 1", "withdraw-decision 1.1", "decide 1 We buy fuel.")
+    correct(held, "correct-discussion 1.1 Petrol is dear.")
+
+    held.office.confirms("clerk", "discard-corrections 1")
+
+    fresh = held.office.do(
+        lambda tx: draft_content(tx, tx.meetings.get(1), sent, map(WORDS, tx.community.languages))
+    )
+    assert read_content(fresh.to_json()).parts == read_content(sent.latest.content).parts
+    assert "no unsent corrections" in held.says("clerk", "discard-corrections 1")
+    assert "Nothing has changed" in held.says("clerk", "note 1 draft")
+    assert "lawyers" not in held.says("Cora", "actions")
+    assert held.note() == sent
+
+
+@pytest.mark.parametrize("line", [*SIDE_CHANGES, "withdraw-action 1"])
+def test_an_unsent_correction_is_a_task_and_is_never_published(held: HeldMeeting, line: str) -> None:
+    held.passes(days=6)
+    correct(held, "certify 1")
+    held.circulate()
+    correct(held, line)
+    held.passes(days=11)
+    agreed = held.note()
+
+    assert not held.office.do(lambda tx: can_publish(tx, agreed))
+    assert "Send the corrections" in held.says("clerk", "desk")
+    assert "The unsent corrections will not be in them" in held.says("clerk", "note 1 publish")
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert held.note().number
+    assert held.note().latest == agreed.latest
+
+
+def test_everyday_work_is_no_correction(held: HeldMeeting) -> None:
+    held.circulate()
+
+    correct(
+        held, "action “Buy milk” Beni 2027-06-01", "reassign 1 Cora", "done 1", "attendance 1 “Alba Aid” in"
+    )
+
+    assert "Nothing has changed" in held.says("clerk", "note 1 draft")
+
+
+def test_corrections_after_the_agreement_start_a_new_round(held: HeldMeeting) -> None:
+    held.circulate()
+    held.passes(days=11)
+    held.office.do(deliver)
+    correct(held, "withdraw-action 1")
+
+    held.office.confirms("clerk", "note 1 draft")
+
+    (card,) = (card for _, name, card in held.office.do(deliver) if name == "Alba")
+    assert read(card).splitlines()[:2] == ["October’s minutes have 1 correction", "A withdrawn action."]
+    assert read_state(held) is MinutesState.CIRCULATED
+    held.passes(days=11)
+    held.office.confirms("clerk", "note 1 publish")
+    assert "Send the list" not in read(held.edition())
+    assert held.office.do(lambda tx: [*list_additions(tx)]) == []
+
+
+def test_the_wording_of_an_earlier_release_outlasts_corrections_and_publishing(held: HeldMeeting) -> None:
+    held.circulate()
+    earlier = held.note().latest.content.replace("Reported by", "Told by").replace("Passed", "Carried")
+    held.office.do(lambda tx: tx.minutes.add(1, earlier, None))
+    assert "Nothing has changed" in held.says("clerk", "note 1 draft")
+
+    correct(held, "correct-discussion 1.1 Petrol is dear.", "note 1 draft")
+    held.passes(days=11)
+    held.office.confirms("clerk", "note 1 publish")
+
+    assert all(words in read(held.edition()) for words in ("Told by", "Carried", "Petrol"))
+    assert "Not final" not in read(held.edition())
+
+
+def test_no_correction_is_sent_while_a_passed_motion_is_not_final(held: HeldMeeting) -> None:
+    motion = objected_and_moved(held)
+    correct(held, "withdraw-action 1")
+    opens(held, motion)
+    held.office.do(lambda tx: tx.votes.close(motion, tx.now, Result.PASSED))
+
+    assert f"vote {motion}" in held.says("clerk", "note 1 draft")
+    assert "Send the list" in read(held.edition())
+
+
+def test_a_comment_reaches_the_secretary_until_it_is_withdrawn(held: HeldMeeting) -> None:
+    call = held.circulate()
+
+    held.office.does("Alba", f"comment {call} The price was twelve euros.")
+
+    assert "twelve euros" in read(held.messages("note-comment")["clerk"])
+    assert "Read comments" in held.says("Beni", "note 1")
+    held.office.does("Alba", "unsay 1")
+    assert held.office.shows("clerk", "note-comment", 1, held.office.now) is None

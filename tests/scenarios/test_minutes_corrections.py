@@ -1,0 +1,34 @@
+"""A secretary who has only a browser corrects minutes that she has sent round."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.rigs.forker import Forker
+from tests.scenarios.people import sure
+from tests.scenarios.test_first_week import _invited, _prepared, set_up
+
+pytestmark = pytest.mark.slow
+
+
+def test_she_reads_a_comment_and_withdraws_an_action(forker: Forker, tmp_path: Path) -> None:
+    with set_up(forker, tmp_path) as (week, sol):
+        ana, *others = _invited(week, sol)
+        _prepared(week, sol, ana, *others)
+        week.later(6)
+        sure(sol, sol.says("action “Send the list” “Ana Reyes” 2027-06-01"))
+        sol.says("note 1 draft")
+        sure(sol, sol.says("note 1 circulate"))
+        ana.says("comment 1 I never promised that.")
+        assert "I never promised that." in sol.opens("/notes/1").whole.text
+
+        for label, is_kept in (("Discard corrections", True), ("Send the corrections", False)):
+            sol.opens("/notes/1")
+            sure(sol, sol.presses("Withdraw"))
+            assert "Send the list" in ana.opens("/notes/1").whole.text
+            assert "Send the list" not in sol.opens("/notes/1").whole.text
+            sure(sol, sol.presses(label))
+            assert ("Send the list" in ana.opens("/notes/1").whole.text) is is_kept
+        assert "promised" not in sol.opens("/notes/1/public").whole.text
