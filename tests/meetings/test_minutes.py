@@ -480,9 +480,8 @@ def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new
 
     assert "A result has changed since version 1" in held.says("clerk", "note 1 publish")
     assert "A result has changed" in held.says("clerk", "secretariat")
-    assert "version 2" in held.says("clerk", "note 1 draft")
+    assert "The corrections are sent" in held.office.confirms("clerk", "note 1 draft")
     assert "It is not agreed yet" in held.says("clerk", "note 1 publish")
-    held.office.confirms("clerk", "note 1 circulate")
     held.passes(days=10)
     assert "Publish the minutes" in held.says("clerk", "secretariat")
     assert "Minutes NFR 2026/1: Rome" in held.office.confirms("clerk", "note 1 publish")

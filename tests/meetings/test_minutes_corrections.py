@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+import runpy
+from pathlib import Path
+
 import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
 
 from bot.domain.meetings.minutes import MinutesState
 from bot.domain.votes.votes import Result
@@ -11,10 +16,11 @@ from bot.facts.minutes import can_publish, read_minutes_state
 from bot.facts.votes import read_vote
 from bot.minutes.content import read_content
 from bot.minutes.drafts import draft_content
+from bot.ports import Transaction
 from tests.crowd.publishing import list_additions
 from tests.meetings.noting import DELEGATES, HeldMeeting, read
 from tests.meetings.test_minutes import objected_and_moved, opens
-from tests.rigs.office import WORDS
+from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import deliver
 
 pytestmark = pytest.mark.slow
@@ -22,7 +28,7 @@ pytestmark = pytest.mark.slow
 SIDE_CHANGES = (
     "change-action 1 “Pay for the list” Cora",
     "minute-action 1 “Find two lawyers” Cora 2027-06-01",
-    "meeting 1 chair Alba",
+    "change-meeting 1 chair Alba",
     "attendance 1 “Dede Aid” in",
     "correct 1 agenda en Diesel was discussed.",
 )
@@ -165,3 +171,41 @@ def test_a_comment_reaches_the_secretary_until_it_is_withdrawn(held: HeldMeeting
     assert "Read comments" in held.says("Beni", "note 1")
     held.office.does("Alba", "unsay 1")
     assert held.office.shows("clerk", "note-comment", 1, held.office.now) is None
+
+
+def test_the_migration_finds_the_facts_of_minutes_that_go_round(minuted: HeldMeeting) -> None:
+    correct(minuted, "correct 1 meeting en In May.", "reassign 1 Cora", "decide 1.1 We meet in Lomé.")
+    minuted.circulate()
+    correct(minuted, "decide 1.1 We meet in Dakar.", "decide 1 We buy fuel.")
+    facts = minuted.office.do(lambda tx: {*tx.minutes.list_facts(1)})
+    (migration,) = Path(__file__).parents[2].glob("store/migrations/versions/*_minuted_facts.py")
+
+    def upgrade(tx: Transaction) -> None:
+        tx.minutes.set_facts(1, ())
+        connection = tx.minutes._sql._connection
+        connection.exec_driver_sql("DROP TABLE minuted_facts")
+        connection.exec_driver_sql("ALTER TABLE actions DROP COLUMN withdrawn_at")
+        with Operations.context(MigrationContext.configure(connection)):
+            runpy.run_path(str(migration))["upgrade"]()
+
+    minuted.office.do(upgrade)
+
+    assert minuted.office.do(lambda tx: {*tx.minutes.list_facts(1)}) == facts
+
+
+def test_publishing_says_that_a_final_vote_has_endorsed(office: Office) -> None:
+    held = HeldMeeting(office)
+    held.says("lead", "output training “Customs guide” https://x.test/guide")
+    held.begins(held.first)
+    office.open_motion("clerk", "plenary “Endorse it?” as endorsement on “Customs guide”")
+    for name in DELEGATES:
+        held.says(name, "vote 1 yes")
+    held.passes(days=12)
+    held.circulate()
+    held.passes(days=11)
+
+    office.confirms("clerk", "note 1 publish")
+
+    assert "The meeting endorsed “Customs guide”. | 4 for" in read(held.edition())
+    assert "Endorsed, with 4 for" in read(held.edition())
+    assert office.do(lambda tx: [*list_additions(tx)]) == []

@@ -185,8 +185,8 @@ def test_an_edit_during_the_round_reaches_the_voters_and_needs_no_second_round(h
     held.office.does("clerk", "note 1 draft")
     assert held.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
     held.passes(days=10)
-    assert "It is agreed as it is" in save(held, form, {DISCUSSION: "Too late."})
     held.office.confirms("clerk", "note 1 publish")
+    assert "cannot change" in save(held, form, {DISCUSSION: "Too late."})
     assert "Prices were discussed." in read(held.edition(Edition.PUBLIC))
 
 

@@ -386,13 +386,18 @@ def test_the_notice_is_taken_back_at_once_if_a_decision_is_added(agreed: HeldMee
     agreed.passes(minutes=1)
 
     assert not agreed.office.do(lambda tx: tx.routine.list_notices())
-    assert "A decision or a note has changed" in str(agreed.office.do(deliver))
+    assert "The corrections are not sent yet" in str(agreed.office.do(deliver))
 
 
-def test_agreed_minutes_cannot_be_reworded_during_the_notice(agreed: HeldMeeting) -> None:
+def test_a_correction_holds_up_publishing_until_it_is_discarded(agreed: HeldMeeting) -> None:
     agreed.passes(hours=23)
-    assert "It is agreed as it is" in agreed.says("clerk", "correct 1 agenda en Other words.")
-    agreed.passes(hours=1)
+    assert "not sent yet" in agreed.says("clerk", "correct 1 agenda en Other words.")
+    agreed.passes(days=2)
+    assert agreed.note().number is None
+    agreed.office.confirms("clerk", "discard-corrections 1")
+    agreed.passes(minutes=1)
+    assert agreed.told("routine-publish") == {"clerk"}
+    agreed.passes(days=1)
     assert agreed.note().number is not None
     assert "Other words." not in agreed.note().latest.content
 

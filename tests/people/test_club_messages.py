@@ -46,9 +46,10 @@ def test_only_the_others_hear_that_the_secretary_has_sent_and_corrected_the_minu
     club.acts(SECRETARY, "note 1 draft")
     club.acts(SECRETARY, "note 1 circulate")
     club.acts(SECRETARY, "correct 1 agenda en The lathe was discussed.")
+    club.acts(SECRETARY, "note 1 draft")
     club.waits(1)
 
-    for words in ("are ready", "were corrected"):
+    for words in ("are ready", "have 1 correction"):
         readers = {sent.user for sent in club.platform.sent if words in sent.text}
         assert MEMBER in readers
         assert SECRETARY not in readers

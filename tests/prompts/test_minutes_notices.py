@@ -35,7 +35,7 @@ def test_the_notice_of_a_correction_stops_asking_when_the_minutes_are_agreed(dec
     decided.does("clerk", "decide 1.1 “We meet in Dakar”")
     decided.does("clerk", "note 1 draft")
     decided.later(days=1)
-    (notice,) = decided.got("ana", "were corrected")
+    (notice,) = decided.got("ana", "have 1 correction")
     assert "Object" in [button.label for button in notice.buttons]
 
     decided.later(days=12)
@@ -51,12 +51,13 @@ def test_an_objection_does_not_edit_the_notice_of_a_correction(coming: Coming) -
     coming.says("clerk", "note 1 draft")
     coming.confirms("clerk", "note 1 circulate")
     coming.does("clerk", "correct 1 agenda en Fuel was discussed.")
+    coming.does("clerk", "note 1 draft")
     coming.later(days=1)
-    (notice,) = coming.got("ana", "were corrected")
+    (notice,) = coming.got("ana", "have 1 correction")
 
     assert "You object" in coming.does("ben", "object 1 It was not.")
 
-    assert coming.list_current("ana", "were corrected") == [notice]
+    assert coming.list_current("ana", "have 1 correction") == [notice]
 
 
 def test_delegates_and_participants_get_the_minutes_although_they_are_in_the_channel(coming: Coming) -> None:

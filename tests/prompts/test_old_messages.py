@@ -109,8 +109,9 @@ def test_the_notice_of_corrected_minutes_does_not_keep_a_withdrawn_objection(com
     coming.confirms("clerk", "note 1 circulate")
     coming.does("ana", "object 1 We were online.")
     coming.does("clerk", "correct 1 agenda en Fuel was discussed.")
+    coming.does("clerk", "note 1 draft")
     coming.later(days=1)
-    notice = find_message(coming, "ana", "were corrected")
+    notice = find_message(coming, "ana", "have 1 correction")
     assert "Withdraw objection" in [button.label for button in notice.buttons]
 
     coming.does("ana", "retract 1")

@@ -188,8 +188,10 @@ def render_next_step(
     step = find_next_step(tx, meeting, speech) if meeting else None
     if minutes is None or meeting is None or step is None or state not in _NEWS:
         return None
+    if facts.has_unsent_corrections(tx, minutes):
+        state = MinutesState.DRAFT
     return speech.card(
-        speech.words(_NEWS[MinutesState.DRAFT if step.others else state], meeting=meeting),
+        speech.words(_NEWS[state], meeting=meeting),
         speech.paragraph(f"{step.title}. ", *step.text),
         speech.button("Read the minutes", "note", str(minutes.meeting_id)),
         *build_step_buttons(tx, minutes, speech),

@@ -33,7 +33,7 @@ def test_a_number_is_quoted_with_the_series_of_the_community() -> None:
     [
         (MinutesState.DRAFT, "draft circulate"),
         (MinutesState.CIRCULATED, "draft"),
-        (MinutesState.AGREED, "publish"),
+        (MinutesState.AGREED, "draft publish"),
         (MinutesState.PUBLISHED, ""),
     ],
 )
