@@ -7,9 +7,8 @@ import pytest
 from bot.domain.meetings.minutes import Part
 from bot.minutes.cards import parts as minutes_parts
 from bot.minutes.cards import persons as minutes_persons
-from bot.minutes.content import Content, read_content
+from bot.minutes.content import Content
 from bot.minutes.drafts import draft_content
-from bot.minutes.final_results import mark_final
 from bot.minutes.texts import Texts
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
@@ -134,26 +133,3 @@ def test_the_only_election_needs_no_number_and_a_first_place_is_not_shared(found
     assert "is nominated" in harbour.says("a", "nominate Clara")
     vote = harbour.opens(election)
     assert "would not count" in harbour.says("a", f"vote {vote.id} A = B")
-
-
-def test_a_stored_version_gets_the_seats_once_the_result_is_final(founded: Founded) -> None:
-    harbour = founded("abcde")
-    election = harbour.call("pilot until “in 2d”", "a", "b")
-    vote = harbour.opens(election)
-    for voter in "abcde":
-        harbour.says(voter, f"vote {vote.id} {harbour.candidates(election)['a'].key}")
-    harbour.later(days=5)
-    meeting = harbour.do(lambda tx: next(one for one in tx.meetings.all() if one.title == "soon"))
-
-    def draft(tx: Transaction) -> str:
-        return draft_content(tx, meeting, None, [WORDS("en")]).to_json()
-
-    sent = harbour.do(draft)
-    assert "not filled" in sent
-    harbour.later(days=6)
-    harbour.does("clerk", f"certify {vote.id}")
-
-    final = harbour.do(lambda tx: mark_final(tx, meeting, read_content(sent), WORDS)).to_json()
-
-    assert "not filled" not in final
-    assert final == harbour.do(draft)

@@ -12,10 +12,14 @@ from adapters.encryption.signer import Signer
 from adapters.record import files
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote
+from bot.minutes.content import read_content
+from bot.minutes.drafts import draft_content
+from bot.minutes.final_results import mark_final
 from bot.ports import Transaction
 from manifest import verify
 from tests.elections.electing import HARBOUR, Founded, Harbour, read_edits, send_editable
 from tests.meetings.noting import read
+from tests.rigs.office import WORDS
 from tests.rigs.reading import reads
 
 SIGNER = Signer(bytes(32))
@@ -251,3 +255,24 @@ def test_a_finished_election_stays_as_it_is(founded: Founded) -> None:
 
     assert "Chosen: a (Organisation a)." in harbour.reads("c", f"result {vote.id}")
     assert "counted without" not in check_record(harbour)
+
+
+def test_stored_minutes_get_the_seats_once_the_result_is_final(certifying: Harbour) -> None:
+    harbour = certifying
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b")
+    vote = harbour.opens(election)
+    harbour.rank(vote, **dict.fromkeys("abcdefghi", "a>b"))
+    harbour.later(days=5)
+    meeting = harbour.do(lambda tx: next(one for one in tx.meetings.all() if one.title == "soon"))
+
+    def draft(tx: Transaction) -> str:
+        return draft_content(tx, meeting, None, [WORDS("en")]).to_json()
+
+    sent = harbour.do(draft)
+    assert "not filled" in sent
+    make_final(harbour, vote)
+
+    final = harbour.do(lambda tx: mark_final(tx, meeting, read_content(sent), WORDS)).to_json()
+
+    assert "not filled" not in final
+    assert final == harbour.do(draft)
