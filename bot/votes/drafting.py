@@ -24,12 +24,12 @@ from bot.facts.channel_people import find_channel_to_add
 from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
 from bot.facts.routine import will_plenary_take
-from bot.people.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Asks, Button, Style, Text
 from bot.votes.cards import drafts
+from bot.votes.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.votes.cards.questions import is_for_whole_club, name_question
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open

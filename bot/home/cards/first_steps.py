@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from bot.domain.community import choose_name
 from bot.domain.people.people import Platform
-from bot.people.cards.channel_people import offer_adding
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.prompts.cards.desk import render_task
 from bot.prompts.cards.first_tasks import find_people_task, lacks_groups
 from bot.requests import ConversationKey, Request
 from bot.views import Button, Card, Style, Text
+from bot.votes.cards.channel_people import offer_adding
 
 
 def render_first_steps(tx: Transaction, request: Request, speech: Speech, more: Button | None = None) -> Card:

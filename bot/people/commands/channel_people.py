@@ -14,11 +14,11 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.channel_people import can_add_from, find_channel_to_add, list_club_channels, list_undecided
 from bot.facts.votes import count_voting_members
-from bot.people.cards.channel_people import ADD_PEOPLE, build_people_input, name_channel, render_undecided
 from bot.people.picked import introduce_person
 from bot.ports.rosters import ChannelPerson, ClubChannel
 from bot.requests import Reply
 from bot.views import Button, Form, Spans, Style, Text, join_sentences
+from bot.votes.cards.channel_people import ADD_PEOPLE, build_people_input, name_channel, render_undecided
 from bot.votes.cards.rule_words import describe_quorum
 from bot.votes.drafting import preview_draft
 from bot.votes.lookup import is_private, may_change

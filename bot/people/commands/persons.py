@@ -12,12 +12,12 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.directory import find_entries
-from bot.people.cards.channel_people import offer_adding
 from bot.people.cards.directory import count_people, render_people
 from bot.people.commands.claims import make_claim
 from bot.people.commands.invitations import issue_invitation, read_name_and_address
 from bot.people.enrolment import enrol, find_or_add_own
 from bot.requests import Reply
+from bot.votes.cards.channel_people import offer_adding
 
 router = Router(for_people=True)
 

@@ -1,4 +1,4 @@
-"""Offers a club's secretary to add the people in a channel."""
+"""Offers a club's secretary to add the people in a channel, who cannot vote until they are members."""
 
 from __future__ import annotations
 
