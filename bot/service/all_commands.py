@@ -44,6 +44,7 @@ from bot.meetings.commands import (
     agenda_form,
     agenda_items,
     attendance,
+    attendance_corrections,
     backgrounds,
     briefing,
     calendar_feeds,
@@ -60,7 +61,6 @@ from bot.meetings.commands import (
     sign_ups,
     sites,
 )
-from bot.minutes.commands import attendance as minutes_attendance
 from bot.minutes.commands import corrections as minutes_corrections
 from bot.minutes.commands import minutes
 from bot.minutes.commands import texts as minutes_texts
@@ -116,7 +116,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
         channels, meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds,
-        minutes, minutes_attendance, minutes_corrections, minutes_texts, minuted_facts,
+        minutes, attendance_corrections, minutes_corrections, minutes_texts, minuted_facts,
         motions, quick_polls, poll_answers, message_menu, drafts,
         translations, consensus,
         elections, club_elections, nominations, candidacies,

@@ -22,6 +22,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.hall import find_session_presences, list_marks_with_voters
 from bot.facts.meetings import find_session_number, list_attendees
+from bot.facts.minutes import is_being_written
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.attendance import list_roll_options, render_roll
 from bot.meetings.cards.meetings import MOST_NAMED
@@ -141,6 +142,8 @@ def follow_marks(
     ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], how: Presence
 ) -> list[Organisation]:
     """Signs up those who are there, so that they can vote, or takes that back. Returns whom it changed."""
+    if not is_being_written(ctx.tx, meeting.id):  # a correction of the minutes can still be discarded
+        return []
     if how is Presence.ABSENT:
         mistaken = _list_mistaken_sign_ups(ctx, meeting)
         changed = [
