@@ -68,7 +68,9 @@ def test_after_two_missed_deadlines_the_secretary_publishes(asked: Makers) -> No
     sleep(asked, 3)
 
     assert "out of service at both deadlines" in asked.reads("Ana", "result 1")
-    assert "[note 1 publish]" in asked.told("Sam")
+    told = asked.told("Sam")
+    assert "both deadlines" in told
+    assert "[note 1 publish]" in told
     assert not is_published_within_a_week(asked)
     assert "Published as" in asked.does("Sam", "note 1 publish")
 

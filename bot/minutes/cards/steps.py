@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
 from bot.domain.meetings.routine import Routine
@@ -26,6 +27,7 @@ from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
 from bot.votes.cards.endorsements import link_minutes
 from bot.votes.cards.minutes_news import say_corrections
+from bot.votes.cards.results import render_outage
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +106,9 @@ def _build_publishing_step(tx: Transaction, meeting: Meeting, speech: Speech) ->
         advice = speech.say("They are agreed. I publish them after a day’s notice, or you can do it now.")
         return NextStep(speech.words("I publish the minutes"), advice, publish, is_routine=True)
     advice = speech.say("They are agreed. Once published, they can no longer change.")
-    return NextStep(speech.words("Publish the minutes"), advice, publish)
+    calls = list_minutes_calls(tx, expect(tx.minutes.get(meeting.id)))
+    warnings = (text.spans for call in calls[-1:] for text in render_outage(tx, call, speech))
+    return NextStep(speech.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
 
 
 def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
