@@ -30,11 +30,11 @@ from bot.facts.hall import find_hands_profile, is_show_of_hands
 from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
-from bot.meetings.cards.actions import render_action
 from bot.meetings.cards.course import build_next_buttons, name_arrival
 from bot.meetings.cards.decisions import render_text
 from bot.meetings.cards.room_votes import build_closing_buttons, render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
+from bot.minutes.cards.actions import render_action
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
