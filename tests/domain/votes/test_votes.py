@@ -152,7 +152,7 @@ def test_what_a_rule_from_before_does_not_say_means_what_was_usual_then() -> Non
     assert {field.name: getattr(read_rule(PINNED.canonical()), field.name) for field in added_later} == {
         "seats": 1, "straw": False, "challenge": timedelta(0), "certified": False, "early_close": False,
         "recorded": False, "recusal": True, "subject": "", "withdraws": False, "expires": "", "cap": 0,
-        "veils": (), "people": False, "roll": "signed-up", "closes_when_all_voted": False,
+        "veils": (), "people": False, "roll": "signed-up", "closes_when_all_voted": False, "room_minutes": 0,
     }  # fmt: skip
 
 
