@@ -13,7 +13,6 @@ from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import missing
-from bot.meetings.cards.actions import render_action_over, render_due_action, render_taken_action
 from bot.meetings.cards.sign_ups import (
     render_answered,
     render_invited_request,
@@ -21,6 +20,8 @@ from bot.meetings.cards.sign_ups import (
     render_registration_request,
     render_signed_off,
 )
+from bot.minutes.cards.actions import render_action_over, render_due_action
+from bot.minutes.prompts import ACTION_GIVEN, ACTION_TOPIC
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Text
@@ -68,15 +69,6 @@ def _list_owner(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Rec
         yield Recipient(tx.people.member(action.member_id), since=told_at + timedelta(days=1))
 
 
-_ACTION_TOPIC = marked("An action of yours")
-
-
-ACTION_GIVEN = PromptKind(
-    "action-given", render_due_action, afterwards=render_action_over, topic=_ACTION_TOPIC
-)
-ACTION_TAKEN = PromptKind("action-taken", render_taken_action, topic=_ACTION_TOPIC, waits=True)
-
-
 def _list_due_actions(tx: Transaction) -> Iterator[Deadline]:
     for action in tx.actions.list_open():
         if action.due_at > tx.now:
@@ -91,7 +83,7 @@ ACTION_DUE = Reminder(
     "action-due",
     render_due_action,
     afterwards=render_action_over,
-    topic=_ACTION_TOPIC,
+    topic=ACTION_TOPIC,
     deadlines=_list_due_actions,
     readers=_list_owner,
     skips_absent=True,

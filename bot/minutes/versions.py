@@ -9,6 +9,7 @@ from datetime import datetime
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.keys import Key, join_key
+from bot.domain.meetings.corrections import FactKind
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.meetings.routine import Routine
@@ -17,7 +18,7 @@ from bot.domain.votes.consensus import LEFT
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.channels import show_to_community
-from bot.facts.corrections import keep_present_facts
+from bot.facts.corrections import keep_present_facts, list_differences
 from bot.facts.meetings import find_phases, read_meeting
 from bot.facts.minutes import (
     can_publish,
@@ -33,7 +34,7 @@ from bot.minutes.cards.minutes import write_number
 from bot.minutes.content import Content, read_content
 from bot.minutes.drafts import draft_content
 from bot.minutes.earlier_drafts import list_earlier_texts
-from bot.minutes.prompts import MINUTES_CORRECTED, MINUTES_STEP
+from bot.minutes.prompts import ACTION_GIVEN, ACTION_TAKEN, MINUTES_CORRECTED, MINUTES_STEP
 from bot.minutes.search import index_minutes
 from bot.minutes.sent_content import correct_content, update_content
 from bot.minutes.typed_names import note_typed_names
@@ -60,6 +61,7 @@ def send_corrections(tx: Transaction, before: Minutes, speeches: Speeches, by: i
     meeting = read_meeting(tx, before.meeting_id)
     content = correct_content(tx, meeting, before, [speeches(code) for code in tx.community.languages])
     _keep_earlier_texts(tx, before, speeches, by)
+    _tell_owners(tx, before, by)
     keep_present_facts(tx, meeting.id)
     minutes = _store_version(tx, meeting, note_typed_names(tx, meeting.id, content), by)
     vote = list_minutes_calls(tx, minutes)[-1]
@@ -101,9 +103,26 @@ def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote, by: int | No
     tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, readers, str(minutes.latest.number))
 
 
+def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
+    """Tells people about the actions that the unsent corrections have given them, changed or taken."""
+    corrected = (one for one in list_differences(tx, minutes) if one.fact.kind is FactKind.ACTION)
+    for difference in corrected:
+        action = expect(tx.actions.get_even_withdrawn(int(difference.fact.key)))
+        if action.done_at:
+            continue
+        key = Key.ACTION.of(action.id, "corrected", minutes.latest.number)
+        owners = {action.member_id} if difference.after else set()
+        tell(tx, key, ACTION_GIVEN, action.id, owners - {by}, deadline=action.due_at)
+        if difference.before:
+            former = {difference.before.member_id or action.member_id, action.member_id}
+            tell(tx, join_key(key, "taken"), ACTION_TAKEN, action.id, former - owners - {by})
+
+
 def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
     """Publishes the agreed version. The caller has asked `find_obstacle`."""
-    agreed = read_content(expect(tx.minutes.get(meeting.id)).latest.content)
+    minutes = expect(tx.minutes.get(meeting.id))
+    _tell_owners(tx, minutes, by)  # an action that stays out of the minutes still has to be done
+    agreed = read_content(minutes.latest.content)
     if agreed.has_earlier_layout:  # it has members' updates, and results that cannot be marked as final
         draft_minutes(tx, meeting, speeches, None)
     else:

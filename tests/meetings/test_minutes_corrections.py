@@ -209,3 +209,33 @@ def test_publishing_says_that_a_final_vote_has_endorsed(office: Office) -> None:
     assert "The meeting endorsed “Customs guide”. | 4 for" in read(held.edition())
     assert "Endorsed, with 4 for" in read(held.edition())
     assert office.do(lambda tx: [*list_additions(tx)]) == []
+
+
+@pytest.mark.parametrize(
+    ("step", "kinds"),
+    [("note 1 draft", ["action-given", "action-given", "action-taken"]), ("discard-corrections 1", [])],
+)
+def test_owners_hear_of_corrected_actions_only_when_these_are_sent(
+    held: HeldMeeting, step: str, kinds: list[str]
+) -> None:
+    def list_action_messages() -> list[str]:
+        return sorted(kind for kind, *_ in held.office.do(deliver) if kind.startswith("action-"))
+
+    held.circulate()
+    list_action_messages()
+
+    correct(held, *SIDE_CHANGES[:2])
+    assert list_action_messages() == []
+
+    correct(held, step)
+    assert list_action_messages() == kinds
+
+
+def test_a_corrected_attendance_is_listed_but_signs_nobody_up(held: HeldMeeting) -> None:
+    held.circulate()
+    before = held.office.do(lambda tx: tx.sign_ups.registrations(1))
+
+    correct(held, "correct-attendance 1 clerk online", "note 1 draft")
+
+    assert held.office.do(lambda tx: tx.sign_ups.registrations(1)) == before
+    assert "Blue Ridge Relief (clerk)" in read(held.edition())

@@ -17,8 +17,8 @@ from bot.facts.meetings import read_meeting
 from bot.facts.news import News, Week, collect_news
 from bot.facts.votes import GROUP_NOTICE
 from bot.groups.cards.update_lists import render_news_of
-from bot.meetings.cards.actions import name_action
 from bot.meetings.cards.rescheduling import describe_moved
+from bot.minutes.cards.actions import name_action
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Style, plain
