@@ -157,7 +157,7 @@ def publish_the_minutes(club: Club) -> None:
     told(club.sol, "Minutes to correct")
     club.does(club.sol, f"note {club.meeting}")
     assert "Sent round" in club.presses(club.sol, "Send it round")
-    club.town.later(days=11)
+    club.town.awaits_consensus()
     told(club.sol, "Tomorrow I publish the minutes")
     club.town.rests()
     assert not any("are published" in text for text in club.ana.reads())
