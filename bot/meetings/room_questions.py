@@ -134,6 +134,11 @@ def carry_question(ctx: Context) -> dict[str, str]:
     return {name: text for name, text in ctx.request.args.by_name.items() if name.startswith(_CARRIED)}
 
 
+def carries_question(args: Args) -> bool:
+    """Whether the reply to this roll-call is the preview of a question."""
+    return any(name.startswith(_CARRIED) for name in args.by_name)
+
+
 def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) -> Reply | None:
     """The new preview after a roll-call; None if no question is waiting."""
     values = {name.removeprefix(_CARRIED): text for name, text in carry_question(ctx).items()}

@@ -10,7 +10,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.typed_words import split_texts
 from bot.domain.votes import stamps
 from bot.meetings.course import lead_on
-from bot.meetings.room_questions import carry_question
+from bot.meetings.room_questions import carries_question
 from bot.phrases import Speech
 from bot.reading.readings import Reading, read_as_press
 from bot.requests import Reply
@@ -51,7 +51,7 @@ def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
 
     `open` and `close` cannot do this themselves, because `bot.votes` may not import `bot.meetings`.
     """
-    if ctx.command.name in _USED_BY_CHAIR and not (reply.is_question or carry_question(ctx)):
+    if ctx.command.name in _USED_BY_CHAIR and not (reply.is_question or carries_question(ctx.request.args)):
         return lead_on(ctx, reply)
     return reply
 
