@@ -59,7 +59,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     never_asks=True,
     summary="Correct attendance",
-    example="correct-attendance 1",
+    example="correct-attendance 1 “Ana Reyes” online",
     params=(
         replace(MEETING, key=True),
         Param("person", Takes.PERSON, "Person"),
