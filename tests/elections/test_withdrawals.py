@@ -236,7 +236,7 @@ def test_a_winner_who_leaves_before_the_term_begins_is_replaced(
     harbour.does(name, line)
     harbour.later(seconds=1)
 
-    assert "You are elected to Pilot." in harbour.told("b")
+    assert "You are elected to Pilot" in harbour.headlines("b")
     assert harbour.seats() == {}
     harbour.later(days=60)
     assert harbour.seats() == {"pilot": "b"}

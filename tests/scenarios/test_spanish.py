@@ -17,7 +17,8 @@ def test_a_delegate_reads_and_writes_spanish(stage: Town, platform: str) -> None
     assert "Ha votado No" in delegate.says(f"votamos no en la {number}, gracias")
     assert "Puede cambiarlo hasta" in delegate.says(f"votar {number} sí")
     assert "You voted No" in other.says(f"vote {number} no")
-    assert "Ver todas las votaciones" in delegate.says("ayuda")
+    assert "Lo que puede hacer" in delegate.says("ayuda")
+    assert "Ver todas las votaciones" in delegate.presses("Para mi función")
 
     stage.later(days=5, hours=1)
     # Rejected, or without a quorum if others were in the group before.

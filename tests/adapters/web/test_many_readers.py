@@ -22,7 +22,7 @@ from adapters.web.templating import make_environment
 from bot.domain.expecting import expect
 from bot.domain.meetings.decisions import EntryKind
 from bot.meetings.cards.briefing import Briefing
-from bot.minutes import drafts
+from bot.minutes import drafts, sent_content
 from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.views import Actions, Button
@@ -109,7 +109,7 @@ def test_a_draft_is_built_once_for_all_who_read_it_until_something_changes(site:
     site.sends_what_is_due()
     site.clock.step(site.clock.now().replace(second=0) + timedelta(minutes=1))
 
-    with mock.patch.object(drafts, "draft_content", wraps=drafts.draft_content) as build:
+    with mock.patch.object(sent_content, "draft_content", wraps=drafts.draft_content) as build:
         assert all("Lima" in reader.get(address).text for reader in readers)
         assert build.call_count == 1
         assert "Lima" not in site.visitor().get(address).text

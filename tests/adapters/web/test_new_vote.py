@@ -148,7 +148,8 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Websi
     answered = asker.press(asker.fills(form, "question", group="training"), "Ibis")
     answered = asker.press(answered, "Novotel")
 
-    assert "Ibis 1 Novotel 1" in asker.press(answered, "Who answered").text
+    assert re.search(r"Ibis\W+1\W+Novotel\W+1", answered.text)
+    assert "Who answered" not in answered.text
     asker.press(asker.get("/chat"), "Close the poll")
 
 

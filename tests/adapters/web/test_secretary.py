@@ -52,7 +52,8 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
     assert "Decided" in secretary.press(press(f"Make vote {vote.id} final"), "Make it final").text
     press("Write the draft")
     secretary.press(press("Send it round"), "Send it round")
-    secretary = wait(site, days=11)
+    wait(site, days=11)  # the jump is an outage, which extends the call
+    secretary = wait(site, hours=48)
     secretary.press(press("Publish"), "Publish the minutes")
 
     minutes = site.member(DELEGATE).get(f"/notes/{meeting.id}").text
