@@ -17,7 +17,7 @@ from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import read_number
 from bot.elections.stages import hold_at_item
 from bot.facts.agenda import can_edit_agenda, list_agenda_items
@@ -388,13 +388,14 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
             title=name_item(ctx.tx, item, ctx.speech),
             remedy="Accept it first.",
         ).offer("Add it", "item", str(item.id), "accept")
-    if not ctx.text("place"):
-        raise Refusal(
-            "Say which place it should have: {title}",
-            title=name_item(ctx.tx, item, ctx.speech),
-            remedy="Write the place after the word, counted from 1.",
-        )
-    order = rules.place_item(items, item, ctx.number("place"))
+    with name_parameter("place"):
+        if not ctx.text("place"):
+            raise Refusal(
+                "Say which place it should have: {title}",
+                title=name_item(ctx.tx, item, ctx.speech),
+                remedy="Write the place after the word, counted from 1.",
+            )
+        order = rules.place_item(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):
         sessions = {other.id: other.session_id for other in items}
         sessions[item.id] = items[ctx.number("place") - 1].session_id
