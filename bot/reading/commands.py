@@ -15,6 +15,7 @@ from bot.requests import Args, split_command
 _COLON = re.compile(r":(?![\d/])")
 """Not that of an hour or an address."""
 _NAMED = (Takes.GROUP, Takes.ORGANISATION, Takes.MEETING)
+_LONGEST_WORD = 20
 
 
 def read_command(line: Line) -> Attempt | None:
@@ -102,6 +103,8 @@ def _is_one_word(line: Line, attempt: Attempt) -> bool:
     """Whether an update has only one word, which is more likely an instruction: “update latest”."""
     words = attempt.values.get("text", "").split()
     if len(words) != 1 or not any(param.leads_text for param in attempt.command.params):
+        return False
+    if len(words[0]) > _LONGEST_WORD:  # a link, or a sentence in a script without spaces
         return False
     if line.ctx.means("update", "nothing to report", words[0]):  # « RAS »
         return False
