@@ -65,8 +65,7 @@ def test_delegates_and_participants_get_the_minutes_although_they_are_in_the_cha
     coming.now = BEGINS + DAY
     coming.says("clerk", "note 1 draft")
     coming.confirms("clerk", "note 1 circulate")
-    coming.outage(days=12)
-    coming.ticks()
+    coming.later(days=12)
 
     coming.confirms("clerk", "note 1 publish")
     sent = coming.later(hours=1)
