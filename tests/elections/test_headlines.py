@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.elections import prompts
-from tests.elections.test_offices import Makers
+from tests.rigs.makers import Makers
 from tests.rigs.office import Office, as_form, read_untouched
 from tests.rigs.outgoing import deliver
 

@@ -18,7 +18,7 @@ from bot.facts.votes import read_vote
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
 from bot.votes.cards.channel_message import render_notice
-from tests.elections.test_offices import FILE, PEOPLE, Makers
+from tests.rigs.makers import FILE, PEOPLE, Makers
 from tests.rigs.office import WORDS, read_untouched
 
 pytestmark = pytest.mark.slow

@@ -12,7 +12,6 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
 from bot.domain.expecting import expect
-from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import Edition, Erased, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
 from bot.facts.minutes import read_minutes_state
@@ -22,7 +21,7 @@ from bot.minutes.versions import ask_next_step, draft_minutes
 from bot.ports import Transaction
 from bot.views import Button, Form, Paragraph
 from bot.votes.opening import open_vote
-from tests.meetings.noting import HeldMeeting, read
+from tests.meetings.noting import HeldMeeting, objected_and_moved, open_motion, read
 from tests.rigs.office import WORDS, as_form
 from tests.rigs.server import ROOT
 
@@ -347,14 +346,6 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(hel
     assert state(held) is MinutesState.AGREED
 
 
-def objected_and_moved(held: HeldMeeting) -> int:
-    """Turns the call on a note into a motion after an objection."""
-    call = held.circulate()
-    held.says("Dede", f"object {call} We were online.")
-    held.says("clerk", f"move {call}")
-    return expect(held.office.do(lambda tx: tx.vote_history.rerun_as(call)))
-
-
 def test_the_minutes_do_not_link_to_a_motion_that_is_still_a_draft(held: HeldMeeting) -> None:
     motion = objected_and_moved(held)
 
@@ -364,21 +355,11 @@ def test_the_minutes_do_not_link_to_a_motion_that_is_still_a_draft(held: HeldMee
     assert f"/votes/{motion}" not in card
 
 
-def opens(held: HeldMeeting, motion: int) -> None:
-    def registered(tx: Transaction) -> None:
-        vote = expect(tx.votes.get(motion))
-        assert vote.meeting_id is not None
-        tx.sign_ups.register(vote.meeting_id, held.office.home(tx).id, Attendance.IN, 1)
-
-    held.office.do(registered)
-    assert "is open until" in held.says("clerk", f"open {motion}")
-
-
 def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(held: HeldMeeting) -> None:
     motion = objected_and_moved(held)
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
     held.office.does("clerk", "note 1 draft")
-    opens(held, motion)
+    open_motion(held, motion)
     assert state(held) is MinutesState.CIRCULATED
 
     assert f"vote {motion}" in held.says("clerk", "correct 1 agenda en Prices were discussed.")
@@ -393,7 +374,7 @@ def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(hel
 
 def test_a_motion_that_passes_agrees_the_note_once_it_is_certified(held: HeldMeeting) -> None:
     motion = objected_and_moved(held)
-    opens(held, motion)
+    open_motion(held, motion)
     held.office.do(lambda tx: tx.votes.close(motion, tx.now, Result.PASSED))
     assert state(held) is MinutesState.CIRCULATED
 

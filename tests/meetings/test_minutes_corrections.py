@@ -18,8 +18,7 @@ from bot.minutes.content import read_content
 from bot.minutes.drafts import draft_content
 from bot.ports import Transaction
 from tests.crowd.publishing import list_additions
-from tests.meetings.noting import DELEGATES, HeldMeeting, read
-from tests.meetings.test_minutes import objected_and_moved, opens
+from tests.meetings.noting import DELEGATES, HeldMeeting, objected_and_moved, open_motion, read
 from tests.rigs.office import WORDS, Office
 from tests.rigs.outgoing import deliver
 
@@ -155,7 +154,7 @@ def test_the_wording_of_an_earlier_release_outlasts_corrections_and_publishing(h
 def test_no_correction_is_sent_while_a_passed_motion_is_not_final(held: HeldMeeting) -> None:
     motion = objected_and_moved(held)
     correct(held, "withdraw-action 1")
-    opens(held, motion)
+    open_motion(held, motion)
     held.office.do(lambda tx: tx.votes.close(motion, tx.now, Result.PASSED))
 
     assert f"vote {motion}" in held.says("clerk", "note 1 draft")

@@ -9,20 +9,12 @@ import pytest
 from bot.domain.community import OrganisationRow
 from bot.domain.meetings.minutes import Edition
 from bot.people.organisation_import import load_organisations
-from bot.reply_json import decode_reply
-from bot.views import Card
-from tests.meetings.noting import HeldMeeting, read
+from tests.meetings.noting import HeldMeeting, read, read_answer
 from tests.meetings.planning import DAY, HOUR
 from tests.rigs.club import Club
 from tests.rigs.office import Office, add_person
 
 pytestmark = pytest.mark.slow
-
-
-def read_answer(office: Office, line: str) -> str:
-    card = decode_reply(office.says("clerk", line)).view
-    assert isinstance(card, Card)
-    return read(card)
 
 
 def draft(held: HeldMeeting) -> str:

@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 
 from bot.domain.meetings.minutes import Edition
-from tests.meetings.noting import HeldMeeting, read
+from tests.meetings.noting import HeldMeeting, read, read_answer
 from tests.meetings.planning import DAY, HOUR
-from tests.meetings.test_minutes_of_the_day import read_answer
 from tests.rigs.club import Club
 from tests.rigs.office import Office, add_person, as_form
 

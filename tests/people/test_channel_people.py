@@ -21,7 +21,7 @@ from bot.views import Form, write_words
 from tests.rigs.club import Club
 from tests.rigs.office import Office
 from tests.rigs.recorder import Recorder
-from tests.votes.test_clubs import FILE
+from tests.votes.garden_club import FILE
 
 HERE = (Platform.SLACK, "T1")
 CHANNEL = ConversationKey(*HERE, "C1", personal=False)

@@ -7,16 +7,16 @@ from pathlib import Path
 import pytest
 
 from tests.rigs.forker import Forker
+from tests.scenarios.first_week import invite_delegates, prepare_meeting, set_up
 from tests.scenarios.people import sure
-from tests.scenarios.test_first_week import _invited, _prepared, set_up
 
 pytestmark = pytest.mark.slow
 
 
 def test_she_reads_a_comment_and_withdraws_an_action(forker: Forker, tmp_path: Path) -> None:
     with set_up(forker, tmp_path) as (week, sol):
-        ana, *others = _invited(week, sol)
-        _prepared(week, sol, ana, *others)
+        ana, *others = invite_delegates(week, sol)
+        prepare_meeting(week, sol, ana, *others)
         week.later(6)
         sure(sol, sol.says("action “Send the list” “Ana Reyes” 2027-06-01"))
         sol.says("note 1 draft")

@@ -20,17 +20,10 @@ from bot.votes.cards.channel_message import render_notice
 from tests.people.club_life import list_lines
 from tests.rigs.club import Club
 from tests.rigs.office import WORDS, Office
+from tests.votes.garden_club import FILE
 
 pytestmark = pytest.mark.slow
 
-FILE = """
-community: makers
-name: Riverside Makers
-members: people
-groups:
-  meeting: {kind: plenary, name: the meeting}
-  garden: {name: Garden}
-"""
 NAMES = ("Sam", "Ana", "Ben", "Cleo", "Dev")
 
 

@@ -11,7 +11,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import read_vote
-from tests.elections.test_offices import Makers
+from tests.rigs.makers import Makers
 
 pytestmark = pytest.mark.slow
 

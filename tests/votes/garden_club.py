@@ -1,0 +1,12 @@
+"""The community file of a club with one group."""
+
+from __future__ import annotations
+
+FILE = """
+community: makers
+name: Riverside Makers
+members: people
+groups:
+  meeting: {kind: plenary, name: the meeting}
+  garden: {name: Garden}
+"""
