@@ -163,7 +163,7 @@ def test_three_seats_from_the_call_to_a_runner_up(stage: Town) -> None:
 
 def _channel(stage: Town) -> str:
     """What a conversation that follows the body shows about elections."""
-    return " ".join(text for text in stage.read_channel() if text.startswith("Election "))
+    return " ".join(text for text in stage.read_channel() if "See the election" in text)
 
 
 def _replaced(stage: Town, race: Race, ends: str) -> None:
