@@ -85,8 +85,9 @@ def leave_out_erased(tx: Transaction, member: Member) -> None:
     if not tx.community.is_of_people:
         return
     keys = [account.key for account in tx.accounts.of_member(member.id) if account.is_in_chat]
-    for channel in tx.channel_people.list_channels() if member.mail else ():
-        people = tx.channel_people.list_people(channel)
-        keys += [person.key for person in people if person.hints.mail.casefold() == member.mail.casefold()]
+    if address := member.mail.casefold():
+        for channel in tx.channel_people.list_channels():
+            people = tx.channel_people.list_people(channel)
+            keys += [person.key for person in people if person.hints.mail.casefold() == address]
     for key in keys:
         tx.channel_people.leave_out(key, is_erased=True)

@@ -179,7 +179,9 @@ def _store_choice(ctx: Context, channel: ClubChannel) -> int:
 def _connect_listed(ctx: Context, channel: ClubChannel) -> None:
     """Gives members from a loaded list their account in the channel, so that they are asked to vote too."""
     awaited = {member.id for member in ctx.tx.people.list_without_account() if member.organisation_id}
-    for person in ctx.tx.channel_people.list_people(channel) if awaited else ():
+    if not awaited:
+        return
+    for person in ctx.tx.channel_people.list_people(channel):
         owners = ctx.tx.people.find_by_address(person.hints.mail) if person.hints.mail else ()
         if len(owners) == 1 and owners[0].id in awaited:
             awaited.remove(owners[0].id)
