@@ -1,4 +1,4 @@
-"""Messages about elections lead with their news, and an elected office is told apart from rights."""
+"""Messages about elections lead with their news, and distinguish elected offices from rights."""
 
 from __future__ import annotations
 
