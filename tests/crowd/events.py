@@ -55,6 +55,13 @@ def close_account(crowd: Crowd, dice: Dice) -> str:
     return f"The account and the mailbox of {person.name} are closed."
 
 
+def delete_messages(crowd: Crowd, _: Dice) -> str:
+    in_channels = [one for one in crowd.world.messages.values() if one.mark.startswith("slot")]
+    for message in in_channels[-6:]:
+        message.is_deleted = True
+    return "An administrator deletes Plenary’s latest messages in the channels."
+
+
 def stop_server(crowd: Crowd, dice: Dice) -> str:
     return _stop_for(crowd, dice.choice((3, 30, 80)))
 
@@ -159,6 +166,7 @@ EVENTS: dict[Event, float] = {
     bring_newcomer: 4,
     invite_plenary: 1,
     close_account: 1,
+    delete_messages: 3,
     stop_server: 1,
     miss_close: 4,
     restore_backup: 1,

@@ -15,7 +15,7 @@ from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
 from tests.crowd.reminders import Reminders
 from tests.crowd.screens import Offer, Person
-from tests.crowd.world import Message
+from tests.crowd.tap import Message
 
 T = TypeVar("T")
 SAMPLE = 6
@@ -101,10 +101,9 @@ class Judge:
         return [*dice.sample(things[-10 * most :], most), *dice.sample(things, most)]
 
     def list_editable(self) -> list[Message]:
-        """The messages in chats, without those to closed accounts."""
-        in_chats = (
-            one for one in self.world.messages.values() if one.address.connection[0] is not Platform.WEB
-        )
+        """The messages that are still in chats, without those to closed accounts."""
+        kept = (one for one in self.world.messages.values() if not one.is_gone(self.world.now))
+        in_chats = (one for one in kept if one.address.connection[0] is not Platform.WEB)
         gone = {person.user for person in self.crowd.people if person.is_gone}
         return [one for one in in_chats if not (one.address.person and one.address.person.user in gone)]
 

@@ -23,6 +23,7 @@ from tests.crowd.dice import Dice, Move, NoChoice, seed_secrets
 from tests.crowd.errands import Errands
 from tests.crowd.events import EVENTS
 from tests.crowd.judge import Breach, Judge
+from tests.crowd.mishaps import Mishaps
 from tests.crowd.moves import list_beginnings, take_up_news
 from tests.crowd.sitting import Sitting
 from tests.crowd.stand_ins import open_chats
@@ -84,6 +85,7 @@ class Life:
     breaches: list[Breach] = field(default_factory=list)
     commands: Counter[str] = field(default_factory=Counter)
     kinds: set[str] = field(default_factory=set)
+    failed_calls: Counter[str] = field(default_factory=Counter)
     meetings_held: int = 0
     routes: dict[str, bool] = field(default_factory=dict)
     """whether each has answered"""
@@ -116,8 +118,9 @@ def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None
             chat = stack.enter_context(open_chats(world, browser))
         else:
             chat = DirectChat(world, browser)
-        world.connect_chats(chat.messengers)
-        run = _Run(Life(plan), Crowd(plan.seed, world, browser, chat), only)
+        mishaps = Mishaps(plan.seed)
+        world.connect_chats(chat.messengers, mishaps)
+        run = _Run(Life(plan, failed_calls=mishaps.failed), Crowd(plan.seed, world, browser, chat), only)
         if not run.attempt(partial(founding.found, run.crowd, is_club=plan.is_club), Move(0, world.now)):
             return run.life
         for move in _plan_moves(plan, world) if moves is None else moves:
