@@ -59,11 +59,10 @@ class Parcel:
     sent: Callable[[ports.Transaction, str], None]
     again: Callable[[ports.Transaction, datetime, bool], None]
     """tries again after an instant; the last argument says whether it may have been sent"""
-    park: Callable[[ports.Transaction, ports.Gone | ports.Spoilt], None]
+    park: Callable[[ports.Transaction, ports.Undelivered], None]
+    """handles a refusal that concerns only this message or its conversation"""
     reference: str = ""
     """reference of the message to edit; empty for a new one"""
-    missing: Callable[[ports.Transaction], None] = lambda _: None
-    """called if the message to edit no longer exists"""
     live: bool = False
     """whether it shows a current state, which may have changed since an earlier attempt"""
     awaited: bool = False
@@ -110,12 +109,9 @@ class Sender:
             await self._postpone(parcel, deferred.seconds)
         except ports.Severed as severed:
             await self._handle_cut(parcel, str(severed))
-        except ports.Missing:
-            log.warning("a message to edit is gone")
-            await self.store.run(parcel.missing)
         except ports.Barred as barred:
             await self._handle_barred(parcel, barred)
-        except (ports.Gone, ports.Spoilt) as refused:
+        except (ports.Gone, ports.Missing, ports.Spoilt) as refused:
             await self._park(parcel, refused)
         except ports.Uncertain as uncertain:
             log.warning("no clear answer; tried again later", extra={"reason": str(uncertain)[:200]})
@@ -159,8 +155,8 @@ class Sender:
         wait = timedelta(seconds=seconds)
         await self.store.run(lambda tx: parcel.again(tx, tx.now + wait, False))
 
-    async def _park(self, parcel: Parcel, refused: ports.Gone | ports.Spoilt) -> None:
-        """Gives up. A message refused for its content is our mistake."""
+    async def _park(self, parcel: Parcel, refused: ports.Undelivered) -> None:
+        """A message refused for its content is our mistake."""
         level = logging.ERROR if isinstance(refused, ports.Spoilt) else logging.WARNING
         log.log(level, "a message was refused", extra={"reason": str(refused)[:200]})
         await self.store.run(lambda tx: parcel.park(tx, refused))

@@ -45,6 +45,7 @@ slots = table(
     Column("attempts", Integer, nullable=False),
     words("parked"),
     Column("reposted", Flag),
+    Column("misses", Integer, nullable=False, server_default="0"),
     UniqueConstraint("conversation_id", "key"),
     numbered=True,
 )
@@ -75,6 +76,7 @@ deliveries = table(
     Column("urgency", Integer),
     instant_if_any("next_at"),
     instant_if_any("planned_at"),
+    Column("misses", Integer, nullable=False, server_default="0"),
     UniqueConstraint("key"),
     Index(None, "sent_to", "sent_at"),
     Index(None, "kind", "subject_id"),

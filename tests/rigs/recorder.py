@@ -43,6 +43,8 @@ class Recorder:
     """the latest version of each edited message"""
     failures: list[Exception] = field(default_factory=list)
     """exceptions for the next posts; the message is only stored if the outcome is uncertain"""
+    edit_failures: dict[str, list[Exception]] = field(default_factory=dict)
+    """exceptions for the next edits, by reference"""
     channels: dict[str, list[str]] = field(default_factory=dict)
     """the users in each channel; the platform refuses to list other channels"""
 
@@ -56,6 +58,8 @@ class Recorder:
         return mark
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
+        if failures := self.edit_failures.get(reference):
+            raise failures.pop(0)
         user = address.person.user if address.person else address.conversation.id
         self.edited[reference] = Sent(self.now(), user, card, reference, repeat=False)
 

@@ -94,10 +94,10 @@ def _explain_messages(ctx: Context) -> Reply:
     sent = [
         PlannedPrompt(prompt, PromptState.SENT, at)
         for prompt, at in ctx.tx.messages.list_sent_to(ctx.member.id, LOOKED_AT)
-        if prompt.kind != REWRITTEN.name
     ]
+    messages = [planned for planned in (*waiting, *sent) if planned.prompt.kind != REWRITTEN.name]
     explained: dict[Element, None] = {}
-    for planned in (*waiting, *sent):
+    for planned in messages:
         arrival = find_arrival(ctx.tx, planned)
         reasons = _list_reasons(ctx, planned.prompt)
         if len(explained) < MESSAGES and reasons[0] not in explained:  # several may have the same reason

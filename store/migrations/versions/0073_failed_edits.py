@@ -1,0 +1,14 @@
+"""Counts how often a platform has not found a message that Plenary wants to edit."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0073"
+down_revision = "0072"
+
+
+def upgrade() -> None:
+    for table in ("slots", "deliveries"):
+        op.add_column(table, sa.Column("misses", sa.Integer, nullable=False, server_default="0"))
