@@ -3,8 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import NamedTuple
+
+
+class Removal(NamedTuple):
+    """A text that was withdrawn or hidden. It has no words, because it is kept outside the database."""
+
+    kind: str
+    """the first part of its key, such as `Key.UPDATE`"""
+    number: int
+    is_hidden: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,6 +33,8 @@ class HighWater:
     """the same in every copy and in everything restored from one"""
     forgotten: frozenset[int] = frozenset()
     """ids of members who stay erased, whatever a copy or backup contains"""
+    removed: frozenset[Removal] = frozenset()
+    """texts that stay removed in the same way"""
 
 
 def find_highest(several: Iterable[HighWater]) -> Mapping[str, int]:
@@ -41,11 +53,16 @@ def list_forgotten(several: Iterable[HighWater], birth: str) -> frozenset[int]:
     )
 
 
+def list_removed(several: Iterable[HighWater], birth: str) -> frozenset[Removal]:
+    """The texts that were removed in any life of this database."""
+    return frozenset(removal for reached in several if reached.birth == birth for removal in reached.removed)
+
+
 def join_marks(one: HighWater, other: HighWater) -> HighWater:
     """Joins two notes, because either of two replicas may have noted more."""
     newest = max(one, other, key=lambda reached: reached.entries)
     gone = one.forgotten | other.forgotten
-    return HighWater(newest.life, newest.entries, newest.at, find_highest((one, other)), newest.birth, gone)
+    return replace(newest, numbers=find_highest((one, other)), forgotten=gone)
 
 
 def is_older(database: HighWater, before: HighWater) -> bool:

@@ -67,12 +67,17 @@ def edit_update(ctx: Context, update: Update, text: str, objective: int | None) 
 def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> None:
     """Withdraws an update, or hides it for a reason. Without its report, a group is asked for one again."""
     ctx.tx.updates.withdraw(update.id, hidden, is_deleted=ctx.request.is_deleted)
-    noun = "report" if update.is_report else "update"
-    ctx.log(f"{noun}-{'hidden' if hidden else 'withdrawn'}", Key.UPDATE.of(update.id))
+    ctx.log(name_removal(update, hidden), Key.UPDATE.of(update.id))
     if ctx.request.is_deleted:
         tell(ctx.tx, join_key(DELETED.name, update.id, ctx.now), DELETED, update.id, [update.member_id])
     if not update.is_report:
         _tell_of_copies(ctx.tx, expect(ctx.tx.updates.get(update.id)))
+
+
+def name_removal(update: Update, hidden: str | None) -> str:
+    """The kind of the log's event, such as "update-hidden"."""
+    noun = "report" if update.is_report else "update"
+    return f"{noun}-{'hidden' if hidden else 'withdrawn'}"
 
 
 def restore_update(ctx: Context, update: Update) -> None:

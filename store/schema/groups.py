@@ -171,6 +171,9 @@ is withdrawn only because that message was deleted.
 
 `left_out` has the numbers of the updates that are not attached to a report, with spaces between them."""
 
+REMOVED_UPDATE = text("withdrawn_at IS NOT NULL")
+partial_index("ix_updates_removed", updates.c.id, updates.c.hidden, where=REMOVED_UPDATE)
+
 IS_REPORT = text("kind <> 'news'")
 partial_index("ix_updates_reports", updates.c.meeting_id, updates.c.group_id, where=IS_REPORT)
 

@@ -11,10 +11,11 @@ from sqlalchemy import (
     Integer,
     Text,
     UniqueConstraint,
+    text,
 )
 
 from bot.domain.votes.remarks import RemarkKind
-from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, table, words
+from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
 
 # The rule is large, so it comes after the other columns: SQLite reads a row only as far as necessary.
 # `edition` counts how often a name was erased from the rule. `chose_close` says whether the mover chose the
@@ -186,6 +187,9 @@ remark from a thread has its conversation and message. Earlier versions stored p
 `is_deleted` says that it is withdrawn only because that message was deleted.
 """
 
+
+REMOVED_REMARK = text("withdrawn_at IS NOT NULL OR hidden <> ''")
+partial_index("ix_remarks_removed", remarks.c.id, remarks.c.hidden, where=REMOVED_REMARK)
 
 quick_polls = table(
     "quick_polls",
