@@ -147,13 +147,13 @@ def _replace_withdrawn(tx: Transaction, election: Election, seals: Seals) -> boo
 def seat_winners(tx: Transaction, election_id: int, seals: Seals) -> None:
     """Replaces the winners who have withdrawn, and begins the terms unless that needs a run-off."""
     election = expect(tx.elections.lock(election_id))
-    if _replace_withdrawn(tx, election, seals):
-        if not has_finished_voting(tx, election):
-            tx.elections.set_state(election.id, ElectionState.VOTING)
-            return
-        settle_election(tx, election)
-    report_seats(tx, election)
-    begin_terms(tx, election)
+    if not _replace_withdrawn(tx, election, seals):
+        report_seats(tx, election)
+        begin_terms(tx, election)
+    elif has_finished_voting(tx, election):
+        settle_election(tx, election)  # it sets this timer again, which then begins the terms
+    else:
+        tx.elections.set_state(election.id, ElectionState.VOTING)
 
 
 def _confirm_candidate(tx: Transaction, election: Election, vote: Vote) -> None:
