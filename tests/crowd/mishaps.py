@@ -40,4 +40,5 @@ class Mishaps:
     def fail_sometimes(self, call: str) -> None:
         if self.strikes(call):
             errors = (*_OF_ANY_CALL, *_OF_EDITS) if call == "edit" else _OF_ANY_CALL
-            raise self._dice.choice(errors)()
+            make_error = self._dice.choice(errors)
+            raise make_error()

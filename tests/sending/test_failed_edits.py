@@ -51,7 +51,7 @@ def test_a_withdrawn_update_goes_although_three_edits_fail(office: Watched, erro
     office.rest()
     fail_edits(office, "general", NEWS, [error] * 3)
 
-    office.does("Mo Diallo", "withdraw update 1")
+    office.does("Mo Diallo", "withdraw 1")
     wait_for_retries(office)
 
     assert NEWS not in office.read("general")
@@ -62,7 +62,7 @@ def test_an_outage_does_not_use_up_the_retries(office: Watched) -> None:
     office.rest()
     fail_edits(office, "general", NEWS, [*[Uncertain("status 502")] * 5, Throttled(1), DELETED])
 
-    office.does("Mo Diallo", "withdraw update 1")
+    office.does("Mo Diallo", "withdraw 1")
     wait_for_retries(office)
 
     assert NEWS not in office.read("general")
@@ -73,7 +73,7 @@ def test_an_expired_update_is_neither_posted_again_nor_reported(office: Watched)
     office.rest()
     mark = fail_edits(office, "general", NEWS, [DELETED] * 99)
 
-    office.does("Mo Diallo", f"edit update 1 {NEWS} morning")
+    office.does("Mo Diallo", f"edit 1 {NEWS} morning")
     wait_for_retries(office)
 
     assert office.edits.count(mark) == 5
