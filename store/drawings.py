@@ -35,7 +35,7 @@ from bot.ports import MAIL
 from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown
 from store.deliveries import read_prompt
 from store.messages import NUMBER
-from store.schema.outgoing import SENT, deliveries, drawings, slots, writes
+from store.schema.outgoing import SENT, SUSPECT, UNKNOWN, deliveries, drawings, slots, writes
 from store.schema.people import conversations
 from store.schema.types import MICROSECOND, Id, Instant
 from store.statements.queries import among, insert_or, update_row
@@ -47,6 +47,8 @@ RECENT = timedelta(days=60)
 DAILY = timedelta(days=1)
 """In that time, a card is drawn so often if it is unknown when the clock changes it."""
 LEASE = timedelta(minutes=1)
+MOST_SOURCES = 50
+"""If more have changed at once, their whole tables count as changed. This keeps the statement short."""
 JUST_BEFORE = timedelta(minutes=10)
 SOONEST = timedelta(seconds=1)
 """A card that is drawn at the very instant of a deadline may only change after it."""
@@ -61,9 +63,6 @@ TAKING_BACK = frozenset(
 ANY_AGE = "any-age"
 INBOX = "inbox"
 """A prompt was planned or sent. This can change other messages about its subject, or to its reader."""
-UNKNOWN, SUSPECT = "", "?"
-"""The digests of a message that an earlier version has sent, before and after a change that concerns it."""
-
 _ALWAYS = frozenset({"community", "erasures"})
 """Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
 
@@ -94,8 +93,9 @@ class Drawings(Subject):
     def note_slot(self, slot_id: int, key: str, shown: Shown, drawn_at: datetime) -> None:
         self._note(_note_slot, shown, drawn_at, slot=slot_id, subject=_read_number(key))
 
-    def note_prompt(self, prompt: Prompt, shown: Shown, drawn_at: datetime) -> None:
-        until = max(prompt.deadline, self._sql.now) + RECENT
+    def note_prompt(self, prompt: Prompt, shown: Shown, drawn_at: datetime, *, is_old: bool) -> None:
+        """An old message follows only its own subject, the clock, and what is taken back."""
+        until = self._sql.now if is_old else max(prompt.deadline, self._sql.now) + RECENT
         self._note(_note_prompt, shown, drawn_at, key=prompt.key, subject=prompt.subject_id, until=until)
         self.note_actor(prompt.member_id or 0)
         self._sql.written.add(INBOX)
@@ -144,6 +144,8 @@ class Drawings(Subject):
         people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
         numbers = {*map(_read_number, subjects - people)} - {0}
         about = {"numbers": numbers, "members": {*map(_read_number, people)}}
+        if len(sources) > MOST_SOURCES:
+            sources = {name.partition(":")[0] for name in sources}
         mark = _mark(frozenset(sources), any_age=ANY_AGE in subjects)
         self._sql.execute(mark, {**about, **self._name_due_times()})
 
@@ -222,8 +224,13 @@ def _mark(sources: frozenset[str], *, any_age: bool) -> Update:
     return marked.values(due_at=due_at, digest=case((is_suspect, SUSPECT), else_=row.digest))
 
 
-def _reads(sources: Collection[str]) -> ColumnElement[bool]:
-    return or_(literal(False), *(drawings.c.sources.contains(f" {name} ") for name in sorted(sources)))
+def _reads(written: Collection[str]) -> ColumnElement[bool]:
+    """A change of a table concerns all its parts, and a change of a part concerns the whole table."""
+    patterns = set()
+    for name in written:
+        table, _, part = name.partition(":")
+        patterns |= {f" {table} ", f" {name} " if part else f" {table}:"}
+    return or_(literal(False), *map(drawings.c.sources.contains, sorted(patterns)))
 
 
 def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> datetime | None:

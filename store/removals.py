@@ -1,4 +1,4 @@
-"""Updates and remarks that were hidden or withdrawn. Neither a restore nor an upgrade may leave them visible."""
+"""Hidden and withdrawn updates and remarks. Neither a restore nor an upgrade may leave them visible."""
 
 from __future__ import annotations
 
@@ -8,9 +8,8 @@ from sqlalchemy import Text, cast, exists, or_, select, update
 
 from bot.domain.high_water import Removal
 from bot.domain.keys import Key
-from store.drawings import SUSPECT, UNKNOWN
 from store.schema.groups import REMOVED_UPDATE, updates
-from store.schema.outgoing import deliveries, drawings, slots
+from store.schema.outgoing import SUSPECT, UNKNOWN, deliveries, drawings, slots
 from store.schema.votes import REMOVED_REMARK, remarks
 from store.statements.subject import Subject
 

@@ -43,6 +43,8 @@ class PromptKind:
     """whether it reports a moment. It then keeps its words, and only its buttons follow the facts.
 
     It must not quote a member's text, which can be hidden or withdrawn later."""
+    looks_back: bool = False
+    """whether it is about the past. Once sent, it need only follow words that are removed or edited"""
     topic: str | Callable[[Transaction, Prompt, Speech], str] = _ANY_TOPIC
     """the title of an old message that has no card any more"""
     right: Action = Action.SEE

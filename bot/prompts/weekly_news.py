@@ -64,6 +64,7 @@ WEEKLY_NEWS = Reminder(
     WEEKLY,
     _render_news,
     afterwards=_render_emptied,
+    looks_back=True,
     topic=_name_week,
     deadlines=_list_weeks,
     readers=_list_readers,

@@ -133,6 +133,9 @@ drawings = table(
 )
 """What each slot and each sent prompt shows; see `store.drawings`."""
 
+UNKNOWN, SUSPECT = "", "?"
+"""The digests of a message that an earlier version has sent, before and after a change that concerns it."""
+
 DUE = text("due_at IS NOT NULL")
 partial_index("ix_drawings_due", drawings.c.due_at, drawings.c.id.desc(), where=DUE)
 partial_index("ix_drawings_wake", drawings.c.wake_at, where=text("wake_at IS NOT NULL"))

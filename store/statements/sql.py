@@ -191,6 +191,22 @@ class Sql:
         yield
         self.written = before
 
+    @contextmanager
+    def within(self, table: Table, part: str | int) -> Iterator[None]:
+        """Declares that a block reads or writes only one part of a table, which is noted as "table:part".
+
+        A card that reads one part is not drawn again when another part is written.
+        """
+        sources, written = self.sources, self.written
+        self.sources, self.written = set(), set()
+        try:
+            yield
+        finally:
+            narrow = f"{table.name}:{part}"
+            sources.update(narrow if source == table.name else source for source in self.sources)
+            written.update(narrow if name == table.name else name for name in self.written)
+            self.sources, self.written = sources, written
+
     def claim(self, *key: Hashable) -> None:
         """Keeps other jobs of the same batch from using `key`. Call this before locking its row.
 

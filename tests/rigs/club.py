@@ -15,8 +15,8 @@ CLUB = str(Path(__file__).with_name("club.yaml"))
 class Club(Office):
     """The office of the club. Its Slack workspace T1 is admitted as soon as somebody `chats` there."""
 
-    def __init__(self, folder: Path, url: str = "", *, mails: bool = False) -> None:
-        super().__init__(folder, CLUB, url, mails=mails)
+    def __init__(self, folder: Path, url: str = "", *, mails: bool = False, file: str = CLUB) -> None:
+        super().__init__(folder, file, url, mails=mails)
 
     def member(self, name: str, *roles: str) -> Member:
         def add(tx: Transaction) -> Member:

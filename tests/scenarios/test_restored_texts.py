@@ -18,11 +18,11 @@ def test_hidden_words_stay_out_of_the_channel(own_town: Town, has_marks: bool) -
     do(author, "update training: Our driver is held in Bakotuwick.")
     do(author, "update training: The course is full.")
     do(author, "reply update 2 He is now in Bakotuwick.")
-    town.await_in_channel("held in Bakotuwick")
+    town.await_in_channel("now in Bakotuwick")
     town.rests()
     town.server.cli("backup", "hourly.plenary")
     do(town.secretary, "hide update 1 safety")
-    do(author, "withdraw reply 1")
+    do(author, "unsay 1")
     until(lambda: "Bakotuwick" not in " ".join(town.read_channel()))
     town.server.stop()
     if not has_marks:

@@ -67,9 +67,11 @@ def render_request_over(tx: Transaction, prompt: Prompt, member: Member, speech:
 
 
 def _explain_end(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
-    since = tx.updates.since(prompt.due_at, tx.memberships.list_group_ids(member.id))
-    in_time = (update for update in since if update.posted_at <= prompt.deadline)
-    ours = [update for update in in_time if update.organisation_id == member.organisation_id]
+    group_ids = tx.memberships.list_group_ids(member.id)
+    posted = tx.updates.of_organisation(member.organisation_id or 0, prompt.due_at)
+    ours = [
+        update for update in posted if update.group_id in group_ids and update.posted_at <= prompt.deadline
+    ]
     answer = next((update for update in ours if update.member_id == member.id), ours[0] if ours else None)
     if answer is None and tx.now < prompt.deadline:
         return speech.text("You need not answer any more.")
