@@ -5,10 +5,11 @@ from __future__ import annotations
 import json
 from datetime import UTC, datetime
 from importlib.resources import files
+from io import BytesIO
 from typing import Any
 from urllib.parse import urlsplit
 from uuid import UUID
-from zipfile import ZIP_STORED
+from zipfile import ZIP_STORED, ZipFile
 
 from adapters.files import write_zip
 from adapters.teams import NAME
@@ -67,15 +68,24 @@ def write_package(
 
 
 def _write_version(at: datetime) -> str:
-    """Year, day and time in UTC, as three numbers that fit into 32 bits.
+    """The day since 1970, its minute in UTC, and the millisecond. Each number stays below 65,536.
 
     Teams only takes an update with a higher version. Settings and options change the content too, and can be
     changed back, so no number that follows from the content would do.
     """
-    moment = at.astimezone(UTC)
-    day = int(f"{moment:%m%d}")
-    time = int(f"{moment:%H%M%S}{moment.microsecond // 1000:03}")
-    return f"{moment.year}.{day}.{time}"
+    elapsed = at - datetime(1970, 1, 1, tzinfo=UTC)
+    minute, second = divmod(elapsed.seconds, 60)
+    return f"{elapsed.days}.{minute}.{second * 1000 + elapsed.microseconds // 1000}"
+
+
+def describe_permissions(package: bytes) -> str:
+    """Tells the operator which permissions a package asks for."""
+    with ZipFile(BytesIO(package)) as archive:
+        manifest = json.loads(archive.read("manifest.json"))
+    names = (
+        permission["name"] for permission in manifest["authorization"]["permissions"]["resourceSpecific"]
+    )
+    return f"An administrator must allow {', '.join(names)}."
 
 
 def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[str, Any]:

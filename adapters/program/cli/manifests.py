@@ -43,7 +43,7 @@ def add_commands(app: typer.Typer) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
         from adapters.chat.platform import real_now
         from adapters.program.settings import SettingsErrors, read_settings
-        from adapters.teams.manifest import write_package
+        from adapters.teams.manifest import describe_permissions, write_package
         from adapters.teams.platform import TEAMS
 
         settings = read_settings()
@@ -65,3 +65,4 @@ def add_commands(app: typer.Typer) -> None:
                 raise SettingsErrors([str(error)]) from None
             target.write_bytes(package)
             typer.echo(f"Wrote {target}.")
+        typer.echo(describe_permissions(package))

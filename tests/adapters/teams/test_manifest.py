@@ -232,7 +232,9 @@ def test_an_id_that_is_none_is_refused(app_id: str) -> None:
 def read_version(package: bytes) -> tuple[int, ...]:
     version = json.loads(_open(package)["manifest.json"])["version"]
     assert re.fullmatch(r"[1-9]\d*(\.(0|[1-9]\d{0,8})){2}", version)
-    return tuple(map(int, version.split(".")))
+    parts = tuple(map(int, version.split(".")))
+    assert max(parts) < 65_536
+    return parts
 
 
 def test_a_changed_package_has_a_higher_version(tmp_path: Path) -> None:
@@ -243,7 +245,9 @@ def test_a_changed_package_has_a_higher_version(tmp_path: Path) -> None:
     for number, options in enumerate(([], ["--slash-commands"], ["--mentions-only"], [])):
         file = tmp_path / f"{number}.zip"
         arguments = ["manifest", "teams", *options, "--file", str(file)]
-        CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+        result = CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+        assert "must allow ChannelMember.Read.Group" in result.output
+        assert ("ChatMessage.Read.Chat" in result.output) == ("--mentions-only" not in options)
         versions.append(read_version(file.read_bytes()))
 
     assert versions == sorted(set(versions))
@@ -259,7 +263,16 @@ def test_the_version_rises_over_midnight_and_new_year_and_in_any_time_zone() -> 
 
     versions = [read_version(write_package(URL, APP, at=datetime.fromisoformat(at))) for at in times]
 
-    assert versions == [(2026, 1231, 235959999), (2027, 101, 0), (2027, 101, 1000), (2027, 1001, 0)]
+    assert versions == [(20818, 1439, 59999), (20819, 0, 0), (20819, 0, 1000), (21092, 0, 0)]
+    assert versions[0] > (2027, 1231, 235959999), "packages whose version begins with the year"
+
+
+def test_the_manual_names_every_permission() -> None:
+    manifest = json.loads(_open(write_package(URL, APP))["manifest.json"])
+    specific = [one["name"] for one in manifest["authorization"]["permissions"]["resourceSpecific"]]
+    manual = ROOT.joinpath("docs/teams.md").read_text(encoding="utf-8")
+
+    assert [name for name in (*specific, *manifest["permissions"]) if f"`{name}`" not in manual] == []
 
 
 def test_the_files_are_package_data() -> None:
