@@ -50,7 +50,10 @@ class Accounts(Subject):
         return None if row is None else Identity(row.id, key, row.member_id)
 
     def get_by_id(self, identity_id: int) -> Identity:
-        return _read_account(self._sql.row(_identity_by_id, id=identity_id))
+        row = self._sql.row(_identity_by_id, id=identity_id)
+        if row is None:
+            raise LookupError(f"no account {identity_id}")
+        return _read_account(row)
 
     def list_with_id(self, platform: Platform, user: str) -> Sequence[Identity]:
         """The accounts with this user id in all tenants, the oldest first."""

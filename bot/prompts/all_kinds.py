@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.elections import prompts as elections
 from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.prompts import REWRITTEN
-from bot.groups import calls, chat_updates, replies, unposted
+from bot.groups import calls, channel_requests, chat_updates, replies, unposted
 from bot.groups import prompts as groups
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
@@ -55,6 +55,8 @@ MESSAGE_KINDS: tuple[PromptKind, ...] = (
     changes.MEETING_MOVED,
     changes.OPEN_AT_MOVE,
     changes.SESSION_CHANGED,
+    channel_requests.CHANNEL_ALLOWED,
+    channel_requests.CHANNEL_ASKED,
     chat_updates.DELETED,
     chat_updates.SUGGESTED,
     date_polls.DATE_ASKED,

@@ -444,6 +444,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "-": Row((str(votes["training"]), own, "yes", "letter", "mail"), frozenset({"secretary"}))
         },
         "follow": {g: Row((g,), leads[g]) for g in GROUPS},
+        "ask-channel": {g: Row((g,), CONFIRMED) for g in GROUPS},
+        "allow-channel": {g: Row((g, "1"), leads[g]) for g in GROUPS},
         "unfollow": {g: Row((g,), leads[g]) for g in GROUPS},
         "claims": {"own": Row((), frozenset({"delegate", "other-delegate", "child-delegate", "secretary"}))},
         "confirm": {

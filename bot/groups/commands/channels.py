@@ -3,20 +3,43 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
+from dataclasses import replace
 
 from bot.commands.command import Param, Saved, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.params import GROUP, list_languages, read_language
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
-from bot.domain.keys import Key
+from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal, phrase, to_type
-from bot.domain.spelling import fold_text
-from bot.requests import Reply
-from bot.views import Strong
+from bot.domain.spelling import fold_text, read_number
+from bot.facts.groups import list_lead_ids
+from bot.facts.prompts import list_secretary_ids, tell
+from bot.groups import channel_requests
+from bot.groups.channel_requests import CHANNEL_ALLOWED, ChannelRequest
+from bot.ports.people import Conversation
+from bot.requests import Args, Reply
+from bot.views import Form, Strong
 
 router = Router()
+
+LANGUAGES = Param(
+    "languages",
+    Takes.LINE,
+    "Languages",
+    optional=True,
+    after="in",
+    hint="One or two",
+    options=list_languages,
+    several=True,
+)
+CHANNEL = Param("channel", Takes.NUMBER, "Channel", optional=True, typed_only=True)
+"""Buttons name the channel, because they may be pressed somewhere else."""
+LONGEST_NAME = 40
 
 
 def _read_saved_channel(ctx: Context) -> Saved | None:
@@ -40,36 +63,33 @@ def _require_channel(ctx: Context) -> None:
         )
 
 
+def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
+    """The lead may have no way into this channel, so a member can ask them from here."""
+    here = ctx.request.conversation
+    if here.personal or not ctx.is_allowed(Action.TAKE_PART):
+        return refusal
+    values = {**ctx.words, "channel": here.id, "name": ctx.request.channel_name}
+    given = {name: value for name, value in values.items() if value}
+    return refusal.offer("Send a request", "ask-channel", *Args.from_names(given).to_button())
+
+
 @router.command(
     "follow",
     Action.RUN_GROUP,
     summary="Show a group’s votes and updates in this channel",
     example="follow {group} in fr,en",
-    params=(
-        GROUP,
-        Param(
-            "languages",
-            Takes.LINE,
-            "Languages",
-            optional=True,
-            after="in",
-            hint="One or two",
-            options=list_languages,
-            several=True,
-        ),
-    ),
+    params=(GROUP, LANGUAGES),
     title="Show a group here",
     submit="Show the group here",
     stored=_read_saved_channel,
     requires=_require_channel,
+    helps=_offer_request,
 )
 def follow(ctx: Context) -> Reply:
     group = ctx.group()
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
-    languages = (_read_languages(ctx) or conversation.languages or (ctx.language,))[:2]
     before = ctx.followed_group()
-    ctx.tx.conversations.follow(conversation.id, group.id, languages)
-    ctx.log("followed", Key.GROUP.of(group.id), conversation=conversation.id)
+    _show_group(ctx, conversation.id, _choose_languages(ctx, conversation))
     reply = ctx.done(
         "This channel now follows a group",
         ctx.speech.text(
@@ -84,6 +104,16 @@ def follow(ctx: Context) -> Reply:
     return Reply(reply.view, public=True)
 
 
+def _show_group(ctx: Context, channel_id: int, languages: tuple[str, ...]) -> None:
+    group = ctx.group()
+    ctx.tx.conversations.follow(channel_id, group.id, languages)
+    ctx.log("followed", Key.GROUP.of(group.id), conversation=channel_id)
+
+
+def _choose_languages(ctx: Context, channel: Conversation) -> tuple[str, ...]:
+    return (_read_languages(ctx) or channel.languages or (ctx.language,))[:2]
+
+
 def _read_languages(ctx: Context) -> tuple[str, ...]:
     """The languages by codes or names, each once: “FR, en” or “French and English”."""
     vocabularies = [ctx.speeches(code).vocabulary for code in ctx.tx.community.languages]
@@ -92,10 +122,115 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
     return tuple(dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in joining))
 
 
+def _find_wanted_channel(ctx: Context) -> Conversation:
+    """This channel. If the refusal came in a private chat, its button has the channel's platform id."""
+    key = ctx.request.conversation
+    named = ctx.words.get("channel", "")
+    channel = ctx.tx.conversations.get(replace(key, id=named) if key.personal else key)
+    if channel is None or channel.key.personal:
+        raise Refusal(
+            "This works only in a channel.",
+            remedy=phrase(
+                "Add me to the channel that should show the group, and type {command} there.",
+                command=to_type("ask-channel", ctx.group().slug),
+            ),
+        )
+    return channel
+
+
+def _require_wanted_channel(ctx: Context) -> None:
+    if ctx.request.conversation.personal:
+        _find_wanted_channel(ctx)
+
+
+def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """It passes the channel on without showing its id."""
+    form = build_form(ctx, replace(ctx.command, params=(GROUP, LANGUAGES)), values)
+    carried = ((name, values[name]) for name in ("channel", "name") if values.get(name))
+    return replace(form, args=(*form.args, *carried))
+
+
+@router.command(
+    "ask-channel",
+    Action.TAKE_PART,
+    hidden=True,
+    summary="Ask a group’s lead to show it in this channel",
+    example="ask-channel {group}",
+    params=(
+        GROUP,
+        LANGUAGES,
+        replace(CHANNEL, takes=Takes.WORD),
+        Param("name", Takes.LINE, "Name", optional=True, typed_only=True),
+    ),
+    title="Send a request",
+    submit="Send a request",
+    form=_build_request_form,
+    never_asks=True,
+    requires=_require_wanted_channel,
+)
+def ask_for_channel(ctx: Context) -> Reply:
+    """Asks the leads, or the secretariat if the group has none."""
+    group = ctx.group()
+    channel = _find_wanted_channel(ctx)
+    if channel.follows == group.id:
+        return ctx.show(ctx.speech.words("This channel already shows {group}", group=group))
+    name = ctx.speech.excerpt(ctx.request.channel_name or ctx.text("name"), LONGEST_NAME)
+    request = ChannelRequest(channel.id, ctx.identity.id, _choose_languages(ctx, channel), name)
+    readers = sorted(list_lead_ids(ctx.tx, group.id) or list_secretary_ids(ctx.tx))
+    ctx.tx.groups.lock(group.id)
+    channel_requests.send_request(ctx.tx, group.id, request, readers)
+    names = ", ".join(ctx.tx.people.member(reader).name for reader in readers)
+    return ctx.done(
+        "Request for a channel",
+        ctx.speech.text("I have asked {names} to show {group} in the channel.", names=names, group=group),
+    )
+
+
+def _find_channel(ctx: Context) -> Conversation | None:
+    """The channel whose number a button carries, or else this conversation."""
+    if number := ctx.words.get("channel"):
+        return ctx.tx.conversations.get_by_id(read_number(number))
+    return ctx.tx.conversations.get(ctx.request.conversation)
+
+
+def _find_request(ctx: Context) -> Prompt | None:
+    channel = _find_channel(ctx)
+    return channel_requests.find_open_request(ctx.tx, ctx.group().id, channel.id) if channel else None
+
+
+def _require_request(ctx: Context) -> None:
+    """Without a request, a lead could take over any channel by its number."""
+    if _find_request(ctx) is None:
+        raise Refusal("There is no open request for this channel.")
+
+
+@router.command(
+    "allow-channel",
+    Action.RUN_GROUP,
+    hidden=True,
+    summary="Show a group in the channel that a member has asked for",
+    example="allow-channel {group} 12",
+    params=(GROUP, CHANNEL),
+    title="Request for a channel",
+    submit="Show it there",
+    requires=_require_request,
+)
+def allow_channel(ctx: Context) -> Reply:
+    group = ctx.group()
+    channel = expect(_find_channel(ctx))
+    prompt = expect(_find_request(ctx))
+    if channel.follows != group.id:
+        _show_group(ctx, channel.id, ChannelRequest.load(prompt).languages)
+        asker = expect(channel_requests.find_asker(ctx.tx, prompt))
+        key = join_key(CHANNEL_ALLOWED.name, group.id, channel.id, prompt.deadline)
+        tell(ctx.tx, key, CHANNEL_ALLOWED, group.id, [asker.id], prompt.unit)
+    return Reply(expect(channel_requests.render_allowed(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url)))
+
+
 def _require_followed(ctx: Context) -> None:
     group = ctx.group()
-    followed = ctx.followed_group()
-    if followed is None or followed.id != group.id:
+    channel = _find_channel(ctx)
+    if channel is None or channel.follows != group.id:
         raise Refusal("This channel does not show {group}.", group=group)
 
 
@@ -104,7 +239,7 @@ def _require_followed(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Stop showing a group in this channel",
     example="unfollow {group}",
-    params=(GROUP,),
+    params=(GROUP, CHANNEL),
     title="Stop showing a group",
     submit="Stop showing it",
     requires=_require_followed,
@@ -112,8 +247,10 @@ def _require_followed(ctx: Context) -> None:
 def unfollow(ctx: Context) -> Reply:
     """Stops showing new notices. Those already shown are still updated."""
     group = ctx.group()
-    conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
+    conversation = expect(_find_channel(ctx))
     ctx.tx.conversations.follow(conversation.id, None, ())
+    if conversation.key != ctx.request.conversation:
+        return ctx.show(ctx.speech.words("That channel no longer shows {group}", group=group))
     return ctx.done(
         "No longer shown here",
         ctx.speech.text(
