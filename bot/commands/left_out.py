@@ -36,11 +36,21 @@ def note_left_out(ctx: Context, reply: Reply) -> Reply:
         return reply
     view = reply.view
     notes = tuple(_write_notes(ctx, _find_remains(ctx, _list_kept(ctx, reply)), is_refused=reply.refused))
+    if _may_miss_file(ctx, reply):
+        notes += (
+            ctx.muted("I cannot see files attached in a channel or group chat. To share one, add its link."),
+        )
     if not notes:
         return reply
     if isinstance(view, Card):
         return replace(reply, view=view.add_notes(*notes))
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
+
+
+def _may_miss_file(ctx: Context, reply: Reply) -> bool:
+    """Whether this is the receipt or preview of a text that would have kept the link to a file."""
+    is_receipt = isinstance(reply.view, Card) and not (reply.refused or reply.public)
+    return ctx.request.hides_files and is_receipt and any(param.shaped for param in ctx.command.params)
 
 
 def carry_left_out(ctx: Context) -> dict[str, str]:

@@ -36,7 +36,7 @@ from bot.meetings.audience import (
 from bot.meetings.briefing import BRIEFING_NOW, send_late_briefing
 from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.sign_ups import render_registration_over
-from bot.meetings.prompts import REGISTRATION
+from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.meetings.routine import PUBLISH_NOTICE
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
@@ -255,3 +255,10 @@ MINUTES = Reminder(
     asks_nothing=True,
     optional=True,
 )
+
+
+def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
+    """Whether a private message only asks its reader to sign up. It then shows the answer by itself."""
+    message = tx.messages.find(reference, reader_id) if reference else None
+    asking = (REGISTRATION.name, LAST_CALL.name, SIGNED_OFF.name)
+    return message is not None and all(prompt.kind in asking for prompt in message.prompts)

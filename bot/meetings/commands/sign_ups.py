@@ -28,7 +28,7 @@ from bot.facts.meetings import (
 )
 from bot.facts.organisations import has_organisations, list_related
 from bot.facts.prompts import tell
-from bot.meetings.announcements import follow_answer
+from bot.meetings.announcements import follow_answer, is_sign_up_request
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
@@ -154,14 +154,19 @@ def attend(ctx: Context) -> Reply:
     _store_answer(ctx, meeting, organisation, how)
     _propose_answer(ctx, meeting, how)
     own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
-    return ctx.show(
+    signing_off = _offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else []
+    voting = _say_who_votes(ctx, organisation)
+    reply = ctx.show(
         plain(own.spans),
         *others,
         meetings.render_line(meeting, ctx.speech),
-        *(_offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else ()),
-        *_say_who_votes(ctx, organisation),
+        *signing_off,
+        *voting,
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
+    if signing_off or any(isinstance(line, Text) and line.style is Style.NOTICE for line in voting):
+        return reply  # the redrawn request would not show these warnings
+    return replace(reply, is_redrawn=is_sign_up_request(ctx.tx, ctx.request.pressed, ctx.member.id))
 
 
 def _propose_answer(ctx: Context, meeting: Meeting, how: Attendance) -> None:

@@ -21,8 +21,8 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
     if line:
         reply = _adapt_to_text(reply, request, line)
     is_ballot = command is not None and command.is_for_ballot
-    if is_ballot or request.unasked:  # without flags, the reply replaces the card for this person only
-        return reply
+    if is_ballot or request.unasked or reply.is_redrawn:
+        return reply  # without flags, it replaces the card for this person only
     return _place_after_press(reply, request, command)
 
 

@@ -17,7 +17,7 @@ from .keys import KeyServer
 from .messages import Log, Message
 from .people import App, Channel, Conversation, Directory, Json, Team, User
 from .reading import Button, button, filled
-from .shapes import Shapes, overridden, stamp
+from .shapes import Shapes, drop_channel_files, overridden, stamp
 
 GIVES_UP = timedelta(seconds=15)  # the time-out of Teams; here it is `PATIENCE`, for slow machines
 
@@ -210,6 +210,8 @@ class Client:
         kept = {key: action[key] for key in ("type", "id", "title", "verb") if key in action}
         value = {"action": kept | {"data": data}, "trigger": trigger}
         answer = self._invoke(user, message, "adaptiveCard/action", value, how)
+        if trigger == "automatic" and answer.error:
+            self._log.violation("a refresh got an error, so the card says “Something went wrong”")
         if answer.card is not None:
             message.show(user, answer.card)
         return answer
@@ -332,7 +334,7 @@ class Client:
         """Sends an activity with a valid token. Without an answer the status is 504."""
         if "timestamp" in how:
             usual = usual | {"timestamp": stamp(how["timestamp"])}
-        activity = overridden(usual, how.get("activity"))
+        activity = drop_channel_files(overridden(usual, how.get("activity")))
         answer = self._post(activity)
         if answer.status in (500, 501, 504):
             self._log.violation(f"the bot answered {answer.status} to {activity.get('type')}")

@@ -266,3 +266,16 @@ def _team(team: Team) -> Json:
 def _span(index: int, name: str) -> str:
     kind = "http://schema.skype.com/Mention"
     return f'<span itemscope="" itemtype="{kind}" itemid="{index}">{html.escape(name)}</span>'
+
+
+def drop_channel_files(activity: Json) -> Json:
+    """Outside its own chats, a bot gets no trace of an attached file (microsoft/botbuilder-dotnet #6710)."""
+    match activity:
+        case {"conversation": {"conversationType": "channel" | "groupChat"}, "attachments": [*attachments]}:
+            return activity | {"attachments": [one for one in attachments if not _is_file(one)]}
+    return activity
+
+
+def _is_file(attachment: object) -> bool:
+    kind = attachment.get("contentType") if isinstance(attachment, dict) else None
+    return kind == "application/vnd.microsoft.teams.file.download.info"
