@@ -108,7 +108,9 @@ def render_allowed(
 
 
 def _render_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
-    ended = speech.card(speech.words(_TOPIC), speech.text("There is no open request for this channel."))
+    ended = speech.card(
+        speech.words("Request for a channel"), speech.text("There is no open request for this channel.")
+    )
     return render_allowed(tx, prompt, member, speech, url) or ended
 
 
