@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from bot.requests import Reply
 from bot.views import Actions, Card, Element, Form
+
+LONGEST_TOAST = 36
+"""Characters that fit into one line on a phone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +47,16 @@ class Answer:
         return replace(card, body=tuple(body))
 
     @property
-    def reasons(self) -> list[Element]:
-        """Why the request was refused, without buttons."""
-        body = self.news.body if self.news and self.reply.refused else ()
-        return [part for part in body if not isinstance(part, Actions)]
+    def is_toast(self) -> bool:
+        """Whether it is a confirmation of one line. Anything else belongs in the page."""
+        card = self.news
+        if card is None or self.reply.refused or card.buttons:
+            return False
+        return len(card.title) <= LONGEST_TOAST and all(isinstance(part, Actions) for part in card.body)
+
+    def list_parts(self, own_commands: Collection[str]) -> tuple[Element, ...]:
+        """The body of `news`, without buttons for the commands that the page offers itself."""
+        card = self.news
+        if card is None:
+            return ()
+        return card.drop_buttons({button for button in card.buttons if button.command in own_commands}).body

@@ -121,13 +121,13 @@ class Renderer:
     def shown(self) -> str:
         return name_parts(self.parts)
 
-    def attach_buttons(self, form_id: str) -> str:
-        """Makes all later buttons send the form `form_id`, so that none of them loses what was typed in it.
-
-        Returns an unseen button for that form, because Enter presses a form's first button.
-        """
+    def attach_buttons(self, form_id: str) -> None:
+        """Makes all later buttons send the form `form_id`, so that none loses what was typed in it."""
         self._form_id = form_id
-        return self._call("default_button", form_id=form_id)
+
+    def render_default_button(self) -> str:
+        """An unseen button for the top of the page, because Enter presses a form's first button."""
+        return self._call("default_button", form_id=self._form_id) if self._form_id else ""
 
     def view(self, view: views.View, level: int = 2) -> str:
         """Renders a card or form as an article with a heading of `level`."""

@@ -76,14 +76,12 @@ addEventListener("paste", (event) => {
   document.execCommand("insertText", false, text); // unlike other ways, it can be undone
 });
 
-// A confirmation is about one moment. It goes with a reload, or with the next click elsewhere.
+// A confirmation is about one moment, so it goes with a reload.
 // One with a code stays, because that may be shown only once.
-const toast = document.querySelector(".toast");
-if (toast && !toast.querySelector("code")) {
-  const close = toast.querySelector(":scope > a");
-  history.replaceState(null, "", close.href + location.hash);
-  close.addEventListener("click", (event) => event.preventDefault());
-  addEventListener("click", ({ target }) => (toast.hidden ||= !target.closest("#answer")));
+if (document.querySelector("#answer[data-once]") && !document.querySelector("#answer code")) {
+  const plain = new URL(location);
+  plain.searchParams.delete("done");
+  history.replaceState(null, "", plain);
 }
 
 // Tapping the options ranks them one after the other; tapping one again takes it out.

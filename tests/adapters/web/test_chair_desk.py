@@ -54,13 +54,13 @@ def list_notes(hall: Website) -> list[str]:
     ]
 
 
-def test_a_confirmation_floats_and_has_no_button_that_would_lose_notes(chair: Browser) -> None:
+def test_an_answer_is_in_the_page_with_its_words_and_repeats_no_button_of_the_desk(chair: Browser) -> None:
     page = chair.press(chair.get(PAGE), NEXT)
 
-    desk, _, toast = page.html.partition('<div class="toast">')
-    assert 'id="answer"' not in desk
-    assert 'id="answer"' in toast
-    assert "<button" not in toast
+    answer = page.html.partition('id="answer"')[2].partition("</section>")[0]
+    assert 'class="toast"' not in page.html
+    assert SECOND in answer
+    assert "<button" not in answer
 
 
 def test_a_refusal_gives_back_the_words_of_a_form_that_has_expired(chair: Browser) -> None:
@@ -72,7 +72,7 @@ def test_a_refusal_gives_back_the_words_of_a_form_that_has_expired(chair: Browse
     notice = page.html.partition('id="answer"')[2].partition("</section>")[0]
     assert "Notes for the minutes" in page.text
     assert "You wrote: Count the trucks" in page.text
-    assert "<button" not in notice
+    assert notice.count("<button") == notice.count(' form="desk"')
 
 
 def test_only_those_who_lead_the_meeting_have_the_desk(hall: Website, chair: Browser) -> None:
@@ -248,6 +248,8 @@ def test_a_question_to_the_room_returns_from_the_roll_call(hall: Website, chair:
     preview = clerk.fills(roll_call, "how", called="#1", how="in")
     page = clerk.press(preview, "Open the vote")
 
+    assert "Take a break?" in preview.text
+    assert 'form="desk">Open the vote' in preview.html  # so it saves the notes
     assert "Notes for the minutes" in page.text
     assert "Take a break?" in chair.get(PAGE).text
 

@@ -9,6 +9,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Browser
 
+from bot.domain.expecting import expect
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import SECRETARY, Website
 
@@ -66,20 +67,44 @@ def test_the_secretary_sees_one_task_and_unfolds_the_others(site: Website, chrom
         assert tasks.count() > 1
 
 
-def test_a_confirmation_moves_nothing_and_goes_with_a_reload(site: Website, chromium: Browser) -> None:
+def test_a_long_confirmation_covers_nothing_and_goes_with_a_reload(site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
         page = signed_in(site, member, "Ana Reyes")
         page.goto(f"{site.url}/groups/training")
-        before = page.locator("h1").bounding_box()
 
         page.fill("#new-update", "The depot is open.")
         page.get_by_role("button", name="Post", exact=True).click()
 
-        page.locator(".toast", has_text="Posted to Training").wait_for()
-        assert page.locator("h1").bounding_box() == before
+        page.locator("#answer", has_text="Posted to Training").wait_for()
+        answer = expect(page.locator("#answer").bounding_box())
+        assert answer["y"] + answer["height"] <= expect(page.locator("h1").bounding_box())["y"]
         assert_accessible(page)
         page.reload()
-        assert page.locator(".toast").count() == 0
+        assert page.locator("#answer").count() == 0
+
+
+def test_a_toast_is_one_line_moves_nothing_and_goes_away(site: Website, chromium: Browser) -> None:
+    with context(chromium, "en", viewport={"width": 380, "height": 800}) as secretary:
+        page = signed_in(site, secretary, "Ingrid Solberg")
+        page.goto(f"{site.url}/meetings/2")
+        before = page.locator("h1").bounding_box()
+
+        page.get_by_label("Title", exact=True).first.fill("Welcome")
+        page.keyboard.press("Enter")
+
+        toast = expect(page.locator(".toast").bounding_box())
+        assert toast["y"] + toast["height"] < 56  # the height of the header
+        assert page.locator("h1").bounding_box() == before
+        page.locator(".toast").wait_for(state="hidden")
+
+
+def test_enter_in_the_agenda_presses_no_button_of_an_answer(site: Website) -> None:
+    secretary = site.member("Ingrid Solberg")
+    form = secretary.get("/meetings/2").form("rows")
+
+    page = secretary.post(form.action, form.fields)
+
+    assert page.html.index('class="unseen" form="agenda"') < page.html.index('id="answer"')
 
 
 def test_a_confirmation_with_a_code_stays_after_a_click_and_a_reload(
@@ -89,12 +114,12 @@ def test_a_confirmation_with_a_code_stays_after_a_click_and_a_reload(
         page = signed_in(site, member, "Ana Reyes")
         page.goto(f"{site.url}/me")
         page.get_by_role("button", name="Link an account").click()
-        code = page.locator(".toast code").inner_text()
+        code = page.locator("#answer code").inner_text()
 
         page.locator("h1").click()
-        assert page.locator(".toast code").all_inner_texts() == [code]
+        assert page.locator("#answer code").all_inner_texts() == [code]
         page.reload()
-        assert page.locator(".toast code").all_inner_texts() == [code]
+        assert page.locator("#answer code").all_inner_texts() == [code]
 
 
 def test_home_asks_whether_somebody_comes_with_its_buttons(site: Website) -> None:
