@@ -7,13 +7,16 @@ from pathlib import Path
 
 import pytest
 
+from adapters.mail.render import Mail, Writer
 from bot.domain.backgrounds import About, Background, Paper, read_papers
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.sessions import Session, Sitting
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.meetings.cards.briefing import Briefing, collect_briefing
+from bot.meetings.cards.briefing_message import adapt_briefing
 from bot.ports import Transaction
 from tests.elections.electing import Harbour
 from tests.rigs.office import WORDS, find_group
@@ -48,6 +51,23 @@ def test_groups_that_need_help_come_first_and_those_without_a_report_last(room: 
     assert [topic.label for topic in topics.values()][:3] == ["Needs help", "On track", "No report"]
     assert "1 update by its members" in str(topics["Procurement"].byline)
     assert "2 reports. Needs help: Training." in room.says("ana", "briefing")
+
+
+def test_the_mail_has_the_agenda_and_keeps_lists(room: Room) -> None:
+    report(room, "training", "We need:\n\n- tents\n- fuel", ReportState.ON_TRACK)
+    speech = WORDS("en")
+
+    def write(tx: Transaction) -> Mail:
+        (reader,) = tx.people.find_by_name("lead")
+        prompt = Prompt("", "briefing", room.first.id, tx.now, room.first.starts_at)
+        card = adapt_briefing(tx, prompt, reader, speech.card("Briefing"), speech, "")
+        return Writer(WORDS, "https://x.test", "UTC").write_mail(card)
+
+    mail = room.office.do(write)
+
+    agenda = [f"{number}. {slot.title}" for number, slot in enumerate(read_briefing(room).agenda, 1)]
+    assert "Agenda\n\n" + "\n".join(agenda) in mail.text
+    assert mail.html.count("<li") == len(agenda) + 2
 
 
 def test_a_hidden_report_is_not_in_the_briefing(room: Room) -> None:

@@ -13,7 +13,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import TROUBLED, choose_printed
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import ItemState, SourceKind
+from bot.domain.meetings.agenda import Item, ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
@@ -114,15 +114,20 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
     items, slots = [], []
     for item, at in find_timetable(tx, meeting):
-        title, background = name_item(tx, item, speech), read_background(tx, item)
-        if item.source is None and item.state is ItemState.PROPOSED:
-            title = speech.words("{title} (proposed for the agenda)", title=title)
+        title, background = name_slot(tx, item, speech), read_background(tx, item)
         topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
         if background and not (item.source and item.source.kind is SourceKind.VOTE):
             items.append(Topic(f"item-{item.id}", title, background=background))
             topic = topic or items[-1]
         slots.append(Slot(title, at, topic.anchor if topic else "", len(background.papers)))
     return Briefing(tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots)
+
+
+def name_slot(tx: Transaction, item: Item, speech: Speech) -> str:
+    title = name_item(tx, item, speech)
+    if item.source is None and item.state is ItemState.PROPOSED:
+        return speech.words("{title} (proposed for the agenda)", title=title)
+    return title
 
 
 def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:

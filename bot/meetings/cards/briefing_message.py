@@ -13,6 +13,8 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.domain.prose import ProseLine, Run
+from bot.facts.agenda import list_agenda_items
 from bot.facts.briefing import list_news_for, list_presentations
 from bot.facts.calendar_buttons import offer_calendar
 from bot.facts.meetings import find_own_answer, is_signed_up, read_meeting
@@ -20,7 +22,7 @@ from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_state, render_figures
 from bot.groups.cards.updates import render_body
 from bot.meetings.cards.agenda import render_room_ends
-from bot.meetings.cards.briefing import summarise
+from bot.meetings.cards.briefing import name_slot, summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.phrases import Speech, marked
@@ -42,8 +44,8 @@ from bot.votes.cards import endorsements
 
 MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
-OPENING = 160
-"""Characters of each report that a mail shows."""
+OPENING_LINES, OPENING = 6, 400
+"""Lines and characters of each report that a mail shows."""
 _JOINS_AND_VOTES = {
     Attendance.IN: marked("You join in the room, and vote for {organisation}."),
     Attendance.ONLINE: marked("You join online, and vote for {organisation}."),
@@ -51,11 +53,17 @@ _JOINS_AND_VOTES = {
 
 
 def _render_summary(
-    tx: Transaction, meeting: Meeting, speech: Speech, sent_at: datetime | None = None
+    tx: Transaction,
+    meeting: Meeting,
+    speech: Speech,
+    sent_at: datetime | None = None,
+    *,
+    is_mail: bool = False,
 ) -> Iterator[Element]:
-    """The briefing in a few lines. It always fits, because the texts are on the page."""
+    """The briefing in a few lines. Only a mail has room for all the words of the secretariat."""
     if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
-        yield speech.prose(words).cut(lines=3, characters=300)
+        prose = speech.prose(words)
+        yield prose if is_mail else prose.cut(lines=3, characters=300)
     yield from summarise(tx, meeting, speech, sent_at)
     yield from render_room_ends(tx, meeting, speech)
 
@@ -170,21 +178,39 @@ def render_briefing(
 def adapt_briefing(
     tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech, _: str
 ) -> Card:
-    """A mail has room for the beginning of each report. People who have signed up have their invitation."""
+    """A mail has room for the agenda and the reports. People who have signed up have their invitation."""
     meeting = read_meeting(tx, prompt.subject_id)
     how = find_own_answer(tx, meeting, member)
     part = describe_own_part(tx, meeting, member, how, speech).spans if how else ()
     body: list[Element] = [
         speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
-        *_render_summary(tx, meeting, speech),
+        *_render_summary(tx, meeting, speech, is_mail=True),
+        *_render_agenda(tx, meeting, speech),
+        *_render_openings(tx, meeting, speech),
     ]
-    for report in [report for report in list_reports(tx, meeting) if not report.is_nothing][:MOST_GROUPS]:
-        group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
-        state = f" · {name_state(report.state, speech)}" if report.state else ""
-        opening = ("\n", speech.prose(report.markdown).excerpt(OPENING)) if report.text else ()
-        body.append(speech.paragraph(group, state, *opening))
     calendar = None if how else offer_calendar(meeting, tx.now, speech)
     return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY), calendar)
+
+
+def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
+    titles = [name_slot(tx, item, speech) for item in list_agenda_items(tx, meeting)]
+    if titles:
+        yield speech.text("Agenda", Style.HEADING)
+        lines = (ProseLine((Run(title),), f"{number}.") for number, title in enumerate(titles, 1))
+        yield Prose(tuple(lines), speech.language)
+
+
+def _render_openings(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
+    """The beginning of each report, in the shape that its author gave it."""
+    reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
+    if reports:
+        yield speech.text("Reports of the groups", Style.HEADING)
+    for report in reports[:MOST_GROUPS]:
+        group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
+        state = f" · {name_state(report.state, speech)}" if report.state else ""
+        yield speech.paragraph(group, state)
+        if report.text:
+            yield speech.prose(report.markdown).cut(lines=OPENING_LINES, characters=OPENING)
 
 
 def describe_own_part(
