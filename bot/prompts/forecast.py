@@ -15,6 +15,7 @@ from bot.ports import Transaction
 from bot.prompts.planning import (
     TOGETHER,
     Case,
+    add_end_of_pause,
     can_come_at,
     find_history,
     list_audience,
@@ -87,6 +88,6 @@ def _list_left(
         needed = [*needed[:past], *(due for due in needed[past:] if due in list_needed(case, dues, [start]))]
     return [
         due
-        for due in needed[max(past - 1, 0) :]
+        for due in add_end_of_pause(case, recipient, needed[max(past - 1, 0) :], sent, start)
         if not any(at >= due.at - TOGETHER or can_come_at(case, recipient, due, at) for at in sent)
     ]

@@ -185,6 +185,19 @@ class Reader:
         self, matter: Matter, plan: list[datetime], now: datetime = FOREVER
     ) -> tuple[datetime, int] | None:
         """The next time for this prompt, and its place in the plan. Nobody knows the answers after `now`."""
+        planned = self._find_planned(matter, plan, now)
+        if matter.sort is Sort.NOTICE or not matter.history:
+            return planned
+        for _, end in self.pauses:  # an open question comes again when a pause ends
+            if matter.history[-1] < end < matter.deadline:
+                again = self._hold(end, matter, pauses=True)
+                if (planned is None or again < planned[0]) and matter.concerns(min(again, now)):
+                    return again, matter.done
+        return planned
+
+    def _find_planned(
+        self, matter: Matter, plan: list[datetime], now: datetime
+    ) -> tuple[datetime, int] | None:
         for at in sorted({*plan, *(c for c in matter.changes if plan and c >= plan[0])}):
             place = bisect_right(plan, at) - 1
             if place <= matter.done or _is_covered(matter, plan, place):

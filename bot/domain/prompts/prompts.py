@@ -39,6 +39,8 @@ LAST_DAY = timedelta(hours=24)
 """The last day before a close. Alternates are asked too, and no pause delays reminders."""
 MOST_UNANSWERED = 2
 """How many reminders may go unanswered before somebody else is asked too."""
+AFTER_PAUSE = "after a pause"
+"""The occasion on which a reader is asked again because their pause has ended."""
 LAST_NOTICE = timedelta(days=2)
 """The last reminder of a report comes this long before its deadline, or later."""
 CLOSE = timedelta(days=3)
@@ -118,7 +120,8 @@ def _iterate_occasions(rule: PromptRule, deadline: Deadline) -> Iterator[Occasio
 def build_key(rule: PromptRule, occasion: Occasion, deadline: Deadline) -> str:
     """The beginning of the keys of its prompts. It is the same each time it is calculated."""
     instants = (f"{at:%Y-%m-%dT%H:%M}" for at in sorted({deadline.due_at, deadline.at}))
-    return join_key(rule.slug, occasion.name, deadline.subject_id, *instants)
+    key = join_key(rule.slug, occasion.name, deadline.subject_id, *instants)
+    return join_key(key, occasion.at) if occasion.name == AFTER_PAUSE else key
 
 
 def schedule_reader(
