@@ -8,6 +8,7 @@ import re
 import ssl
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from datetime import datetime
 from email.header import Header
 from email.message import EmailMessage
@@ -140,7 +141,8 @@ class MailMessenger:
         if self._signer and envelope.member_id:
             proof = self._signer.prove_reader(envelope.member_id, address.conversation.id)
         writer = Writer(self._speeches, self._url, address.zone, proof)
-        mail = writer.write_mail(card, envelope)
+        body_writer = replace(writer, proof="") if envelope.is_quoted else writer
+        mail = body_writer.write_mail(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)
         message.set_raw("From", _encode_sender(self._server.sender))
         message["To"] = address.conversation.id

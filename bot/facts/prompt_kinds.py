@@ -83,6 +83,8 @@ class PromptKind:
     """lists the events that it is about. Its mail takes the invitation to one along, if that is due"""
     by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
     """adapts its card for a mail, which has a subject and more room"""
+    writer: Callable[[Transaction, Prompt], Member] | None = None
+    """finds the member whose words it passes on, and who gets replies to its mail. It must not `wait`"""
     asks_voter: bool = False
     """whether it is sent before others that have waited, and planned again after it was left out"""
     comes_first: bool = False

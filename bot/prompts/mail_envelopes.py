@@ -42,18 +42,43 @@ def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, s
     community = choose_name(tx.community.names, speech.language)
     kinds = [(KINDS[prompt.kind], prompt) for prompt in prompts]
     reasons = [reason for kind, prompt in kinds if (reason := kind.explain(tx, prompt, member, speech))]
+    reasons = reasons or [_explain_membership(tx, member, community, speech)]
+    writer = next((kind.writer(tx, prompt) for kind, prompt in kinds if kind.writer), None)
+    reply_to, note = _route_replies(tx, writer, speech)
     return Envelope(
         community,
-        tuple(dict.fromkeys(reasons)) or (_explain_membership(tx, member, community, speech),),
+        (*dict.fromkeys(reasons), note),
         is_private=prompts[0].kind in WITH_SECRET,
         member_id=0 if prompts[0].kind == MAIL_CODE.name else member.id,
-        reply_to=_list_secretariat(tx),
+        reply_to=reply_to,
+        is_quoted=writer is not None,
     )
 
 
-def _list_secretariat(tx: Transaction) -> tuple[str, ...]:
+def _route_replies(tx: Transaction, writer: Member | None, speech: Speech) -> tuple[tuple[str, ...], Text]:
+    """The addresses that get replies to a mail, and the sentence that says so."""
+    secretariat = _list_addresses(tx.people.list_with_role("secretary"))
+    if writer is None and secretariat:
+        return secretariat, speech.text("The secretariat reads replies to this mail. A reply is not a vote.")
+    if writer is None:
+        return (), say_replies_unread(speech)
+    if own := _list_addresses([writer]):
+        return own, speech.text(
+            "A reply to this mail goes to {person}. I do not see it, so the question stays on your list.",
+            person=writer.name,
+        )
+    return secretariat, speech.text(
+        "A reply to this mail does not reach {person}. Use the button above.", person=writer.name
+    )
+
+
+def say_replies_unread(speech: Speech) -> Text:
+    return speech.text("Nobody reads replies to this mail. A reply is not a vote.")
+
+
+def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
     """Addresses with other characters than ASCII are left out, because many servers would refuse the mail."""
-    known = (secretary.mail for secretary in tx.people.list_with_role("secretary"))
+    known = (member.mail for member in members)
     return tuple(dict.fromkeys(mail for mail in known if is_address(mail) and mail.isascii()))
 
 

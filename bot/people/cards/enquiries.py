@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import describe_member
@@ -27,6 +28,10 @@ def render_enquiry(
         speech.button("Reply", "reply", number, style=Style.PRIMARY, form=True),
     )
     return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number),))))
+
+
+def find_writer(tx: Transaction, prompt: Prompt) -> Member:
+    return tx.people.member(expect(tx.enquiries.get(prompt.subject_id)).member_id)
 
 
 def render_enquiry_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:

@@ -14,6 +14,7 @@ from bot.home.cards.trial import render_trial
 from bot.phrases import Speech, Speeches
 from bot.ports import Address, Transaction
 from bot.ports.messenger import Envelope
+from bot.prompts.mail_envelopes import say_replies_unread
 from bot.views import Card
 
 
@@ -55,5 +56,6 @@ def _list_mailboxes(tx: Transaction, member: Member, speech: Speech) -> Iterator
     to = tx.mailboxes.get(member.id).address or member.mail
     if is_address(to):
         why = speech.text("You run the secretariat, and somebody is testing Plenary.")
-        envelope = Envelope(choose_name(tx.community.names, speech.language), (why,), is_private=True)
+        reasons = (why, say_replies_unread(speech))
+        envelope = Envelope(choose_name(tx.community.names, speech.language), reasons, is_private=True)
         yield replace(build_mail_address(to, member), envelope=envelope)
