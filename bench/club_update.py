@@ -74,7 +74,8 @@ def measure_update(bench: Bench) -> list[Figure]:
     bench.say(f"Redrawing: {WEEKS} weeks of a club of {size}")
     folder = bench.folder / "club"
     folder.mkdir()
-    with BusyClub(folder, size) as club:
+    club = BusyClub(folder, size)
+    with club:
         for week in range(WEEKS):
             club.live_week(week)
         sent = club.platform.sent

@@ -65,4 +65,4 @@ def add_commands(app: typer.Typer) -> None:
                 raise SettingsErrors([str(error)]) from None
             target.write_bytes(package)
             typer.echo(f"Wrote {target}.")
-        typer.echo(describe_permissions(package))
+            typer.echo(describe_permissions(package))

@@ -14,7 +14,7 @@ from bot.people.cards.code_mails import add_invitation
 from bot.people.code_mails import issue_link, make_link
 from bot.people.prompts import MAIL_INVITATION
 from bot.phrases import Speech
-from bot.ports import Gone, Spoilt, Transaction
+from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import PromptState
 from bot.prompts.kinds import KINDS
 from bot.sending import Parcel
@@ -41,7 +41,7 @@ class FreshInvitation:
             parcel.sent(tx, reference)
             tx.deliveries.record(self.prompt, PromptState.SENT)
 
-        def park(tx: Transaction, refused: Gone | Spoilt) -> None:
+        def park(tx: Transaction, refused: Undelivered) -> None:
             parcel.park(tx, refused)
             if isinstance(refused, Gone):
                 tx.deliveries.record(self.prompt, PromptState.PARKED, str(refused))
