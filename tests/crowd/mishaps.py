@@ -13,9 +13,11 @@ FAILING = 0.01
 RETENTION = timedelta(days=90)
 """A free Slack workspace deletes its messages after this time."""
 
+_PAUSE = 0.05
+"""Seconds. It is short because Plenary really sleeps for it while it reads the members of a channel."""
 _OF_ANY_CALL = (
-    lambda: Throttled(20),
-    lambda: Deferred(2, "status 412"),
+    lambda: Throttled(_PAUSE),
+    lambda: Deferred(_PAUSE, "status 412"),
     lambda: Uncertain("status 502"),
 )
 _OF_EDITS = (
