@@ -9,12 +9,13 @@ from pathlib import Path
 
 from sqlalchemy import create_engine
 
+from adapters.encryption.key_folder import KeyFolder
 from adapters.text.catalogues import load_speeches
 from adapters.web import session
 from bench.ballots import TEAM, name_voter
 from bench.bulk import FIRST, grow
 from bench.product import find_database
-from bench.seeding import SECRETARY, OpenVote, build_core, opened, say, seed_slack
+from bench.seeding import SECRETARY, OpenVote, opened, seed_slack
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import ItemKind
@@ -24,6 +25,8 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.requests import ConversationKey
+from bot.service.after_vote import AFTER_VOTE
+from bot.votes.closing import close_vote
 from store.schema.meetings import meetings
 
 MEETING = 1
@@ -60,7 +63,8 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
     await grow(url, others, counted.id)
     store = opened(url)
     try:
-        await say(build_core(store, folder / "keys"), f"close {counted.id}")
+        seals = KeyFolder(folder / "keys")
+        await store.run(lambda tx: close_vote(tx, counted.id, seals, AFTER_VOTE, FIRST))
         await store.run(lambda tx: _sign_up(tx, range(FIRST, FIRST + others)))
         await store.run(lambda tx: _add_texts(tx, size))
         engine = create_engine(url)
