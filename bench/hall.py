@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
@@ -23,7 +24,8 @@ from bench.sink import Sink
 
 ORGANISATIONS, UPDATES, ITEMS, DOWNLOADS = 250, 400, 20, 30
 MEGABYTES = {1: 300, 10: 450}
-"""The target for each size."""
+SECONDS = {1: 8, 10: 30}
+"""The targets for each size: the memory, and the time until everybody has both pages."""
 BRIEFING, MINUTES = f"/meetings/{MEETING}/briefing", f"/notes/{MEETING}"
 FILES = (
     f"{MINUTES}/members.{{language}}.pdf",
@@ -67,9 +69,13 @@ async def _measure_size(bench: Bench, times: int) -> list[Figure]:
         Figure(heading, "memory at the peak with child processes, MB", [memory], at_most=MEGABYTES[times]),
         Figure(heading, "of which the largest child process, MB", [hall.child_memory]),
         *(Figure(heading, f"slowest answer to {name}, s", [most], 1) for name, most in hall.slowest.items()),
-        Figure(heading, "until everybody has both pages, s", [pages]),
-        Figure(heading, "until the last file has arrived, s", [files]),
-        Figure(heading, "requests that had to be repeated", [hall.repeated]),
+        Figure(heading, "until everybody has both pages, s", [pages.seconds], at_most=SECONDS[times]),
+        Figure(heading, "processor time until then, s", [pages.cpu]),
+        Figure(heading, "load of the machine then", [pages.load]),
+        Figure(heading, "until the last file has arrived, s", [files.seconds]),
+        Figure(heading, "processor time until then, s", [files.cpu]),
+        Figure(heading, "load of the machine then", [files.load]),
+        Figure(heading, "requests that had to be repeated", [hall.repeated], at_most=0),
         Figure(heading, "processor time per briefing, alone, ms", [alone[0]]),
         Figure(heading, "processor time per briefing, in the hall, ms", [together[0]]),
         Figure(heading, "processor time per minutes, alone, ms", [alone[1]]),
@@ -77,6 +83,17 @@ async def _measure_size(bench: Bench, times: int) -> list[Figure]:
         Figure(heading, "processor time per public preview, alone, ms", [preview]),
         *followed,
     ]
+
+
+@dataclass(frozen=True, slots=True)
+class Wait:
+    """If `seconds` is far above `cpu`, other programs have used the server's core."""
+
+    seconds: float
+    cpu: float
+    """seconds of the server and its child processes"""
+    load: float
+    """the average of the last minute"""
 
 
 @dataclass
@@ -93,8 +110,8 @@ class Hall:
     repeated: int = 0
     _is_over: bool = False
 
-    async def rush(self, downloads: int) -> tuple[float, float]:
-        """Returns the seconds until all pages have arrived, and until all files have."""
+    async def rush(self, downloads: int) -> tuple[Wait, Wait]:
+        """Returns the wait until all pages have arrived, and until all files have."""
         english = [number for number, reader in enumerate(self.readers) if reader.language == "en"]
         voters, ballots = cycle(english), cycle([(voter, button) for button in range(3) for voter in english])
         questions: dict[str, Callable[[], Awaitable[object]]] = {
@@ -110,21 +127,27 @@ class Hall:
             tasks.create_task(self._watch_children())
             for name, ask in questions.items():
                 tasks.create_task(self._keep_asking(name, ask))
-            seconds = await asyncio.gather(self._open_all(pages), self._open_all(files))
+            waits = await asyncio.gather(self._open_all(pages), self._open_all(files))
             self._is_over = True
-        return seconds[0], seconds[1]
+        return waits[0], waits[1]
 
     async def cost(self, path: str, readers: Sequence[Reader]) -> float:
         """Milliseconds of the server's processor time for each view."""
         await self.server.settle()
-        before = self.server.cpu()
-        await self._open_all([(reader, (path,)) for reader in readers])
-        return (self.server.cpu() - before) / len(readers) * 1000
+        wait = await self._open_all([(reader, (path,)) for reader in readers])
+        return wait.cpu / len(readers) * 1000
 
-    async def _open_all(self, wishes: Sequence[tuple[Reader, Sequence[str]]]) -> float:
+    async def _open_all(self, wishes: Sequence[tuple[Reader, Sequence[str]]]) -> Wait:
         began = time.monotonic()
+        before = self._read_cpu()
         await asyncio.gather(*(self._open(reader, paths) for reader, paths in wishes))
-        return time.monotonic() - began
+        return Wait(time.monotonic() - began, self._read_cpu() - before, os.getloadavg()[0])
+
+    def _read_cpu(self) -> float:
+        """Includes the child processes that have ended."""
+        fields = Path(f"/proc/{self.server.pid}/stat").read_text().rpartition(")")[2].split()
+        ticks = int(fields[13]) + int(fields[14])  # cutime and cstime in proc(5)
+        return self.server.cpu() + ticks / os.sysconf("SC_CLK_TCK")
 
     async def _open(self, reader: Reader, paths: Sequence[str]) -> None:
         """Opens one address after the other, and loads it again if the answer says so."""

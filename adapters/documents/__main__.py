@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import gc
 import pickle
 import sys
 
 from adapters.documents import write_document
 
 if __name__ == "__main__":
+    gc.set_threshold(50_000)  # nearly all objects are needed until the end
     document, ending = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the server writes to this pipe
     if ending == "pdf":
         from adapters.documents.pdf import write_source

@@ -157,14 +157,28 @@ def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
     leftwards = _set_direction(paragraph, prose.join_words(runs))
     for run in runs:
         text = make_printable(run.text)
-        added = _add_link(paragraph, text, make_printable(run.url)) if run.url else paragraph.add_run(text)
-        added.bold, added.italic = run.bold or None, run.italic or None
-        _set_script(added, is_leftwards=leftwards)
+        added = (
+            _add_link(paragraph, text, make_printable(run.url)) if run.url else _add_words(paragraph, text)
+        )
+        if run.bold:
+            added.bold = True
+        if run.italic:
+            added.italic = True
+        _set_script(added, is_leftwards=leftwards or is_right_to_left(text))
+
+
+def _add_words(paragraph: Paragraph, text: str) -> Run:
+    """python-docx would look at each character, which only tabs and line breaks need."""
+    if not text or not text.isprintable():
+        return paragraph.add_run(text)
+    run = paragraph.add_run()
+    run.add_text(text)
+    return run
 
 
 def _set_script(run: Run, *, is_leftwards: bool) -> None:
     """Word has a second bold and italic for words that run from right to left."""
-    if is_leftwards or is_right_to_left(run.text):
+    if is_leftwards:
         run.font.rtl = True
         run.font.cs_bold = run.bold
         run.font.cs_italic = run.italic
@@ -206,7 +220,7 @@ def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted
     leftwards = _set_direction(paragraph, document.join_words(spans))
     for span in spans:
         run = _add_run(paragraph, span, document)
-        _set_script(run, is_leftwards=leftwards)
+        _set_script(run, is_leftwards=leftwards or is_right_to_left(document.words(span)))
         if muted:
             run.font.color.rgb = MUTED
             run.font.size = run.font.size or Pt(9.5)
@@ -218,7 +232,7 @@ def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
         case views.Link() if url := find_web_address(span):
             return _add_link(paragraph, text, url)
         case views.Strong():
-            run = paragraph.add_run(text)
+            run = _add_words(paragraph, text)
             run.bold = True
             return run
         case views.Code() | views.Typed():
@@ -226,7 +240,7 @@ def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
             run.font.name, run.font.size = "Consolas", Pt(9)
             return run
         case _:
-            return paragraph.add_run(text)
+            return _add_words(paragraph, text)
 
 
 def _add_link(paragraph: Paragraph, text: str, url: str) -> Run:

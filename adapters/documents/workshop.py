@@ -26,6 +26,8 @@ LONGEST_WAIT = 50.0
 LONGEST_WRITING = 180.0
 """Seconds after which the process is ended."""
 MOST_ORDERS = 32
+NICENESS = 10
+"""The process gets a tenth of a core that the server also needs."""
 COMMAND = (sys.executable, "-P", "-m", "adapters.documents")
 TYPESETTER = (sys.executable, "-P", str(Path(__file__).with_name("typesetter.py")))
 _MALLOC = {"MALLOC_ARENA_MAX": "1", "MALLOC_MMAP_THRESHOLD_": "65536"}
@@ -119,9 +121,10 @@ async def _run_process(command: Sequence[str], given: bytes) -> bytes:
 
 
 def _protect_server(child: int) -> None:
-    """Makes Linux end the child instead of the server when memory runs out."""
+    """Makes Linux prefer the server when the processor is busy, and end the child when memory runs out."""
     with suppress(OSError):  # other systems have no such file
         Path(f"/proc/{child}/oom_score_adj").write_text("1000", "ascii")
+        os.setpriority(os.PRIO_PROCESS, child, os.getpriority(os.PRIO_PROCESS, 0) + NICENESS)
 
 
 def _read_file(process: subprocess.Popen[bytes], given: bytes) -> bytes:

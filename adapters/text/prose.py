@@ -93,7 +93,7 @@ def find_addresses(text: str) -> Iterator[tuple[str, bool]]:
     yield text[at:], False
 
 
-@lru_cache(256)
+@lru_cache(1024)  # more than the updates in a briefing's file, or each file would read them all again
 def read_markdown(markdown: str) -> Lines:
     sources = markdown.split("\n")
     items = [_ITEM.match(source) for source in sources]

@@ -38,7 +38,7 @@ class Compressed:
 
     def __init__(self, app: App) -> None:
         self._app = app
-        self._compressing = GZipMiddleware(app)
+        self._compressing = GZipMiddleware(app, compresslevel=6)  # 9 takes much longer and saves little
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         app = self._compressing if _ONLY_DONE.fullmatch(scope.get("query_string", b"")) else self._app

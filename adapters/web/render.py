@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import count, takewhile
@@ -102,6 +102,7 @@ class Renderer:
         self.refused: set[views.Button] = set()
         """the buttons to leave out, because the reader would be refused"""
         self._is_filled = False
+        self._moments = 0
         self._form_id = ""
 
     def clone(self) -> Renderer:
@@ -146,16 +147,27 @@ class Renderer:
         """Renders elements; headings among them have this `level`."""
         return self._join(self._render_element(element, min(level, DEEPEST)) for element in elements)
 
-    def share(self, elements: tuple[views.Element, ...], level: int, by_zone: dict[str, str]) -> str:
-        """Renders elements once per time zone for all readers who have the same `by_zone`.
+    def share(self, rendered: dict[Hashable, str], name: Hashable, caller: Callable[[], str]) -> str:
+        """Renders a part once for all who have the same `rendered`: `{% call html.share(kept, "agenda") %}`.
 
-        It leaves out buttons, because their forms contain a token of one reader.
+        The part must show nothing about its reader. If it has a `Moment`, each time zone gets its own.
+        It has no forms or buttons, because they contain a token of one reader.
         """
-        zone = self._reader.zone
-        if zone not in by_zone:
-            texts = tuple(element for element in elements if not isinstance(element, views.Actions))
-            by_zone[zone] = self.elements(texts, level)
-        return by_zone[zone]
+        local = (name, self._reader.zone)
+        if name in rendered:
+            return rendered[name]
+        if local in rendered:
+            self._moments += 1  # for a shared part around this one
+            return rendered[local]
+        keys = self.keys
+        moments = self._moments
+        self.keys = None
+        try:
+            html = caller()
+        finally:
+            self.keys = keys
+        rendered[name if self._moments == moments else local] = html
+        return html
 
     def spans(self, spans: views.Spans) -> str:
         """Renders a text that may itself be part of a link."""
@@ -370,6 +382,7 @@ class Renderer:
             case views.Person(name=name):
                 return self._call("person", name=name)
             case views.Moment(at=at):
+                self._moments += 1
                 machines = f"{at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
                 return self._call("time", at=machines, shown=self._reader.time(at))
             case views.Link(text=text, url=url):

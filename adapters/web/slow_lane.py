@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Hashable
 from datetime import datetime
+from functools import cached_property
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from adapters.web.retrying import RetryingStore
@@ -20,14 +21,23 @@ MOST_KEPT = 8
 
 
 class SlowLane:
-    """Runs one step at a time, in the order of arrival."""
+    """Runs one step at a time, in the order of arrival.
 
-    def __init__(self, store: RetryingStore) -> None:
+    A lane that `joins` another has only one read in that lane's queue, however many are waiting.
+    """
+
+    def __init__(self, store: RetryingStore, joins: SlowLane | None = None) -> None:
         self._store = store
+        self._joins = joins
         self._turn = asyncio.Lock()
         self._waiting: dict[Hashable, asyncio.Task[Any]] = {}
         self._version: Hashable = None
         self._kept: dict[Hashable, Any] = {}
+
+    @cached_property
+    def for_files(self) -> SlowLane:
+        """The lane for the contents of files, so that a page does not wait for every download before it."""
+        return SlowLane(self._store, joins=self)
 
     async def recall(self, now: datetime, build: Callable[..., T], *args: Hashable) -> T:
         """Like `read`, but builds the value only once per version of the store and minute."""
@@ -63,6 +73,8 @@ class SlowLane:
         finally:
             del self._waiting[key]
         try:
+            if self._joins:
+                return await self._joins.read(work)
             return await self._store.read(work)
         finally:
             self._turn.release()

@@ -169,9 +169,10 @@ def has_changed_record(tx: Transaction, minutes: Minutes) -> bool:
 def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
     """Whether a result differs from the latest version. Early versions only have their time to go by."""
     meeting, version = read_meeting(tx, minutes.meeting_id), minutes.latest
-    if version.results is None:
+    results = version.results
+    if results is None:
         return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
-    before = set(version.results)
+    before = set(results)
     now = set(list_results(tx, meeting))
     # Seats are taken when a result becomes final, so a seat that is new is no change.
     return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)

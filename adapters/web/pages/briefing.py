@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -19,7 +19,7 @@ from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.groups.cards.reports import name_author, write_day
 from bot.meetings.cards.agenda import render_room_ends
-from bot.meetings.cards.briefing import Briefing, collect_briefing, render_document
+from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing, render_document
 from bot.phrases import Speech
 from bot.ports import Transaction
 
@@ -41,7 +41,9 @@ def routes(site: Site) -> list[Route]:
         number, ending = request.path_params["number"], request.path_params["ending"]
         if ending not in MEDIA:
             raise NoSuchPage
-        order = await site.lane.read(_order_file, number, ending, visit.speech, visit.zone, visit.url)
+        order = await site.lane.for_files.read(
+            _order_file, number, ending, visit.speech, visit.zone, visit.url
+        )
         if order is None:
             raise NoSuchPage
         content = await site.workshop.fetch(order)
@@ -73,6 +75,7 @@ def _build_page(tx: Transaction, number: int, speech: Speech, url: str) -> Conte
         "title": speech.title(meeting),
         "size": size,
         "briefing": briefing,
+        "rendered": {},
         "room_ends": render_room_ends(tx, meeting, speech),
         "room": _find_room(lengths, ROOM, SHORTEST),
         "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), speech),
@@ -86,12 +89,15 @@ def _build_page(tx: Transaction, number: int, speech: Speech, url: str) -> Conte
 def _build_for_reader(tx: Transaction, shared: Content, visit: Visit) -> Content:
     meeting = tx.meetings.get(shared["number"])
     return {
-        "days": [
-            (format_weekday(at, visit.zone, visit.speech.language), lines)
-            for at, lines in shared["briefing"].list_days(visit.zone)
-        ],
+        "days": _list_days(shared["briefing"], visit),
         "own": meeting and build_own_part(tx, meeting, visit),
     }
+
+
+def _list_days(briefing: Briefing, visit: Visit) -> Iterator[tuple[str, list[tuple[str, Slot]]]]:
+    """Only runs for the first reader of a time zone, because the others get the rendered agenda."""
+    for at, lines in briefing.list_days(visit.zone):
+        yield format_weekday(at, visit.zone, visit.speech.language), lines
 
 
 def _find_room(lengths: Sequence[int], room: int, shortest: int) -> int:

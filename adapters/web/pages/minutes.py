@@ -53,8 +53,9 @@ def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest) -> Response:
         visit, path = await site.visit(request), request.path_params
         name = path.get("file", "")
-
-        content = await site.lane.recall(
+        ending = name.rpartition(".")[2]
+        lane = site.lane.for_files if ending in MEDIA else site.lane
+        content = await lane.recall(
             expect(visit.now), _read, path["meeting"], path.get("version"), name, site, visit.audience
         )
         if content is None and visit.session is None:
@@ -69,7 +70,6 @@ def routes(site: Site) -> list[Route]:
             return await site.page(visit, template, is_long=True, page=content)
         if isinstance(content, Logo):
             return Response(content.image, media_type=content.media)
-        ending = name.rpartition(".")[2]
         file = content.content
         written = file if isinstance(file, bytes) else await site.workshop.fetch(file)
         return attach_file(written, MEDIA.get(ending, "application/json"), content.name)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 
 from adapters.web.parts.minutes_editors import list_editors
 from adapters.web.visits import Audience, Content
@@ -33,6 +34,9 @@ _STATES = {
     MinutesState.PUBLISHED: (marked("Published"), "good"),
 }
 
+_read_stored = lru_cache(1)(minutes_versions.read_content)
+"""All languages and editions begin with the same text. It is the key, so an erasure in it counts at once."""
+
 
 @dataclass(frozen=True, slots=True)
 class MinutesPage:
@@ -57,7 +61,7 @@ class MinutesPage:
 
     def read_content(self, tx: Transaction, speech: Speech) -> minutes_versions.Content:
         if self.version:
-            return minutes_versions.read_content(self.version.content)
+            return _read_stored(self.version.content)
         return preview_content(tx, self.meeting, speech)
 
     def gives_content(self, tx: Transaction, speech: Speech) -> bool:
@@ -80,8 +84,6 @@ class Section:
     heading: Spans = ()
     badge: tuple[str, str] | None = None
     body: list[Element] = field(default_factory=list)
-    html: dict[str, str] = field(default_factory=dict)
-    """the rendered body by time zone, for the readers who share this sheet"""
 
     @property
     def item(self) -> str:
@@ -112,6 +114,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "meeting": wanted.meeting,
         "address": wanted.address,
         "version": wanted.version,
+        "fingerprint": wanted.version and wanted.version.hash,
         "is_published": bool(minutes.number),
         "title": card.title,
         "heading": cards.write_title(tx, minutes, speech, has_number=False),
@@ -119,6 +122,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(speech.language))),
         "badge": (speech.words(word), tone),
         "sections": sections,
+        "rendered": {},
         "editors": {str(one.passage.number): one for one in editors},
         "other_editors": [one for one in editors if str(one.passage.number) not in printed],
         "replaced": render_replaced(content, speech) if edits else (),

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import gc
+import os
 import re
 import sys
+from collections.abc import Hashable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 from unittest import mock
 
@@ -217,12 +220,11 @@ def test_readers_share_a_text_only_within_their_time_zone_and_without_buttons() 
     speech = WORDS("en")
     text = speech.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
     body = (text, Actions((Button("Publish", "note", ()),)))
-    by_zone: dict[str, str] = {}
+    rendered: dict[Hashable, str] = {}
 
     def share(zone: str, token: str) -> str:
-        return Renderer(make_environment(), Reader(speech, zone), Keys(token, "n"), "").share(
-            body, 2, by_zone
-        )
+        html = Renderer(make_environment(), Reader(speech, zone), Keys(token, "n"), "")
+        return html.share(rendered, "text", lambda: html.elements(body))
 
     first = share("Asia/Bangkok", "first-token")
 
@@ -230,6 +232,27 @@ def test_readers_share_a_text_only_within_their_time_zone_and_without_buttons() 
     assert "17:00" in first
     assert "first-token" not in first
     assert "05:00" in share("America/Panama", "third-token")
+
+
+def test_time_zones_share_a_part_unless_a_part_within_it_has_a_time() -> None:
+    speech = WORDS("en")
+    text = speech.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
+    rendered: dict[Hashable, str] = {}
+    for zone, hour in (("Asia/Bangkok", "17:00"), ("America/Panama", "05:00")):
+        html = Renderer(make_environment(), Reader(speech, zone), None, "")
+        inner = partial(html.share, rendered, "inner", partial(html.elements, (text,)))
+        inner()
+
+        assert hour in html.share(rendered, "outer", inner)
+        assert html.share(rendered, "timeless", partial(str, zone)) == "Asia/Bangkok"
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux is told")
+def test_the_server_goes_before_a_process_that_writes(site: Website, monkeypatch: pytest.MonkeyPatch) -> None:
+    code = "import os, sys; sys.stdin.buffer.read(); print(os.nice(0))"
+    monkeypatch.setattr(workshop, "COMMAND", (sys.executable, "-c", code))
+
+    assert int(site.wait(Workshop().fetch(order(site, "Lima")))) == min(os.nice(0) + 10, 19)
 
 
 @dataclass
@@ -265,3 +288,21 @@ def test_waiting_readers_share_a_read_but_never_one_that_began_before_they_asked
         return await asyncio.gather(first, *later)
 
     assert site.wait(read()) == [(1, "en"), *[(2, "en"), (3, "fr")] * 100]
+
+
+def test_a_page_waits_for_only_one_of_the_files_before_it(site: Website) -> None:
+    def build(place: Any, name: object) -> Any:
+        return place
+
+    async def read() -> list[int]:
+        store: Any = HeldStore()
+        lane = SlowLane(store)
+        files = [asyncio.create_task(lane.for_files.read(build, number)) for number in range(3)]
+        await store.begun.wait()
+        page = asyncio.create_task(lane.read(build, "page"))
+        for _ in range(5):
+            await asyncio.sleep(0)
+        store.allowed.set()
+        return await asyncio.gather(page, *files)
+
+    assert site.wait(read()) == [2, 1, 3, 4]
