@@ -113,8 +113,10 @@ class Room:
 
     async def ask(self, item: str) -> tuple[int, float]:
         """Opens a show of hands. Returns its number, and the seconds until every page shows it."""
+        preview = await self.chair.press("ask-room", item, QUESTION, back=PAGE)
+        form, yes = _find_button(preview, "ask-room")
         began = time.monotonic()
-        desk = await self.chair.press("ask-room", item, QUESTION, back=PAGE)
+        desk = await self.chair.browser.sends(form, press=yes)
         await self.wait_until_all_have(QUESTION)
         return max(map(int, re.findall(r'href="/votes/(\d+)"', desk.html))), time.monotonic() - began
 
