@@ -15,11 +15,11 @@ from bot.domain.meetings.sessions import Session, Sitting
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import list_agenda_items, suggest_items
-from bot.meetings.cards.briefing import Briefing, collect_briefing
+from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing
 from bot.meetings.cards.briefing_message import adapt_briefing
 from bot.ports import Transaction
 from tests.elections.electing import Harbour
-from tests.rigs.office import WORDS, find_group
+from tests.rigs.office import NOW, WORDS, find_group
 from tests.rigs.room import Room
 
 LINK = "https://files.example.org/customs.pdf"
@@ -231,3 +231,11 @@ def test_an_endorsement_in_the_briefing_links_to_the_output(room: Room) -> None:
     (vote,) = read_briefing(room).votes
 
     assert [paper.url for paper in vote.background.papers] == [LINK]
+
+
+def test_an_agenda_can_begin_with_an_item_that_has_no_time() -> None:
+    proposed = Slot("Customs delays", None, "", 0)
+
+    briefing = Briefing(Background(), (), (), (), [proposed], NOW)
+
+    assert briefing.list_days("UTC") == [(NOW, [("", proposed)])]

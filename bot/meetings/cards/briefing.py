@@ -82,6 +82,7 @@ class Briefing:
     items: Sequence[Topic]
     """other items that have a background"""
     agenda: Sequence[Slot]
+    starts_at: datetime
 
     @property
     def topics(self) -> tuple[Topic, ...]:
@@ -96,11 +97,11 @@ class Briefing:
     def list_days(self, zone: str) -> list[tuple[datetime, list[tuple[str, Slot]]]]:
         """The agenda by days, with the hour of each item. One without an hour stays with the one before."""
         days: list[tuple[datetime, list[tuple[str, Slot]]]] = []
+        at = self.starts_at
         for slot in self.agenda:
-            if slot.at and not (
-                days and to_local(days[-1][0], zone).date() == to_local(slot.at, zone).date()
-            ):
-                days.append((slot.at, []))
+            at = slot.at or at
+            if not days or to_local(days[-1][0], zone).date() != to_local(at, zone).date():
+                days.append((at, []))
             days[-1][1].append((f"{to_local(slot.at, zone):%H:%M}" if slot.at else "", slot))
         return days
 
@@ -120,7 +121,9 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
             items.append(Topic(f"item-{item.id}", title, background=background))
             topic = topic or items[-1]
         slots.append(Slot(title, at, topic.anchor if topic else "", len(background.papers)))
-    return Briefing(tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots)
+    return Briefing(
+        tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots, meeting.starts_at
+    )
 
 
 def name_slot(tx: Transaction, item: Item, speech: Speech) -> str:
