@@ -9,7 +9,7 @@ from tests.crowd.life import Plan, live
 
 
 def test_the_first_days_of_a_club_break_no_law() -> None:
-    life = live(Plan(2, timedelta(days=8)))
+    life = live(Plan(2, timedelta(days=10)))
 
     assert known.describe_new(life) == ""
     assert len(life.commands) > 25
