@@ -121,3 +121,16 @@ def test_a_voter_is_still_asked_after_all_retries_have_failed(office: Watched, e
 
     assert "Buy the tents?" in office.read("ana")
     assert list_problems(office) == []
+
+
+def test_the_copy_of_a_vote_gets_all_retries(office: Watched) -> None:
+    office.opens(QUESTION)
+    office.rest()
+
+    for voter in ("ana", "ben"):
+        mark = fail_edits(office, "general", QUESTION, [DELETED] * 3)
+        office.does(voter, "vote 1 yes")
+        wait_for_retries(office)
+
+    assert len(list_marks(office, "general", QUESTION)) == 2
+    assert "2 of" in office.platform.edited[mark].text

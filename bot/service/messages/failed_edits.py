@@ -32,13 +32,14 @@ def handle_private_failure(tx: Transaction, error: Undelivered, edit: Delivery) 
 def handle_channel_failure(tx: Transaction, error: Undelivered, slot: Slot) -> None:
     """`doctor` reports a parked message. It need not report one that has only expired."""
     is_deleted = isinstance(error, Missing)
+    is_needed = is_deleted and _is_still_needed(tx, slot.key)
     if isinstance(error, Spoilt | Barred):
         tx.slots.park(slot, str(error))
-    elif is_deleted and slot.misses >= QUICK_RETRIES and _is_still_needed(tx, slot.key):
+    elif is_needed and slot.misses >= QUICK_RETRIES and not slot.is_reposted:
         tx.slots.repost_once(slot)
     elif slot.misses < len(PAUSES):
         tx.slots.note_miss(slot, tx.now + PAUSES[slot.misses])
-    elif is_deleted:
+    elif is_deleted and not is_needed:
         tx.slots.drop_edit(slot)
     else:
         tx.slots.park(slot, str(error))
