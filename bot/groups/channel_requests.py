@@ -36,13 +36,27 @@ class ChannelRequest:
 
 
 def find_asker(tx: Transaction, prompt: Prompt) -> Member | None:
-    """None if the request has expired, or its sender has left."""
+    """None if the request has expired, was allowed and taken back, or if its sender has left."""
+    if _was_taken_back(tx, prompt):
+        return None
     try:
         account = tx.accounts.get_by_id(ChannelRequest.load(prompt).account_id)
     except LookupError:
         return None
     asker = tx.people.member(account.member_id)
     return asker if asker.is_in_community and tx.now < prompt.deadline else None
+
+
+def build_answer_key(prompt: Prompt) -> str:
+    channel_id = ChannelRequest.load(prompt).channel_id
+    return join_key(CHANNEL_ALLOWED.name, prompt.subject_id, channel_id, prompt.deadline)
+
+
+def _was_taken_back(tx: Transaction, prompt: Prompt) -> bool:
+    answers = tx.deliveries.list_about(CHANNEL_ALLOWED.names, prompt.subject_id)
+    was_allowed = any(answer.prompt.key.startswith(build_answer_key(prompt)) for answer in answers)
+    channel = _find_channel(tx, prompt)
+    return was_allowed and channel is not None and channel.follows != prompt.subject_id
 
 
 def find_open_request(tx: Transaction, group_id: int, channel_id: int) -> Prompt | None:

@@ -12,7 +12,7 @@ from bot.commands.forms import build_form
 from bot.commands.params import GROUP, list_languages, read_language
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal, phrase, to_type
@@ -67,6 +67,8 @@ def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
     """The lead may have no way into this channel, so a member can ask them from here."""
     here = ctx.request.conversation
     if here.personal or not ctx.is_allowed(Action.TAKE_PART):
+        return refusal
+    if "group" in ctx.values and ctx.followed_group() == ctx.group():
         return refusal
     values = {**ctx.words, "channel": here.id, "name": ctx.request.channel_name}
     given = {name: value for name, value in values.items() if value}
@@ -222,7 +224,7 @@ def allow_channel(ctx: Context) -> Reply:
     if channel.follows != group.id:
         _show_group(ctx, channel.id, ChannelRequest.load(prompt).languages)
         asker = expect(channel_requests.find_asker(ctx.tx, prompt))
-        key = join_key(CHANNEL_ALLOWED.name, group.id, channel.id, prompt.deadline)
+        key = channel_requests.build_answer_key(prompt)
         tell(ctx.tx, key, CHANNEL_ALLOWED, group.id, [asker.id], prompt.unit)
     return Reply(expect(channel_requests.render_allowed(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url)))
 
