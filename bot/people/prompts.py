@@ -162,6 +162,7 @@ ENQUIRY = PromptKind(
     enquiries.render_enquiry,
     afterwards=enquiries.render_enquiry_over,
     topic=_ENQUIRY_TOPIC,
+    why=marked("You get this because you run the secretariat."),
     writer=enquiries.find_writer,
     is_to_do=True,
     right=Action.ADMINISTER,

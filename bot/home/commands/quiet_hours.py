@@ -159,7 +159,9 @@ def snooze(ctx: Context) -> Reply:
     _set_snooze(ctx, until)
     return ctx.done(
         "Reminders are paused",
-        ctx.speech.text("No reminders until {at}. Then I send what is still open in one message.", at=until),
+        ctx.speech.text(
+            "No reminders until {at}. Then I send those that are still open in one message.", at=until
+        ),
         ctx.muted("I still tell you when a vote opens, and what ends within 24 hours."),
         ctx.button("Resume reminders", "snooze", "back"),
     )
