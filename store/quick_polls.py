@@ -16,6 +16,7 @@ from store.statements.sql import Sql
 from store.statements.subject import Subject
 
 ANY_OPTION = 0
+_IS_SHOWN = quick_polls.c.withdrawn_at.is_(None)
 
 
 class QuickPolls(Subject):
@@ -48,9 +49,34 @@ class QuickPolls(Subject):
             "group_id": group_id,
         }
         poll = _read_poll(self._sql.add(quick_polls, **values))
-        for option in range(ANY_OPTION, len(options) + 1):
-            self._sql.insert(quick_counts, poll_id=poll.id, option=option, people=0)
+        self._store_counts(poll, {})
         return poll
+
+    def _store_counts(self, poll: QuickPoll, answers: Answers) -> None:
+        for option, people in enumerate((len(answers), *count_answers(poll, answers.values())), ANY_OPTION):
+            self._sql.insert(quick_counts, poll_id=poll.id, option=option, people=people)
+
+    def change(self, poll: QuickPoll) -> None:
+        """Stores its question, options and close. `lock` it first."""
+        wording = {"question": poll.question, "options": list(poll.options), "dates": poll.dates}
+        self._sql.update(quick_polls, poll.id, closes_at=poll.closes_at, **wording)
+        self._sql.execute(delete(quick_counts).filter_by(poll_id=poll.id))
+        self._store_counts(poll, self.answers(poll.id))
+
+    def withdraw(self, poll_id: int) -> None:
+        """Erases its words and answers. The row stays, so that its messages can say what happened."""
+        self.close(poll_id)
+        self._sql.update(quick_polls, poll_id, withdrawn_at=self._sql.now, question="", options=[])
+        for table in (quick_answers, quick_counts):
+            self._sql.execute(delete(table).filter_by(poll_id=poll_id))
+
+    def lock(self, poll_id: int) -> None:
+        """Waits for the answers that are being stored, and keeps new ones out."""
+        self._sql.lock_rows(select(quick_polls.c.id).filter_by(id=poll_id))
+
+    def hold(self, poll_id: int) -> None:
+        """Keeps its options as they are while an answer is stored. Other answers do not wait."""
+        self._sql.lock(_hold_poll, poll=poll_id)
 
     def get(self, poll_id: int) -> QuickPoll | None:
         return self._sql.find(quick_polls, poll_id, _read_poll)
@@ -63,7 +89,7 @@ class QuickPolls(Subject):
     def list_of_groups(self, group_ids: Collection[int], since: datetime) -> Sequence[QuickPoll]:
         """The polls to these groups that were open after `since`, the latest first."""
         ends_at = func.coalesce(quick_polls.c.closed_at, quick_polls.c.closes_at)
-        asked = select(quick_polls).where(quick_polls.c.group_id.in_(group_ids), ends_at > since)
+        asked = select(quick_polls).where(quick_polls.c.group_id.in_(group_ids), ends_at > since, _IS_SHOWN)
         return self._list(_read_poll, asked.order_by(quick_polls.c.id.desc()))
 
     def list_latest(
@@ -77,7 +103,7 @@ class QuickPolls(Subject):
             polls.group_id.in_(group_ids),
         )
         return self._list(
-            _read_poll, select(quick_polls).where(is_near).order_by(polls.id.desc()).limit(limit)
+            _read_poll, select(quick_polls).where(is_near, _IS_SHOWN).order_by(polls.id.desc()).limit(limit)
         )
 
     def close(self, poll_id: int) -> None:
@@ -119,6 +145,10 @@ def drop_counts(sql: Sql, member_id: int) -> None:
     """Deletes the running counts of the polls that a member answered. Call this before deleting answers."""
     answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == member_id)
     sql.execute(delete(quick_counts).where(quick_counts.c.poll_id.in_(answered)))
+
+
+def _hold_poll() -> Select[Any]:
+    return select(quick_polls.c.id).filter_by(id=bindparam("poll")).with_for_update(read=True, key_share=True)
 
 
 def _lock_member() -> Select[Any]:

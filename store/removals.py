@@ -1,21 +1,22 @@
-"""Hidden and withdrawn updates and remarks. Neither a restore nor an upgrade may leave them visible."""
+"""Hidden and withdrawn texts of members. Neither a restore nor an upgrade may leave them visible."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
 
-from sqlalchemy import Text, cast, exists, or_, select, update
+from sqlalchemy import Text, cast, exists, null, or_, select, update
 
 from bot.domain.high_water import Removal
 from bot.domain.keys import Key
 from store.schema.groups import REMOVED_UPDATE, updates
 from store.schema.outgoing import SUSPECT, UNKNOWN, deliveries, drawings, slots
-from store.schema.votes import REMOVED_REMARK, remarks
+from store.schema.votes import REMOVED_POLL, REMOVED_REMARK, quick_polls, remarks
 from store.statements.subject import Subject
 
 _REMOVED = {
     Key.UPDATE: select(updates.c.id, updates.c.hidden).where(REMOVED_UPDATE),
     Key.REMARK: select(remarks.c.id, remarks.c.hidden).where(REMOVED_REMARK),
+    Key.POLL: select(quick_polls.c.id, null().label("hidden")).where(REMOVED_POLL),
 }
 
 

@@ -57,7 +57,11 @@ class Changes:
             tx.slots.forget_answer(reference)
             account = tx.accounts.get(reader)
             if reply.slot and account and (private := tx.conversations.get_private(account)):
-                tx.slots.add_answer(reply.slot, private.id, reference)
+                is_redrawn = tx.slots.find_key(private.key, reference) or tx.messages.find(
+                    reference, account.member_id
+                )
+                if not is_redrawn:  # such as a poll that the outbox has sent
+                    tx.slots.add_answer(reply.slot, private.id, reference)
 
         try:
             if reply.slot or (

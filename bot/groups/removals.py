@@ -7,6 +7,7 @@ from bot.domain.keys import Key
 from bot.groups.publishing import name_removal
 from bot.phrases import Speeches
 from bot.ports import Transaction
+from bot.votes.closing import withdraw_poll
 from bot.votes.remarks import hide_remark, withdraw_remark
 
 
@@ -17,6 +18,8 @@ def remove_again(tx: Transaction, removed: frozenset[Removal], speeches: Speeche
             _remove_update(tx, number, reason if is_hidden else None)
         elif kind == Key.REMARK:
             _remove_remark(tx, number, reason if is_hidden else None)
+        elif kind == Key.POLL and tx.quick_polls.get(number):
+            withdraw_poll(tx, number, None)
 
 
 def _remove_update(tx: Transaction, update_id: int, hidden: str | None) -> None:

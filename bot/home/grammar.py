@@ -83,7 +83,9 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
         Verb.LIST: Route("answers", suffix="own"),
         Verb.SHOW: Route("answers", "3", suffix="own"),
         Verb.NEW: Route("poll", marked("“Lunch?” “Pizza” “Curry”")),
+        Verb.EDIT: Route("editpoll", "3"),
         Verb.CLOSE: Route("endpoll", "3"),
+        Verb.DELETE: Route("deletepoll", "3"),
     },
     "vote": {
         Verb.LIST: Route("votes"),

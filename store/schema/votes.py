@@ -206,8 +206,12 @@ quick_polls = table(
     instant_if_any("closed_at"),
     Column("group_id", Id, index=True),
     Column("most_choices", Integer),
+    instant_if_any("withdrawn_at"),
     numbered=True,
 )
+
+REMOVED_POLL = text("withdrawn_at IS NOT NULL")
+partial_index("ix_quick_polls_removed", quick_polls.c.id, where=REMOVED_POLL)
 
 
 quick_answers = table(

@@ -21,6 +21,7 @@ _STANDING = f"""
     SELECT text || coalesce(request, '') AS words FROM updates WHERE {_STANDS}
     UNION ALL SELECT text FROM remarks
         WHERE {_STANDS} AND (update_id IS NULL OR update_id IN (SELECT id FROM updates WHERE {_STANDS}))
+    UNION ALL SELECT question || options FROM quick_polls
     UNION ALL SELECT name FROM members"""
 _STRUCK = "struck from the minutes"
 _DRAFTED = "removed after a version of the minutes"

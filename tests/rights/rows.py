@@ -65,7 +65,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "answer": {"-": Row((str(world.poll), "1"), EVERYONE)},
         **{
             command: {"-": Row((str(world.poll),), EVERYONE)}
-            for command in ("unanswer", "answers", "endpoll", "repoll")
+            for command in ("unanswer", "answers", "editpoll", "endpoll", "deletepoll", "repoll")
         },
         "language": {"-": Row(("fr",), EVERYONE)},
         "web": {"-": Row((), EVERYONE)},

@@ -82,7 +82,12 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
     assert "Next call: a tie between" in led.reads("ana", "endpoll 1")
     result = led.chats("ana", "answers 1 own")
 
-    assert list_labels(result) == ["Plan the call (A)", "Plan the call (C)"]
+    assert list_labels(result) == [
+        "Plan the call (A)",
+        "Plan the call (C)",
+        "Who answered",
+        "Delete the poll",
+    ]
     assert "2026-09-19" in str(as_form(led.presses("ana", result, "Plan the call (C)")))
     led.later(days=3)
     assert "tie" not in led.told("ana")

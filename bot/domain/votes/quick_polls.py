@@ -42,6 +42,13 @@ class QuickPoll:
     """the group whose people are asked, in its channels and on the web"""
     most_choices: int | None = None
     """how many options one person may choose, if `several` has a limit"""
+    withdrawn_at: datetime | None = None
+    """when it was deleted. It then has no question, options or answers"""
+
+    @property
+    def limit(self) -> int | None:
+        """`most_choices`, if there are more options than that."""
+        return self.most_choices if self.most_choices and self.most_choices < len(self.options) else None
 
     def is_open(self, now: datetime) -> bool:
         return self.closed_at is None and now < self.closes_at

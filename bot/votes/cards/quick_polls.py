@@ -8,7 +8,7 @@ from datetime import datetime
 from string import ascii_uppercase
 
 from bot import views
-from bot.commands.access import Asker
+from bot.commands.access import Asker, has_right
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
@@ -36,12 +36,14 @@ def render_poll(
     tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None, *, has_counts: bool = True
 ) -> views.Card:
     """The question and the answers so far, or the result. A private card shows the `reader` their answer."""
+    if poll.withdrawn_at:
+        return render_deleted(speech)
     people, counts = tx.quick_polls.count(poll) if has_counts else (0, ())
     body: list[views.Element | views.Button] = [*render_link(poll.question, speech)]
     if poll.dates:
         body.append(_render_dates(poll, speech))
     if poll.is_open(tx.now):
-        if poll.dates and poll.several and not poll.most_choices:
+        if poll.dates and poll.several and not poll.limit:
             body.append(speech.text("Choose every date that suits you."))
         body += _render_buttons(tx, poll, reader, speech, is_charted=people > 0)
         numbers = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
@@ -53,14 +55,37 @@ def render_poll(
         body.append(views.Chart("", tuple(zip(_list_labels(poll), counts, strict=True)), speech.language))
     if poll.is_open(tx.now):
         body.append(_render_footer(tx, poll, people, speech))
-    elif poll.dates and _may_plan(tx, poll, reader):
-        body += _offer_best(tx, poll, counts, speech)
+    else:
+        body.append(speech.paragraph(_name_secrecy(poll, speech), style=views.Style.MUTED))
+        if poll.dates and _may_plan(tx, poll, reader):
+            body += _offer_best(tx, poll, counts, speech)
+        body += _build_menu(tx, poll, reader, speech)
     card = speech.card(split_link(poll.question)[0], *body)
     if not poll.dates:
         return card
     return replace(
         card, own=views.Own("answers", (str(poll.id), "own"), label=speech.words("In my time zone"))
     )
+
+
+def render_deleted(speech: Speech) -> views.Card:
+    return speech.card(speech.words("This poll was deleted"))
+
+
+def render_wording(poll: QuickPoll, speech: Speech) -> views.Card:
+    """The question and the options. It has no numbers, so that only a correction changes it."""
+    if poll.withdrawn_at:
+        return render_deleted(speech)
+    show = speech.button("Show the poll", "answers", str(poll.id), "own")
+    return speech.card(
+        split_link(poll.question)[0], *render_link(poll.question, speech), render_options(poll, speech), show
+    )
+
+
+def render_options(poll: QuickPoll, speech: Speech) -> views.Text:
+    dates = poll.instants
+    options = (views.Moment(dates[n]) if n in dates else text for n, text in enumerate(poll.options, 1))
+    return speech.paragraph(*_join_spans(options, " · "))
 
 
 def render_private(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int) -> views.Card:
@@ -210,16 +235,28 @@ def _build_menu(
     tx: Transaction, poll: QuickPoll, reader: int | None, speech: Speech
 ) -> tuple[views.Button, ...]:
     """The buttons that few people need. A platform with a menu puts them there."""
-    number = (str(poll.id),)
-    buttons = (
-        [] if poll.anonymous else [speech.button("Who answered", "answers", *number, style=views.Style.MUTED)]
-    )
-    buttons.append(speech.button("Take back my answer", "unanswer", *number, style=views.Style.MUTED))
-    if reader in (None, poll.asker_id):
-        buttons.append(speech.button("Close the poll", "endpoll", *number, style=views.Style.MUTED))
-    if _can_repeat(tx, poll, reader):
-        buttons.append(speech.button("Ask again", "repoll", *number, style=views.Style.MUTED))
-    return tuple(buttons)
+    number = str(poll.id)
+    is_open = poll.is_open(tx.now)
+    may_end = reader is None or may_end_poll(tx, poll, tx.people.member(reader))
+    buttons = []
+    if not poll.anonymous:
+        buttons.append(speech.button("Who answered", "answers", number))
+    if is_open:
+        buttons.append(speech.button("Take back my answer", "unanswer", number))
+    elif _can_repeat(tx, poll, reader):
+        buttons.append(speech.button("Ask again", "repoll", number))
+    if is_open and reader in (None, poll.asker_id):
+        buttons.append(speech.button("Edit", "editpoll", number, form=True))
+    if is_open and may_end:
+        buttons.append(speech.button("Close the poll", "endpoll", number))
+    if may_end:
+        buttons.append(speech.button("Delete the poll", "deletepoll", number))
+    return tuple(replace(button, style=views.Style.MUTED) for button in buttons)
+
+
+def may_end_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
+    """Its author and the secretaries can close or delete a poll."""
+    return member.id == poll.asker_id or has_right(tx, member, Action.ADMINISTER)
 
 
 def _render_result(
@@ -280,12 +317,15 @@ def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: views.Person, speech:
     return speech.say("{person} asks {group}, on the web only", person=asker, group=group)
 
 
+def _name_secrecy(poll: QuickPoll, speech: Speech) -> str:
+    return speech.words("Anonymous") if poll.anonymous else speech.words("Names are shown")
+
+
 def _render_footer(tx: Transaction, poll: QuickPoll, people: int, speech: Speech) -> views.Text:
     spans: list[views.Span] = []
-    if poll.most_choices:
-        spans += [speech.words("Choose up to {most}", most=poll.most_choices), " · "]
-    if poll.anonymous:
-        spans += [speech.words("Anonymous"), " · "]
+    if poll.limit:
+        spans += [speech.words("Choose up to {most}", most=poll.limit), " · "]
+    spans += [_name_secrecy(poll, speech), " · "]
     spans += _say_who_asks(tx, poll, mention(tx, poll.asker_id), speech)
     if people:
         spans += [" · ", *speech.count("{count} answer", "{count} answers", people)]

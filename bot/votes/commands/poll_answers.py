@@ -1,4 +1,4 @@
-"""Commands for the buttons of a quick poll: answer, see the answers, close it or ask again."""
+"""Commands for the buttons of a quick poll: answer, see the answers, or ask again."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from dataclasses import replace
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
+from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll, change_answer
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
-from bot.votes.closing import close_poll
 from bot.votes.commands.quick_polls import check_may_ask, find_conversation, post_poll
 
 router = Router()
@@ -22,55 +22,57 @@ POLL = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
 MOST_OFFERED = 20
 
 
-def _list_latest(ctx: Context) -> list[QuickPoll]:
+def list_latest_polls(ctx: Context) -> list[QuickPoll]:
     here = ctx.tx.conversations.get(ctx.request.conversation)
     groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
+    if ctx.is_allowed(Action.ADMINISTER):
+        groups = [*ctx.tx.groups.all()]
     group_ids = [group.id for group in groups]
     return [*ctx.tx.quick_polls.list_latest(ctx.member.id, here.id if here else 0, group_ids, MOST_OFFERED)]
 
 
-def _describe(poll: QuickPoll) -> tuple[str, str]:
+def describe_poll(poll: QuickPoll) -> tuple[str, str]:
     return str(poll.id), f"{poll.id}: {poll.question}"
 
 
 def _list_visible(ctx: Context) -> list[tuple[str, str]]:
-    return [_describe(poll) for poll in _list_latest(ctx)]
+    return [describe_poll(poll) for poll in list_latest_polls(ctx)]
 
 
-def _list_closable(ctx: Context) -> list[tuple[str, str]]:
-    own = (poll for poll in _list_latest(ctx) if poll.asker_id == ctx.member.id)
-    return [_describe(poll) for poll in own if poll.is_open(ctx.now)]
-
-
-def _find_poll(ctx: Context) -> QuickPoll:
+def find_poll(ctx: Context) -> QuickPoll:
     poll = ctx.tx.quick_polls.get(ctx.number("poll"))
-    if poll is None or not _may_see(ctx, poll):
+    if poll is None or not may_see_poll(ctx, poll):
         raise Refusal("There is no such poll.")
+    if poll.withdrawn_at:
+        raise Refusal("This poll was deleted")
     return poll
 
 
-def _may_see(ctx: Context, poll: QuickPoll) -> bool:
+def may_see_poll(ctx: Context, poll: QuickPoll) -> bool:
     """Whether the reader may see a poll. A press proves it, but a typed number may be a guess."""
     if ctx.request.args.pressed and not ctx.request.conversation.personal:
         return True
     if poll.group_id is not None and ctx.request.conversation.personal and not ctx.is_allowed(Action.SEE):
         return False
+    if poll.group_id is not None and ctx.is_allowed(Action.ADMINISTER):
+        return True
     here = ctx.tx.conversations.get(ctx.request.conversation)
     return (here is not None and poll.conversation_id == here.id) or is_in_poll(ctx.tx, poll, ctx.member)
 
 
-def _find_open(ctx: Context) -> QuickPoll:
-    poll = _find_poll(ctx)
+def find_open_poll(ctx: Context) -> QuickPoll:
+    poll = find_poll(ctx)
     if not poll.is_open(ctx.now):
         raise Refusal("This poll is closed.")
     return poll
 
 
-def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
+def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
     request = ctx.request
     if ctx.in_chat and request.conversation.personal:
-        return Reply(render_private(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
+        quotes = Key.POLL.of(poll.id)
+        return Reply(render_private(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True, quotes=quotes)
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
@@ -92,12 +94,13 @@ def _show_again(ctx: Context, poll: QuickPoll) -> Reply:
     never_asks=True,
 )
 def answer(ctx: Context) -> Reply:
-    poll = _find_open(ctx)
+    ctx.tx.quick_polls.hold(ctx.number("poll"))
+    poll = find_open_poll(ctx)
     before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     after = change_answer(poll, before, ctx.number("option"), ctx.now)
     if after != before:
         ctx.tx.quick_polls.answer(poll.id, ctx.member.id, after)
-    return _show_again(ctx, poll)
+    return show_poll_again(ctx, poll)
 
 
 @router.command(
@@ -114,9 +117,10 @@ def answer(ctx: Context) -> Reply:
     is_part_of_ballot=True,
 )
 def unanswer(ctx: Context) -> Reply:
-    poll = _find_open(ctx)
+    ctx.tx.quick_polls.hold(ctx.number("poll"))
+    poll = find_open_poll(ctx)
     ctx.tx.quick_polls.answer(poll.id, ctx.member.id, ())
-    return _show_again(ctx, poll)
+    return show_poll_again(ctx, poll)
 
 
 @router.command(
@@ -133,34 +137,12 @@ def unanswer(ctx: Context) -> Reply:
     hidden=True,
 )
 def answers(ctx: Context) -> Reply:
+    poll = find_poll(ctx)
     if "own" in ctx.values:
-        return Reply(render_poll(ctx.tx, _find_poll(ctx), ctx.speech, ctx.member.id))
-    return Reply(render_answers(ctx.tx, _find_poll(ctx), ctx.speech))
-
-
-@router.command(
-    "endpoll",
-    Action.BASICS,
-    summary="Close a quick poll of yours",
-    example="endpoll 3",
-    params=(replace(POLL, options=_list_closable),),
-    title="Close the poll",
-    effect=Effect.REPEATS,
-    hidden=True,
-    submit="Close the poll",
-    never_asks=True,
-)
-def endpoll(ctx: Context) -> Reply:
-    poll = _find_poll(ctx)
-    if poll.asker_id != ctx.member.id:
-        raise Refusal("Only {person} can close this poll.", person=ctx.tx.people.member(poll.asker_id).name)
-    close_poll(ctx.tx, poll.id)
-    ctx.propose(
-        ctx.speech.words("Close this poll?"),
-        ctx.speech.paragraph(poll.question),
-        yes=ctx.speech.words("Close the poll"),
-    )
-    return _show_again(ctx, ctx.tx.quick_polls.get(poll.id) or poll)
+        card = render_poll(ctx.tx, poll, ctx.speech, ctx.member.id)
+    else:
+        card = render_answers(ctx.tx, poll, ctx.speech)
+    return Reply(card, quotes=Key.POLL.of(poll.id))
 
 
 @router.command(
@@ -175,7 +157,7 @@ def endpoll(ctx: Context) -> Reply:
     never_asks=True,
 )
 def repoll(ctx: Context) -> Reply:
-    before = _find_poll(ctx)
+    before = find_poll(ctx)
     if before.dates:
         raise Refusal("These dates have been asked already.", remedy="Ask for other dates.")
     if before.group_id is not None:

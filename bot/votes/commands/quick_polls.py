@@ -59,9 +59,9 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     here, group_id = find_conversation(ctx), group.id if group else None
     limit = _read_limit(ctx)
     several = limit > 1 if limit else bool(ctx.text("several")) or are_dates(ctx, options)
-    most_choices = limit if 1 < limit < len(checked) else None
+    most_choices = limit if limit > 1 else None
     anonymous = bool(ctx.text("anonymous"))
-    closes_at = _read_close(ctx, options)
+    closes_at = read_close(ctx, options)
     for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
         has_flags = (earlier.several, earlier.most_choices, earlier.anonymous) == (
@@ -92,8 +92,8 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         else ctx.speech.words("Ask this as a quick poll?"),
         ctx.speech.paragraph(Strong(question)),
         ctx.speech.paragraph(" · ".join(options)),
-        ctx.muted("Choose up to {most}", most=most_choices) if most_choices else None,
-        ctx.muted("Anonymous") if anonymous else None,
+        ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
+        ctx.muted("Anonymous") if anonymous else ctx.muted("Names are shown"),
         ctx.muted("It closes {at}.", at=closes_at),
         yes=ctx.speech.words("Start the poll"),
     )
@@ -122,16 +122,20 @@ def find_conversation(ctx: Context) -> int:
     return expect(ctx.tx.conversations.get(ctx.request.conversation)).id
 
 
+def plan_close(ctx: Context, poll: QuickPoll) -> None:
+    ctx.tx.timers.set(join_key("quick-poll", poll.id), TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+
+
 def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     channels = ctx.tx.conversations.followers(poll.group_id) if poll.group_id is not None else ()
-    ctx.tx.timers.set(join_key("quick-poll", poll.id), TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+    plan_close(ctx, poll)
     for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
         ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
     return Reply(cards.render_poll(ctx.tx, poll, ctx.speech), posted=True)
 
 
 @name_parameter("closes")
-def _read_close(ctx: Context, options: Sequence[str]) -> datetime:
+def read_close(ctx: Context, options: Sequence[str]) -> datetime:
     words = ctx.text("closes")
     if not words:
         return choose_close(ctx.now, list_starts(ctx, options))

@@ -1,0 +1,19 @@
+"""Adds when a quick poll was deleted."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0075"
+down_revision = "0074"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("quick_polls", sa.Column("withdrawn_at", big))
+    where = sa.text("withdrawn_at IS NOT NULL")
+    op.create_index(
+        "ix_quick_polls_removed", "quick_polls", ["id"], sqlite_where=where, postgresql_where=where
+    )
