@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, time
 from itertools import chain, pairwise
 
 from bot.domain.date_grammar import HOUR, ISO_DATE, UNIT_LETTERS, DateReading, to_24_hours
 from bot.domain.instants import read_instant, to_local
+from bot.domain.refusal import Refusal
 from bot.domain.typed_words import Word, split_texts, split_words
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.zones import (
@@ -204,6 +205,16 @@ def _ends_hour(words: Sequence[str], vocabulary: Vocabulary) -> bool:
         return True
     phrases = vocabulary.values.get("halves", {}).keys() | vocabulary.values.get("hours", {}).keys()
     return any(tuple(words[-length:]) in phrases for length in range(1, _MOST_WORDS + 1))
+
+
+def read_hour(words: str, vocabulary: Vocabulary) -> time:
+    """Reads one hour of the day, such as “10:00”, “at 3pm” or “à 15h”. Refuses anything else."""
+    try:
+        return time.fromisoformat(read_hours(f"{words} - 0:00", vocabulary).partition("-")[0])
+    except ValueError:
+        raise Refusal(
+            "“{words}” is not an hour of the day.", words=words, remedy="For example: 19:30"
+        ) from None
 
 
 def read_hours(words: str, vocabulary: Vocabulary) -> str:

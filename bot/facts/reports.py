@@ -140,7 +140,8 @@ def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membersh
 def is_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
     """Whether somebody can post in a group and has not written there since an instant."""
     can_post = group in list_postable_groups(tx, member)
-    return can_post and member.id not in tx.updates.list_writers(group.id, since)
+    posted = tx.updates.of_organisation(member.organisation_id or 0, since - datetime.resolution)
+    return can_post and not any((one.group_id, one.member_id) == (group.id, member.id) for one in posted)
 
 
 def _speaks_for_silent(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:

@@ -18,6 +18,7 @@ from bot.facts.reports import is_silent, list_groups_without_news
 from bot.facts.update_buttons import offer_update
 from bot.groups import prompts
 from bot.groups.cards import updates as cards
+from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
 from bot.views import Card, Style
@@ -35,7 +36,7 @@ OTHER_USES = "other-uses"
 
 def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
     """The groups for which the latest request for news still waits for a member's answer."""
-    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name)
+    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, NEWS_SCHEDULED.name)
     prompt, sent_at = next(iter(tx.messages.list_sent_to(member.id, 1, kinds)), (None, tx.now))
     if prompt is None or sent_at < tx.now - ANSWERED_WITHIN:
         return ()

@@ -7,6 +7,7 @@ from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.prompts import REWRITTEN
 from bot.groups import calls, channel_requests, chat_updates, replies, unposted
 from bot.groups import prompts as groups
+from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
 from bot.minutes import prompts as minutes
@@ -77,6 +78,7 @@ MESSAGE_KINDS: tuple[PromptKind, ...] = (
     groups.JOINED,
     groups.MANDATE_ADOPTED,
     groups.NEWS_ASKED,
+    NEWS_SCHEDULED,
     groups.NOT_REPRESENTED,
     groups.REPORT_TROUBLE,
     groups.REST,

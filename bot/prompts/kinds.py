@@ -18,6 +18,7 @@ from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.to_do import find_open_duties
 from bot.groups import prompts as groups
 from bot.groups import unposted
+from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
@@ -41,7 +42,7 @@ AWAITED = frozenset(kind.name for kind in KINDS.values() if kind.awaited)
 TO_VOTERS = frozenset(kind.name for kind in KINDS.values() if kind.asks_voter)
 ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.is_on_desk)
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question)
-_FOR_NEWS = frozenset({groups.NEWS_ASKED.name, unposted.UNPOSTED.name})
+_FOR_NEWS = frozenset({groups.NEWS_ASKED.name, NEWS_SCHEDULED.name, unposted.UNPOSTED.name})
 
 LOOKED_AT = 50
 """How many of a member's latest messages are searched for open questions."""

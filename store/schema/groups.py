@@ -286,6 +286,25 @@ call_presences = table(
 )
 """Who was in a call. Merged members can have two rows."""
 
+news_schedules = table(
+    "news_schedules",
+    Column("group_id", Id, ForeignKey("groups.id"), primary_key=True, autoincrement=False),
+    words("rhythm", Rhythm),
+    words("begins"),
+    words("question"),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    instant("set_at"),
+)
+"""When a group is asked for news. `begins` is a day and an hour in ISO 8601, without a time zone."""
+
+muted_news = table(
+    "muted_news",
+    number(),
+    Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+)
+"""Who does not want these requests. Merged members can have two rows."""
+
 muted_calls = table(
     "muted_calls",
     number(),

@@ -91,6 +91,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "call_series": Holding(Kept.WORK, words="topic link", codes="rhythm zone"),
     "call_absences": _erased_with_member(Kept.ABSENCES),
     "call_presences": Holding(Kept.WORK),
+    "news_schedules": Holding(Kept.WORK, words="question", codes="rhythm begins"),
+    "muted_news": _erased_with_member(Kept.PEOPLE),
     "muted_calls": _erased_with_member(Kept.PEOPLE),
     # meetings
     "meetings": Holding(words="title link place chair", codes="key zone"),

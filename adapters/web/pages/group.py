@@ -15,10 +15,13 @@ from adapters.web.parts.posts import PAGE, list_posts, read_before
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import can_have_outputs
 from bot.domain.instants import to_local
 from bot.facts.usage import uses_outputs
 from bot.facts.votes import list_open_votes
+from bot.groups.cards import news_schedules
+from bot.groups.cards.news_requests import offer_asking
 from bot.ports import Transaction
 
 
@@ -52,6 +55,8 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
         "report": describe_progress(tx, group, visit),
+        "news_schedule": news_schedules.render_for_group(tx, group, expect(visit.member), visit.speech),
+        "ask": offer_asking(group, visit.speech),
         "has_outputs": can_have_outputs(group) and uses_outputs(tx),
         "starts": DECIDE in doors,
         "asks": ASK in doors,

@@ -37,7 +37,7 @@ _WITHOUT_DAY = {
 }
 
 
-def _name_days(rhythm: Rhythm, day: date, speech: Speech) -> str:
+def name_days(rhythm: Rhythm, day: date, speech: Speech) -> str:
     weekday = speech.vocabulary.weekdays[day.weekday()]
     if rhythm.is_monthly:
         place = find_place(day, rhythm)
@@ -52,13 +52,13 @@ def _capitalise(words: str) -> str:
 def label_rhythm(rhythm: Rhythm, first: date | None, speech: Speech) -> str:
     """A rhythm as an option of a form, or as a button."""
     if first and rhythm.is_monthly:
-        return _capitalise(_name_days(rhythm, first, speech))
+        return _capitalise(name_days(rhythm, first, speech))
     return speech.words(_WITHOUT_DAY[rhythm])
 
 
 def name_pattern(pattern: Pattern, speech: Speech) -> str:
     """“every other Thursday, 16:00 (Rome time)”."""
-    days = _name_days(pattern.rhythm, pattern.example.date(), speech)
+    days = name_days(pattern.rhythm, pattern.example.date(), speech)
     return f"{days}, {speech.hour(pattern.example, pattern.zone)}"
 
 

@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts import reports
 from bot.facts.addresses import reads_in_chat
 from bot.facts.groups import find_lead
-from bot.facts.meetings import find_meeting_at
+from bot.facts.meetings import find_coming_meeting, find_meeting_at
 from bot.facts.people import mention
 from bot.facts.update_buttons import offer_update
 from bot.phrases import Speech
@@ -99,7 +99,7 @@ def _ask_for_news(
     organisation = tx.organisations.get(member.organisation_id).name
     names = ", ".join(group.name_in(speech.language) for group in groups)
     slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
-    writer = mention(tx, lead.id) if lead and lead.id != member.id else None
+    writer = mention(tx, lead.id) if lead and lead.id != member.id and find_coming_meeting(tx) else None
     who = speech.say("{person} is writing the group’s report.", person=writer) if writer else ()
     no_news = speech.button("No news", "no-news", *slug)
     card = speech.card(

@@ -1,4 +1,4 @@
-"""The command with which a lead asks people of a group for news."""
+"""The command with which a lead asks people of a group for news, once or regularly."""
 
 from __future__ import annotations
 
@@ -9,17 +9,31 @@ from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
-from bot.domain.groups.reports import LONGEST_REQUEST
+from bot.commands.rhythm_inputs import HOW_OFTEN, WEEKDAY, list_rhythms
+from bot.domain.groups.news_schedules import USUAL_HOUR, split_schedule
+from bot.domain.groups.reports import ASKED_APART, LONGEST_REQUEST
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
+from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.rhythm_grammar import ONCE
+from bot.domain.rhythms import Rhythm
+from bot.facts.meetings import find_coming_meeting
 from bot.facts.people import describe_member
 from bot.facts.prompts import tell
 from bot.groups import prompts
 from bot.groups.cards.news_requests import count_silent, offer_asking
-from bot.groups.commands.reports import REPORTED, find_open_meeting
+from bot.groups.cards.news_schedules import offer_schedule
+from bot.groups.commands.news_schedules import (
+    describe_schedule,
+    end_schedule,
+    propose_schedule,
+    save_schedule,
+)
+from bot.groups.commands.reports import REPORTED, require_reporting
 from bot.groups.news_requests import Audience, find_audience
+from bot.phrases import marked
 from bot.requests import Reply
 from bot.views import Form, Several
 
@@ -31,19 +45,27 @@ MOST_OFFERED = 100
 """Platforms do not accept more. Those who were asked make room for the others."""
 MOST_NAMED = 8
 
+ASKED = replace(REPORTED, key=True)
+QUESTION = Param("text", Takes.TEXT, "Question", optional=True, shaped=True, limit=LONGEST_REQUEST)
+REPEAT = replace(HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.speech.words("Once, now")), *list_rhythms(ctx)])
+DAY = replace(WEEKDAY, hint=marked("Day and hour matter only if it repeats."))
+HOUR = Param("hour", Takes.WORD, "Hour, in each member’s time zone", optional=True)
 
+
+@name_parameter(REPEAT.name)
 def _find_audience(ctx: Context) -> Audience:
     group = ctx.group()
     audience = find_audience(ctx.tx, group, ctx.member.id)
     if audience.askable:
         return audience
+    regularly = offer_schedule(group, ctx.speech).args
     if audience.asks_again is None:
-        raise Refusal("There is nobody left to ask").offer("Finish the report", "report", group.slug)
+        raise Refusal("There is nobody left to ask").offer("Ask regularly", "ask for news", *regularly)
     raise Refusal(
         "{group} was asked for news this week.",
         group=group,
         remedy=phrase("You can ask again {at}.", at=audience.asks_again),
-    )
+    ).offer("Ask regularly", "ask for news", *regularly)
 
 
 def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
@@ -54,48 +76,71 @@ def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Those who have not written come first, and are already chosen."""
-    form = build_form(ctx, ctx.command, values)
+    """*Change* names only a rhythm, and gets the stored schedule."""
     if "group" not in ctx.values:
-        return form
-    find_open_meeting(ctx, ctx.group())
-    audience = _find_audience(ctx)
+        return build_form(ctx, ctx.command, values)
+    ctx.check_preconditions()
+    group = ctx.group()
+    audience = find_audience(ctx.tx, group, ctx.member.id)
+    is_once = values.get(REPEAT.name, ONCE) == ONCE and bool(audience.askable)
+    usual = {
+        REPEAT.name: ONCE if is_once else Rhythm.WEEKLY.value,
+        DAY.name: str(FRIDAY),
+        HOUR.name: f"{USUAL_HOUR:%H:%M}",
+    }
+    shown = {**usual, **values}
+    schedule = ctx.tx.news_schedules.get(group.id)
+    if schedule and not (is_once or DAY.name in values or QUESTION.name in values):
+        shown |= describe_schedule(schedule)
+    when = (
+        replace(param, optional=False) for param in (REPEAT if audience.askable else HOW_OFTEN, DAY, HOUR)
+    )
+    form = build_form(ctx, replace(ctx.command, params=(ASKED, QUESTION, *when)), shown)
+    form = replace(form, title=ctx.speech.words("Ask {group} for news", group=group))
+    return _add_people(ctx, form, audience) if is_once else replace(form, submit=ctx.speech.words("Save"))
+
+
+def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
+    """Those who have not written come first, and are already chosen."""
     proposed = _list_people(ctx, audience.proposed)[:MOST_OFFERED]
     people = [*proposed, *_list_people(ctx, audience.askable - audience.silent)][:MOST_OFFERED]
     options = tuple((str(person.id), describe_member(ctx.tx, person)) for person in people)
     sent = ctx.request.args.fields.get(CHOSEN)
     chosen = [str(person.id) for person in proposed] if sent is None else sent.split(",")
-    hint = ctx.speech.words("You can ask each person once a week.")
-    choice = Several(CHOSEN, ctx.speech.words("Who gets it"), options, tuple(chosen), hint)
+    hint = ctx.speech.words("You can ask each person once a week. A regular request goes to everybody.")
+    choice = Several(CHOSEN, ctx.speech.words("Who gets it"), options, tuple(chosen), hint, optional=True)
     return replace(
         form, intro=(count_silent(len(audience.silent), ctx.speech),), inputs=(choice, *form.inputs)
     )
 
 
-def _require_people_to_ask(ctx: Context) -> None:
-    find_open_meeting(ctx, ctx.group())
-    _find_audience(ctx)
-
-
 @router.command(
     "ask for news",
     Action.REPORT,
-    summary="Ask people of your group for news",
+    summary="Ask your group for news, once or regularly",
     example="ask for news {group}",
-    params=(
-        replace(REPORTED, key=True),
-        Param("text", Takes.TEXT, "Add a sentence", optional=True, shaped=True, limit=LONGEST_REQUEST),
-    ),
+    params=(ASKED, QUESTION, REPEAT, DAY, HOUR),
     title="Ask for news",
     submit="Ask for news",
     form=_build_form,
     never_asks=True,
-    requires=_require_people_to_ask,
+    requires=lambda ctx: require_reporting(ctx, ctx.group()),
 )
 def ask_for_news(ctx: Context) -> Reply:
+    if ctx.text(REPEAT.name) not in ("", ONCE):
+        return save_schedule(ctx)
+    typed = "" if ctx.request.args.fields else ctx.text("text")
+    if schedule := split_schedule(typed, ctx.speech.vocabulary):
+        return propose_schedule(ctx, schedule)
+    if ctx.means("schedule", "stop", typed):
+        return end_schedule(ctx)
+    return _ask_once(ctx)
+
+
+def _ask_once(ctx: Context) -> Reply:
     """Asks those who were chosen in the form. A typed line proposes those who have not written."""
     group = ctx.group()
-    meeting = find_open_meeting(ctx, group)
+    meeting = find_coming_meeting(ctx.tx)
     ctx.tx.groups.lock(group.id)
     audience = _find_audience(ctx)
     if CHOSEN in ctx.request.args.fields:
@@ -105,12 +150,16 @@ def ask_for_news(ctx: Context) -> Reply:
     else:
         return Reply(open_form(ctx, ctx.words))
     key = join_key("news", group.id, ctx.now)
-    tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, readers, ctx.quote(ctx.text("text")), meeting.starts_at)
+    deadline = meeting.starts_at if meeting else ctx.now + ASKED_APART
+    tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, readers, ctx.quote(ctx.text("text")), deadline)
     title = ctx.speech.count_words(
         "I ask {count} person for news", "I ask {count} people for news", len(readers)
     )
+    answers = ctx.button("Who answered", "news-answers", group.slug)
+    if meeting is None:
+        return ctx.show(title, answers)
     finish = ctx.button("Finish the report", "report", group.slug, form=True)
-    return ctx.show(title, ctx.speech.text("Their updates will be attached to the report."), finish)
+    return ctx.show(title, ctx.speech.text("Their updates will be attached to the report."), finish, answers)
 
 
 def _read_chosen(ctx: Context, audience: Audience) -> frozenset[int]:

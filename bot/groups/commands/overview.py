@@ -16,7 +16,7 @@ from bot.elections.cards import seats
 from bot.facts.groups import list_held_roles
 from bot.facts.standing import list_groups_with_standing
 from bot.facts.usage import uses_mandates
-from bot.groups.cards import lifecycle, updates
+from bot.groups.cards import lifecycle, news_schedules, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
 from bot.groups.commands.groups import offer_changes
@@ -51,6 +51,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
             buttons.append(ctx.button("Read updates", "updates", group.slug))
     else:
         body = _describe(ctx, group)
+    body += news_schedules.render_for_group(ctx.tx, group, ctx.member, ctx.speech)
     active = group.state in ACTIVE_STATES
     if not mine:
         buttons.append(ctx.button("Join", "join", group.slug, style=Style.PRIMARY))

@@ -151,7 +151,7 @@ def _show_report(ctx: Context, group: Group) -> Reply:
                 offer_all(report, ctx.speech) if ctx.in_chat and weigh_in_chat(card.body) > ROOM else None
             )
             return ctx.show(card.title, *card.body, read_all, offer_reply(report, ctx.speech))
-    _require_reporting(ctx, group)
+    require_reporting(ctx, group)
     return ctx.show(
         ctx.speech.words("{group} has no report yet", group=group),
         ctx.speech.text("Its leads write it, and the group’s updates are attached."),
@@ -160,7 +160,7 @@ def _show_report(ctx: Context, group: Group) -> Reply:
     )
 
 
-def _require_reporting(ctx: Context, group: Group) -> None:
+def require_reporting(ctx: Context, group: Group) -> None:
     if group not in list_reporting_groups(ctx.tx):
         refusal = Refusal("{group} writes no reports.", group=group.title_in(ctx.language))
         raise refusal.offer("Read updates", "updates", group.slug)
@@ -169,7 +169,7 @@ def _require_reporting(ctx: Context, group: Group) -> None:
 def find_open_meeting(ctx: Context, group: Group) -> Meeting:
     """The meeting for which the reader can write a group's report now."""
     ctx.authorise(Action.REPORT, Target(group_id=group.id))
-    _require_reporting(ctx, group)
+    require_reporting(ctx, group)
     return _find_next_meeting(ctx, group)
 
 

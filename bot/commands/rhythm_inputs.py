@@ -1,0 +1,56 @@
+"""The two menus with which a form asks for a rhythm: how often, and on which weekday."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.domain.expecting import expect
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.rhythm_grammar import Repetition, read_repetition
+from bot.domain.rhythms import Rhythm, find_place, fit_rhythm
+from bot.phrases import marked
+
+_RHYTHMS = {
+    Rhythm.WEEKLY.value: marked("Every week"),
+    Rhythm.FORTNIGHTLY.value: marked("Every two weeks"),
+    Rhythm.FOUR_WEEKLY.value: marked("Every four weeks"),
+    f"{Rhythm.MONTHLY}::1": marked("Every month, in its first week"),
+    f"{Rhythm.MONTHLY}::2": marked("Every month, in its second week"),
+    f"{Rhythm.MONTHLY}::3": marked("Every month, in its third week"),
+    f"{Rhythm.MONTHLY}::4": marked("Every month, in its fourth week"),
+    Rhythm.MONTHLY_LAST.value: marked("Every month, in its last week"),
+}
+"""By the values that `read_repetition` reads."""
+
+
+def list_rhythms(ctx: Context) -> list[tuple[str, str]]:
+    return [(value, ctx.speech.words(label)) for value, label in _RHYTHMS.items()]
+
+
+def _list_weekdays(ctx: Context) -> list[tuple[str, str]]:
+    return [(str(number), name.capitalize()) for number, name in enumerate(ctx.speech.vocabulary.weekdays)]
+
+
+HOW_OFTEN = Param("repeat", Takes.WORD, "How often?", optional=True, options=list_rhythms)
+WEEKDAY = Param("weekday", Takes.WORD, "Day", optional=True, options=_list_weekdays)
+
+
+def write_rhythm(rhythm: Rhythm, first: date) -> dict[str, str]:
+    """The values of both menus for a rhythm that begins on this day."""
+    fitted = fit_rhythm(rhythm, first)
+    value = f"{fitted}::{find_place(first, fitted)}" if fitted is Rhythm.MONTHLY else fitted.value
+    return {HOW_OFTEN.name: value, WEEKDAY.name: str(first.weekday())}
+
+
+def read_rhythm(ctx: Context) -> Repetition:
+    """What the two menus say."""
+    for menu in (HOW_OFTEN, WEEKDAY):
+        options = dict(expect(menu.options)(ctx))
+        if ctx.text(menu.name) not in options:
+            with name_parameter(menu.name):
+                raise Refusal("Choose one of: {names}.", names=" · ".join(options.values()))
+    repetition = read_repetition(ctx.text(HOW_OFTEN.name), ctx.speech.vocabulary)
+    return replace(repetition, weekday=int(ctx.text(WEEKDAY.name)))

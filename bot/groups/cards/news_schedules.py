@@ -1,0 +1,96 @@
+"""A regular request for news: the message to a member, and its line on the group's card."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.access import Asker
+from bot.commands.proposals import EDIT
+from bot.domain.groups.groups import ACTIVE_STATES, Group
+from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
+from bot.domain.people.people import Member
+from bot.domain.policy import Action, Target, is_allowed
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.rhythms import Rhythm
+from bot.facts.addresses import reads_in_chat
+from bot.facts.reports import is_silent
+from bot.groups.cards.call_series import name_days
+from bot.phrases import Speech
+from bot.ports import Transaction
+from bot.requests import Args
+from bot.views import Actions, Asks, Button, Card, Element, Spans, Text, TextAnswer, join_sentences
+
+
+def render_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+    group = tx.groups.get(prompt.subject_id)
+    schedule = tx.news_schedules.get(group.id)
+    if schedule is None or tx.now >= prompt.deadline or member.id in tx.news_schedules.list_muting(group.id):
+        return None
+    if not is_silent(tx, group, member, prompt.due_at - JUST_POSTED):
+        return None
+    title, question = speech.prose(schedule.question).split_title()
+    how = speech.say("Just answer here.") if reads_in_chat(tx, member) else ()
+    card = speech.card(
+        title or speech.words("Any news for {group}?", group=group),
+        question,
+        speech.paragraph(*join_sentences(_say_who_asks(tx, schedule, speech), how)),
+        speech.button("Write an update", "update", group.slug),
+        speech.button("No news", "no-news", group.slug),
+        speech.button("Stop asking me", "mute-news", group.slug),
+    )
+    return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
+
+
+def _say_who_asks(tx: Transaction, schedule: NewsSchedule, speech: Speech) -> Spans:
+    """The schedule goes on if the person who has set it leaves the group."""
+    group = tx.groups.get(schedule.group_id)
+    days = name_days(schedule.rhythm, schedule.begins.date(), speech)
+    if group.id not in tx.memberships.list_group_ids(schedule.member_id):
+        return speech.say("I ask {group} {days}.", group=group, days=days)
+    person = tx.people.member(schedule.member_id).name
+    return speech.say("{person} asks {group} {days}.", person=person, group=group, days=days)
+
+
+def explain_request(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+    group = tx.groups.get(prompt.subject_id)
+    return speech.text("You are in {group}, which is asked for news regularly.", group=group)
+
+
+def render_schedule(schedule: NewsSchedule, speech: Speech) -> list[Element]:
+    days = name_days(schedule.rhythm, schedule.begins.date(), speech)
+    when = speech.text(
+        "I ask for news {days}, at {hour} in each member’s time zone.",
+        days=days,
+        hour=f"{schedule.begins:%H:%M}",
+    )
+    return [when, speech.prose(schedule.question)] if schedule.question else [when]
+
+
+def offer_changes(group: Group, speech: Speech) -> tuple[Button, ...]:
+    return (
+        speech.button("Change", "ask for news", *_open_schedule(group), form=True),
+        speech.button("Stop", "end-news", group.slug),
+        speech.button("Who answered", "news-answers", group.slug),
+    )
+
+
+def offer_schedule(group: Group, speech: Speech) -> Button:
+    return speech.button("Ask regularly", "ask for news", *_open_schedule(group), form=True)
+
+
+def _open_schedule(group: Group) -> tuple[str, ...]:
+    return Args.from_names({"group": group.slug, "repeat": Rhythm.WEEKLY.value, EDIT: "yes"}).to_button()
+
+
+def render_for_group(tx: Transaction, group: Group, reader: Member, speech: Speech) -> list[Element]:
+    """The schedule with the reader's buttons; nothing if the group has none."""
+    schedule = tx.news_schedules.get(group.id)
+    if schedule is None or group.state not in ACTIVE_STATES:
+        return []
+    buttons: list[Button] = []
+    if is_allowed(Asker(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
+        buttons += offer_changes(group, speech)
+    if reader.id in tx.news_schedules.list_muting(group.id):
+        buttons.append(speech.button("Ask me again", "unmute-news", group.slug))
+    lines = render_schedule(schedule, speech)
+    return [*lines, Actions(tuple(buttons))] if buttons else lines

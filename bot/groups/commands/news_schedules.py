@@ -1,0 +1,211 @@
+"""Commands for a regular request for news: set or stop it, turn it off for oneself, and see the answers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+
+from bot.commands.command import Effect
+from bot.commands.context import Context
+from bot.commands.forms import open_form
+from bot.commands.params import OWN_GROUP
+from bot.commands.registry import Router
+from bot.commands.rhythm_inputs import HOW_OFTEN, read_rhythm, write_rhythm
+from bot.domain.dates import read_hour
+from bot.domain.groups.groups import require_active
+from bot.domain.groups.news_schedules import USUAL_HOUR, NewsSchedule, TypedSchedule
+from bot.domain.instants import to_local
+from bot.domain.people.people import Member
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.rhythm_grammar import Repetition, names_end, read_repetition
+from bot.facts.groups import list_member_ids
+from bot.facts.reports import is_silent
+from bot.groups.cards import news_schedules as cards
+from bot.groups.commands.reports import REPORTED
+from bot.groups.news_requests import REQUEST_KIND
+from bot.groups.news_schedules import NEWS_SCHEDULED, OPEN_FOR
+from bot.requests import Reply
+from bot.views import Text
+
+router = Router()
+
+LOOKS_BACK = timedelta(weeks=6)
+"""Longer than the time between two monthly requests."""
+MOST_NAMED = 50
+
+
+def describe_schedule(schedule: NewsSchedule) -> dict[str, str]:
+    """Its values in the form."""
+    rhythm = write_rhythm(schedule.rhythm, schedule.begins.date())
+    return {**rhythm, "hour": f"{schedule.begins:%H:%M}", "text": schedule.question}
+
+
+def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
+    """Shows how a typed line was read. If it leaves the day in doubt, its form opens."""
+    vocabulary = ctx.speech.vocabulary
+    repetition = read_repetition(typed.rhythm, vocabulary)
+    if not repetition.rhythms or (typed.question[:1].islower() and names_end(typed.question, vocabulary)):
+        raise Refusal(
+            "I can ask every week, every two or four weeks, or every month, until you stop it."
+        ).offer("Ask regularly", "ask for news", *cards.offer_schedule(ctx.group(), ctx.speech).args)
+    schedule = _build_schedule(ctx, repetition, typed.hour, typed.question)
+    if repetition.weekday is None or not repetition.is_clear:
+        return Reply(open_form(ctx, {"group": ctx.group().slug, **describe_schedule(schedule)}))
+    ctx.exact |= describe_schedule(schedule)
+    ctx.confirm(
+        ctx.speech.words("Ask {group} for news regularly?", group=ctx.group()),
+        *cards.render_schedule(schedule, ctx.speech),
+        _name_next(ctx, schedule),
+        yes=ctx.speech.words("Ask regularly"),
+    )
+    return _store_schedule(ctx, schedule)
+
+
+def save_schedule(ctx: Context) -> Reply:
+    return _store_schedule(ctx, _build_schedule(ctx, read_rhythm(ctx), ctx.text("hour"), ctx.text("text")))
+
+
+def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, question: str) -> NewsSchedule:
+    """If the rhythm and the weekday stay the same, so do the weeks in which the group is asked."""
+    with name_parameter("hour"):
+        hour = read_hour(hour_words, ctx.speech.vocabulary) if hour_words else USUAL_HOUR
+    now = to_local(ctx.now, ctx.member.zone)
+    earliest = now.date() if now.time() < hour else now.date() + timedelta(days=1)
+    first = repetition.find_first_day(earliest)
+    rhythm = repetition.rhythms[0]
+    before = ctx.tx.news_schedules.get(ctx.group().id)
+    if before and write_rhythm(before.rhythm, before.begins.date()) == write_rhythm(rhythm, first):
+        first = before.begins.date()
+    return NewsSchedule(
+        ctx.group().id, rhythm, datetime.combine(first, hour), question, ctx.member.id, ctx.now
+    )
+
+
+def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
+    group = ctx.group()
+    with name_parameter(HOW_OFTEN.name):
+        require_active(group, ctx.language)
+    before = ctx.tx.news_schedules.get(group.id)
+    if before and before.begins != schedule.begins:
+        ctx.tx.deliveries.take_back(NEWS_SCHEDULED.name, group.id)
+    ctx.tx.news_schedules.save(schedule)
+    return ctx.show(
+        ctx.speech.words("I ask {group} for news regularly", group=group),
+        *cards.render_schedule(schedule, ctx.speech),
+        _name_next(ctx, schedule),
+        *cards.offer_changes(group, ctx.speech),
+    )
+
+
+def _name_next(ctx: Context, schedule: NewsSchedule) -> Text:
+    return ctx.muted(
+        "Next time: {at}. I skip people who have just posted or are away, and wait for each member’s hours.",
+        at=schedule.find_next(ctx.now, ctx.member.zone),
+    )
+
+
+@router.command(
+    "end-news",
+    Action.REPORT,
+    summary="Stop asking your group for news regularly",
+    example="end-news {group}",
+    params=(REPORTED,),
+    title="Stop asking for news",
+    submit="Stop asking",
+    effect=Effect.REPEATS,
+    hidden=True,
+)
+def end_schedule(ctx: Context) -> Reply:
+    group = ctx.group()
+    if schedule := ctx.tx.news_schedules.get(group.id):
+        title = ctx.speech.words("Stop asking {group} for news?", group=group)
+        ctx.confirm(title, *cards.render_schedule(schedule, ctx.speech), yes=ctx.speech.words("Stop asking"))
+        ctx.tx.news_schedules.delete(group.id)
+        ctx.tx.deliveries.take_back(NEWS_SCHEDULED.name, group.id)
+    title = ctx.speech.words("{group} gets no regular request for news", group=group)
+    return ctx.show(title, ctx.button("Show the group", "show", group.slug))
+
+
+@router.command(
+    "mute-news",
+    Action.SEE,
+    summary="Turn off a group’s regular request for news",
+    example="mute-news {group}",
+    params=(OWN_GROUP,),
+    title="Stop asking me",
+    submit="Stop asking me",
+    effect=Effect.REPEATS,
+    hidden=True,
+)
+def mute_requests(ctx: Context) -> Reply:
+    group = ctx.group()
+    ctx.tx.news_schedules.set_muted(group.id, ctx.member.id, is_muted=True)
+    title = ctx.speech.words("{group}’s regular request is off for you", group=group)
+    return ctx.show(title, ctx.button("Ask me again", "unmute-news", group.slug))
+
+
+@router.command(
+    "unmute-news",
+    Action.SEE,
+    summary="Turn a group’s regular request for news on again",
+    example="unmute-news {group}",
+    params=(OWN_GROUP,),
+    title="Ask me again",
+    submit="Ask me again",
+    effect=Effect.REPEATS,
+    hidden=True,
+)
+def unmute_requests(ctx: Context) -> Reply:
+    group = ctx.group()
+    ctx.tx.news_schedules.set_muted(group.id, ctx.member.id, is_muted=False)
+    title = ctx.speech.words("{group}’s regular request is on for you", group=group)
+    return ctx.show(title, ctx.button("Stop asking me", "mute-news", group.slug))
+
+
+@router.command(
+    "news-answers",
+    Action.REPORT,
+    summary="See who has answered the last request for news",
+    example="news-answers {group}",
+    params=(REPORTED,),
+    title="Who answered",
+    effect=Effect.READS,
+    hidden=True,
+)
+def show_answers(ctx: Context) -> Reply:
+    group = ctx.group()
+    people = ctx.tx.people.list_by_ids(list_member_ids(ctx.tx, group.id))
+    asked_at = _find_last_round(ctx)
+    asked = [person for person in people if person.id in asked_at]
+    read = ctx.button("Read updates", "updates", group.slug)
+    if not asked:
+        return ctx.show(ctx.speech.words("Nobody in {group} has been asked lately", group=group), read)
+    silent_ids = {person.id for person in asked if is_silent(ctx.tx, group, person, asked_at[person.id])}
+    answered = [person for person in asked if person.id not in silent_ids]
+    lists = {
+        ctx.speech.words("Answered"): answered,
+        ctx.speech.words("No answer yet"): [person for person in asked if person.id in silent_ids],
+        ctx.speech.words("Not asked"): [person for person in people if person.id not in asked_at],
+    }
+    return ctx.show(
+        ctx.speech.words(
+            "Answers in {group}: {done} of {all}", group=group, done=len(answered), all=len(asked)
+        ),
+        ctx.muted("Since {at}.", at=min(asked_at.values())),
+        ctx.speech.fields((label, _join_names(ctx, some)) for label, some in lists.items() if some),
+        read,
+    )
+
+
+def _find_last_round(ctx: Context) -> Mapping[int, datetime]:
+    """When each person got the latest request. Time zones and weekends spread it over some days."""
+    kinds = (NEWS_SCHEDULED.name, REQUEST_KIND)
+    sent = ctx.tx.messages.find_times_since(kinds, ctx.group().id, ctx.now - LOOKS_BACK)
+    latest = max((times[-1] for times in sent.values()), default=ctx.now)
+    return {member_id: times[-1] for member_id, times in sent.items() if latest - times[-1] < OPEN_FOR}
+
+
+def _join_names(ctx: Context, people: Sequence[Member]) -> str:
+    names = sorted(person.name for person in people)
+    return ctx.speech.join_some(names[:MOST_NAMED], len(names))

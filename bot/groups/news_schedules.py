@@ -1,0 +1,60 @@
+"""Plans the regular requests for news."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import timedelta
+from functools import cache, partial
+
+from bot.domain.groups.groups import ACTIVE_STATES
+from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
+from bot.domain.instants import to_local
+from bot.domain.keys import join_key
+from bot.domain.prompts.prompts import Prompt
+from bot.facts.audience import choose_audience, list_recipients
+from bot.facts.prompt_kinds import PromptKind
+from bot.groups.cards import news_schedules as cards
+from bot.groups.cards.news_requests import render_request_over
+from bot.groups.news_requests import REQUEST_KIND
+from bot.phrases import marked
+from bot.ports import Transaction
+
+LATEST = timedelta(hours=12)
+"""A request that could not be planned within this time is left out, so downtime leaves no backlog."""
+OPEN_FOR = timedelta(days=4)
+"""It can wait over a weekend for its reader's hours, but it ends before the next one comes."""
+
+NEWS_SCHEDULED = PromptKind(
+    "news-scheduled",
+    cards.render_request,
+    afterwards=render_request_over,
+    topic=marked("Request for news"),
+    why=cards.explain_request,
+    waits=True,
+    skips_absent=True,
+)
+
+
+def list_scheduled_requests(tx: Transaction) -> Iterator[Prompt]:
+    """Each member's current or next request. Its card skips those who have just posted."""
+    for schedule in tx.news_schedules.list_all():
+        if tx.groups.get(schedule.group_id).state in ACTIVE_STATES:
+            yield from _list_requests(tx, schedule)
+
+
+def _list_requests(tx: Transaction, schedule: NewsSchedule) -> Iterator[Prompt]:
+    group_id = schedule.group_id
+    joined_at = {held.member_id: held.since for held in tx.memberships.of_group(group_id)}
+    people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muting(group_id))
+    just_asked = tx.messages.find_times_since(
+        (NEWS_SCHEDULED.name, REQUEST_KIND), group_id, tx.now - JUST_POSTED
+    )
+    find_time = cache(partial(schedule.find_next, tx.now - LATEST))
+    for recipient, way in choose_audience(tx, NEWS_SCHEDULED, people):
+        member = recipient.member
+        at = find_time(member.zone)
+        rests_until = (sent_at + JUST_POSTED for sent_at in just_asked.get(member.id, ()))
+        earliest = max(joined_at[member.id], member.snoozed_until or at, *rests_until)
+        if way.arrives and at >= earliest:
+            key = join_key(NEWS_SCHEDULED.name, group_id, f"{to_local(at, member.zone):%F}", member.id)
+            yield Prompt(key, NEWS_SCHEDULED.name, group_id, at, at + OPEN_FOR, member_id=member.id)

@@ -1,0 +1,42 @@
+"""The regular requests for news of groups, and who has turned them off."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import delete, select
+
+from bot.domain.groups.news_schedules import NewsSchedule
+from store.schema.groups import muted_news, news_schedules
+from store.statements.queries import read_row
+from store.statements.subject import Subject
+
+
+class NewsSchedules(Subject):
+    def save(self, schedule: NewsSchedule) -> None:
+        values = asdict(schedule) | {"begins": schedule.begins.isoformat()}
+        self._sql.upsert(news_schedules, ("group_id",), **values)
+
+    def delete(self, group_id: int) -> None:
+        self._sql.execute(delete(news_schedules).filter_by(group_id=group_id))
+
+    def get(self, group_id: int) -> NewsSchedule | None:
+        return next(iter(self._list_by(_read_schedule, news_schedules.c.group_id, group_id)), None)
+
+    def list_all(self) -> Sequence[NewsSchedule]:
+        return self._list(_read_schedule, select(news_schedules).order_by(news_schedules.c.group_id))
+
+    def set_muted(self, group_id: int, member_id: int, *, is_muted: bool) -> None:
+        self._sql.execute(delete(muted_news).filter_by(group_id=group_id, member_id=member_id))
+        if is_muted:
+            self._sql.insert(muted_news, group_id=group_id, member_id=member_id)
+
+    def list_muting(self, group_id: int) -> set[int]:
+        return {row.member_id for row in self._sql.rows_by(muted_news.c.group_id, group_id)}
+
+
+def _read_schedule(row: Any) -> NewsSchedule:  # noqa: ANN401 - a row
+    return read_row(NewsSchedule, row, begins=datetime.fromisoformat(row.begins))

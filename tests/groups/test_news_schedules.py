@@ -1,0 +1,133 @@
+"""A lead asks a group for news regularly. The club has no meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.crowd.screens import read_view
+from tests.rigs.chat_club import ChatClub
+
+QUESTION = "What did you finish this week?"
+
+
+@pytest.fixture
+def club(tmp_path: Path) -> Iterator[ChatClub]:
+    with ChatClub(tmp_path) as club:
+        yield club
+
+
+@pytest.fixture
+def weekly(club: ChatClub) -> ChatClub:
+    club.does("Jo", f"ask for news woodwork every Friday 10:00 {QUESTION}")
+    club.settle()
+    return club
+
+
+def list_asked(club: ChatClub) -> list[str]:
+    return sorted(f"{one.at:%d %H:%M} {one.user}" for one in club.find_sent("Stop asking me"))
+
+
+def read_schedules(club: ChatClub) -> list[str]:
+    schedules = club.do(lambda tx: tx.news_schedules.list_all())
+    return [f"{one.rhythm} {one.begins:%d %H:%M} {one.question}".strip() for one in schedules]
+
+
+@pytest.mark.parametrize(
+    ("words", "stored"),
+    [
+        ("every Friday 10:00", ["1-week 04 10:00"]),
+        ("every other Monday at 3pm: What is new?", ["2-weeks 07 15:00 What is new?"]),
+        ('weekly on Friday "What is new?"', ["1-week 04 10:00 What is new?"]),
+        ("first Monday of the month 9:30", ["nth-weekday 07 09:30"]),
+        ("tous les vendredis à 15h Quoi de neuf ?", ["1-week 04 15:00 Quoi de neuf ?"]),
+        ("cada viernes a las 11:00", ["1-week 04 11:00"]),
+        ("every Tuesday 8:00", ["1-week 08 08:00"]),
+        ("We meet every Friday, so tell us.", []),
+        ("Fridays are busy, so tell us now.", []),
+        ("every day 9:00", []),
+        ("every Friday 25:00", []),
+        ("every Friday 10:00 until June", []),
+        ("every second Tuesday", []),
+    ],
+)
+def test_a_typed_schedule(club: ChatClub, words: str, stored: list[str]) -> None:
+    club.does("Jo", f"ask for news woodwork {words}")
+
+    assert read_schedules(club) == stored
+
+
+def test_each_member_is_asked_once_by_their_own_clock(weekly: ChatClub) -> None:
+    weekly.chats("Kim", "timezone Africa/Nairobi")
+
+    for moment in ("09-04 06:30", "09-04 07:00", "09-04 10:00", "09-07 10:00", "09-10 10:00"):
+        weekly.jump_to(moment)
+
+    assert list_asked(weekly) == ["04 07:00 Kim", "04 10:00 Jo", "04 10:00 Lee"]
+    assert (
+        weekly.find_sent(QUESTION)[0].text == f"{QUESTION}\nJo asks Woodwork every Friday. Just answer here."
+    )
+
+
+@pytest.mark.parametrize(
+    "line", ["update woodwork: The lathe works.", "away until 2026-09-06", "mute-news woodwork", "snooze 3d"]
+)
+def test_somebody_is_skipped(weekly: ChatClub, line: str) -> None:
+    weekly.jump_to("09-02 10:00")
+    weekly.does("Kim", line)
+
+    weekly.jump_to("09-04 10:00")
+    weekly.jump_to("09-07 10:00")
+
+    assert list_asked(weekly) == ["04 10:00 Jo", "04 10:00 Lee"]
+
+
+def test_downtime_leaves_no_backlog(weekly: ChatClub) -> None:
+    for moment in ("09-04 09:30", "09-22 10:00", "09-25 11:00"):
+        weekly.jump_to(moment)
+
+    assert list_asked(weekly) == ["25 11:00 Jo", "25 11:00 Kim", "25 11:00 Lee"]
+
+
+def test_a_typed_answer_is_an_update_and_the_lead_sees_who_has_answered(weekly: ChatClub) -> None:
+    weekly.jump_to("09-04 10:00")
+
+    weekly.presses("Kim", weekly.chats("Kim", "Two benches and a shelf"), "Post it")
+    weekly.presses("Lee", weekly.find_sent(QUESTION)[0].card, "No news")
+
+    answers = read_view(weekly.presses("Jo", weekly.chats("Jo", "show woodwork"), "Who answered"))
+    assert "2 of 3" in answers
+    assert "Kim, Lee" in answers
+    assert "Two benches" in weekly.says("Jo", "updates woodwork")
+
+
+def test_a_change_moves_the_requests_that_are_planned_already(weekly: ChatClub) -> None:
+    weekly.jump_to("09-04 09:30")
+
+    weekly.submits("Jo", weekly.presses("Jo", weekly.chats("Jo", "show woodwork"), "Change"), hour="14:00")
+    weekly.jump_to("09-04 10:00")
+    weekly.jump_to("09-04 14:00")
+
+    assert read_schedules(weekly) == [f"1-week 04 14:00 {QUESTION}"]
+    assert list_asked(weekly) == ["04 14:00 Jo", "04 14:00 Kim", "04 14:00 Lee"]
+
+
+@pytest.mark.parametrize("line", ["end-news woodwork", "ask for news woodwork off"])
+def test_a_lead_stops_it(weekly: ChatClub, line: str) -> None:
+    weekly.jump_to("09-04 09:30")
+
+    weekly.confirms("Jo", line)
+    weekly.jump_to("09-04 10:00")
+
+    assert read_schedules(weekly) == list_asked(weekly) == []
+
+
+def test_asking_once_needs_no_meeting_and_speaks_of_no_report(club: ChatClub) -> None:
+    club.confirms("Jo", "ask for news woodwork")
+    club.settle()
+
+    requests = club.find_sent("Any news")
+    assert sorted(one.user for one in requests) == ["Kim", "Lee"]
+    assert "report" not in requests[0].text
