@@ -14,7 +14,7 @@ from typing import Any
 
 import uvloop
 
-from bench import growth, hall, pages, presses, redrawing, starting, storm
+from bench import announcing, growth, hall, pages, presses, redrawing, starting, storm
 from bench.bench import VOTERS, Bench, Figure, format_table
 from bench.processes import ROOT
 
@@ -25,6 +25,7 @@ FAMILIES: dict[str, Callable[[Bench], Coroutine[Any, Any, list[Figure]]]] = {
     "teams": presses.measure_teams,
     "postgres": presses.measure_postgres,
     "storm": storm.measure,
+    "announcing": announcing.measure,
     "growth": growth.measure,
     "redrawing": redrawing.measure,
     "pages": pages.measure,

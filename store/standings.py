@@ -14,7 +14,7 @@ from bot.domain.groups.groups import LEADING
 from bot.domain.groups.standing import Act, Deed, StandingStep
 from bot.domain.groups.updates import UpdateKind
 from bot.domain.people.delegations import organisation_unit
-from store.schema.groups import call_presences, calls, memberships, standing_steps, updates
+from store.schema.groups import IS_ACTIVITY, call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
 from store.statements.queries import among, read_row
 from store.statements.subject import Subject
@@ -63,6 +63,7 @@ def _updates() -> Select[Any]:
         row.group_id == bindparam("group"),
         row.posted_at >= bindparam("since"),
         row.withdrawn_at.is_(None),
+        IS_ACTIVITY,
         (row.kind != UpdateKind.ENTERED.value) | is_leading,
     )
 

@@ -236,6 +236,11 @@ def _applies(who: Who, actor: Actor, target: Target) -> bool:
     return who is Who.EVERYONE or (actor.admitted and _RELATIONS[who](actor, target))
 
 
+def _can_write(actor: Actor) -> bool:
+    """A secretary needs no organisation to make an announcement."""
+    return _can_vote(actor) or "secretary" in actor.community_roles
+
+
 def _can_vote(actor: Actor) -> bool:
     return actor.organisation_id is not None or actor.has_only_seat
 
@@ -285,7 +290,7 @@ _RELATIONS: Mapping[Who, Callable[[Actor, Target], bool]] = MappingProxyType(
         Who.ANY_DELEGATE: lambda actor, _: bool(actor.delegate_of),
         Who.ANY_LEAD: lambda actor, _: bool(actor.leads),
         Who.SELF: _is_same_person,
-        Who.AUTHOR: lambda actor, target: _can_vote(actor) and _is_same_person(actor, target),
+        Who.AUTHOR: lambda actor, target: _can_write(actor) and _is_same_person(actor, target),
         Who.OWNER: _is_same_person,
         Who.RELATED: lambda actor, target: actor.organisation_id in target.unit,
         Who.OWN_DELEGATE: lambda actor, target: target.organisation_id in actor.delegate_of,

@@ -51,6 +51,8 @@ class PromptKind:
     """what its reader must be allowed whenever it is sent or drawn again. `Action.HELP` means anybody"""
     waits: bool = False
     """whether it waits for a suitable hour of its reader and is sent with everything else due then"""
+    comes_alone: bool = False
+    """whether it is a message of its own, although it `waits`"""
     collects: bool = False
     """whether it waits for corrections, so that no other message takes it along early; see `tell_change`"""
     has_secret: bool = False

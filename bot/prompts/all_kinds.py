@@ -7,6 +7,7 @@ from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.prompts import REWRITTEN
 from bot.groups import calls, channel_requests, chat_updates, replies, unposted
 from bot.groups import prompts as groups
+from bot.groups.announcing import ANNOUNCED
 from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
@@ -79,6 +80,7 @@ MESSAGE_KINDS: tuple[PromptKind, ...] = (
     groups.MANDATE_ADOPTED,
     groups.NEWS_ASKED,
     NEWS_SCHEDULED,
+    ANNOUNCED,
     groups.NOT_REPRESENTED,
     groups.REPORT_TROUBLE,
     groups.REST,

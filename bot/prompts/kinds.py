@@ -37,6 +37,7 @@ ASKING: Mapping[str, Reminder] = {
 }
 """The reminders that ask for something, by the names of their messages, including those at an opening."""
 WAITING = frozenset(kind.name for kind in KINDS.values() if kind.waits)
+COMBINED = frozenset(kind.name for kind in KINDS.values() if kind.waits and not kind.comes_alone)
 WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
 AWAITED = frozenset(kind.name for kind in KINDS.values() if kind.awaited)
 TO_VOTERS = frozenset(kind.name for kind in KINDS.values() if kind.asks_voter)

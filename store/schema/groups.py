@@ -171,6 +171,8 @@ is withdrawn only because that message was deleted.
 
 `left_out` has the numbers of the updates that are not attached to a report, with spaces between them."""
 
+IS_ACTIVITY = updates.c.kind != "announcement"
+"""An announcement counts as nobody's news or activity."""
 REMOVED_UPDATE = text("withdrawn_at IS NOT NULL")
 partial_index("ix_updates_removed", updates.c.id, updates.c.hidden, where=REMOVED_UPDATE)
 

@@ -135,6 +135,10 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "preview-report": reports("Done."),
         "report-from": reports("update", str(world.update)),
         "ask for news": reports(),
+        "announce": {
+            **{g: Row((g, "We are closed."), leads[g]) for g in GROUPS},
+            "everybody": Row(("global-meeting", "We are closed."), frozenset({"secretary"})),
+        },
         "end-news": reports(),
         "news-answers": reports(),
         "mute-news": {g: Row((g,), SEEING) for g in GROUPS},

@@ -6,6 +6,7 @@ import pytest
 
 from bot.home.cards.impossible import IMPOSSIBLE
 from bot.home.cards.offers import OFFERS
+from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
@@ -21,8 +22,7 @@ def test_every_entry_is_an_intention_and_offers_commands() -> None:
     ("who", "line", "title", "commands"),
     [
         ("delegate", "may I give Tom a proxy?", "to a proxy", ["delegate", "votes", "away", "contact"]),
-        ("secretary", NOTICE, "a message to all members", ["background"]),
-        ("lead", NOTICE, "a message to all members", ["preview-update", "contact"]),
+        ("delegate", NOTICE, "write to all members", ["preview-update", "contact"]),
         ("lead", "remind me on Friday to sign the lease", "personal reminder", ["action", "home", "contact"]),
         ("delegate", "remind me on Friday to sign the lease", "personal reminder", ["home", "contact"]),
         ("secretary", "download the attendees as a spreadsheet", "cannot export", ["meeting", "people"]),
@@ -87,12 +87,11 @@ def test_the_offer_suits_the_role_and_the_subject(stage: Stage, who: str, line: 
     assert label in [button.label for button in as_card(stage.types(who, line).reply.view).buttons]
 
 
-def test_a_message_to_all_follows_the_words_of_the_briefing_in_their_form(prepared: Office) -> None:
-    prepared.does("secretary", "background meeting 1 Welcome to Rome.")
+def test_a_secretary_is_led_to_an_announcement(prepared: Office) -> None:
+    preview = prepared.presses("secretary", prepared.chats("secretary", NOTICE), "Make an announcement")
 
-    form = as_form(prepared.chats_form("secretary", prepared.chats("secretary", NOTICE).buttons[0]))
-
-    assert read_untouched(form)["text"] == f"Welcome to Rome.\n\n{NOTICE}"
+    assert preview.title.startswith("Send this to all")
+    assert "the car park is closed" in read_view(preview)
 
 
 def test_the_form_of_an_action_has_the_words_of_a_reminder(prepared: Office) -> None:

@@ -147,10 +147,16 @@ def describe_call(reader: Reader, call: Call) -> schemas.Call:
     )
 
 
+def _name_kind(update: Update) -> str:
+    if update.is_announcement:
+        return "announcement"
+    return "report" if update.is_report else "update"
+
+
 def describe_update(reader: Reader, update: Update) -> schemas.Update:
     return schemas.Update(
         id=update.id,
-        kind="report" if update.is_report else "update",
+        kind=_name_kind(update),
         group=reader.tx.groups.get(update.group_id).slug,
         organisation=name_organisation(reader.tx, update.author_organisation_id) or None,
         meeting=update.meeting_id,

@@ -105,7 +105,7 @@ class Update(Weighed):
     """An update of a group, or its report for a meeting. It names the organisation, never the person."""
 
     id: int
-    kind: str = Field(description="`update` or `report`.")
+    kind: str = Field(description="`update`, `report` or `announcement`.")
     group: str = Field(description="The `id` of a group.")
     organisation: str | None = Field(
         description="Null for a report that the secretariat has entered, and if the members are people."

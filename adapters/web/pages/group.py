@@ -44,7 +44,9 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     if group is None:
         return None
     doors = {door for door, groups in list_doors(tx, visit).items() if group.id in groups}
-    latest = tx.updates.list_latest(group.id, PAGE + 1, read_before(visit), with_news=True)
+    latest = tx.updates.list_latest(
+        group.id, PAGE + 1, read_before(visit), with_news=True, with_announcements=True
+    )
     call = tx.calls.get_next(group.id)
     return describe_group(tx, group, visit) | {
         **list_posts(tx, latest, visit, names_group=False),

@@ -86,7 +86,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     own = tx.memberships.list_group_ids(member.id) if visit.sees else set()
     open_groups = (g for g in tx.groups.all() if g.state not in OVER and g.kind is not GroupKind.PLENARY)
     groups = [group for group in open_groups if group.id in own]
-    news = render_part(lambda: _list_news(tx, groups, visit), None) if groups else None
+    news = render_part(lambda: _list_news(tx, groups, visit), None) if visit.sees else None
     calm = awaited.title if awaited else speech.words("Nothing to do")
     return {
         "heading": heading if number else calm,
@@ -132,9 +132,11 @@ def _list_groups(tx: Transaction, groups: Sequence[Group], speech: Speech) -> li
     ]
 
 
-def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Content:
-    latest = tx.updates.list_of_groups([group.id for group in groups], PAGE + 1, read_before(visit))
-    return list_posts(tx, latest, visit, names_group=True)
+def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Content | None:
+    """Announcements to everybody also reach a member without a group."""
+    group_ids = [tx.groups.plenary.id, *(group.id for group in groups)]
+    latest = tx.updates.list_of_groups(group_ids, PAGE + 1, read_before(visit))
+    return list_posts(tx, latest, visit, names_group=True) if groups or latest else None
 
 
 def _list_calls(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[Content]:

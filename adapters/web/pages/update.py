@@ -47,7 +47,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         **describe_post(tx, update, visit, actor, names_group=False),
         **_list_replies(tx, update, visit, actor, WHOLE_ROOM - weigh_html(content)),
         "title": cards.name_update(tx, update, visit.speech),
-        "slug": group.slug,
+        "slug": "" if group.id == tx.groups.plenary.id else group.slug,
         "group": group.title_in(visit.speech.language),
         "content": content,
         "rest": end if everything[end:] else 0,

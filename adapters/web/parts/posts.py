@@ -74,7 +74,9 @@ def describe_post(
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
     about = (
         cards.name_source(tx, update, speech),
-        tx.groups.get(update.group_id).name_in(speech.language) if names_group else "",
+        tx.groups.get(update.group_id).name_in(speech.language)
+        if names_group and not update.is_announcement
+        else "",
         format_age(update.posted_at, tx.now, visit),
         speech.words("edited") if update.version > 1 else "",
     )

@@ -21,6 +21,8 @@ class UpdateKind(StrEnum):
     """a report that a secretary has entered for the group"""
     EARLIER = "earlier"
     """an update for a meeting that began before there were reports; the meeting shows it in their place"""
+    ANNOUNCEMENT = "announcement"
+    """is delivered at once, and is nobody's news. One to everybody belongs to the plenary group"""
 
 
 class ReportState(StrEnum):
@@ -66,14 +68,18 @@ class Update:
         return self.kind in (UpdateKind.REPORT, UpdateKind.ENTERED)
 
     @property
+    def is_announcement(self) -> bool:
+        return self.kind is UpdateKind.ANNOUNCEMENT
+
+    @property
     def is_nothing(self) -> bool:
         """Whether it says “Nothing to report”."""
         return not (self.text or self.state or self.request or self.links)
 
     @property
     def author_organisation_id(self) -> int | None:
-        """None for an entered report, which is stored with an organisation that did not write it."""
-        return None if self.kind is UpdateKind.ENTERED else self.organisation_id
+        """None for an entered report or an announcement. Its stored organisation did not write it."""
+        return None if self.kind in (UpdateKind.ENTERED, UpdateKind.ANNOUNCEMENT) else self.organisation_id
 
     @property
     def is_markdown(self) -> bool:

@@ -74,6 +74,8 @@ def name_subject(tx: Transaction, update: Update, speech: Speech) -> Text:
     if update.is_report:
         return speech.text("About {group}’s report", Style.MUTED, group=group)
     person = tx.people.member(update.member_id).name
+    if update.is_announcement:
+        return speech.text("About {person}’s announcement", Style.MUTED, person=person)
     return speech.text("About {person}’s update in {group}", Style.MUTED, person=person, group=group)
 
 

@@ -47,7 +47,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
     if ctx.is_brief:
         body = _describe_briefly(ctx, group)
         buttons.append(ctx.button("Details", "show", group.slug, "everything"))
-        if ctx.tx.updates.list_latest(group.id, 1):
+        if ctx.tx.updates.list_latest(group.id, 1, with_announcements=True):
             buttons.append(ctx.button("Read updates", "updates", group.slug))
     else:
         body = _describe(ctx, group)

@@ -58,7 +58,9 @@ def _list_own(ctx: Context) -> list[tuple[str, str]]:
 def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
     groups = (group for group in ctx.tx.groups.all() if ctx.may_run(group.id))
     latest = (
-        u for group in groups for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, with_news=True)
+        u
+        for group in groups
+        for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, with_news=True, with_announcements=True)
     )
     shown = sorted((u for u in latest if u.withdrawn_at is None), key=lambda update: -update.id)
     return _describe_updates(ctx, shown[:MOST_OFFERED])

@@ -7,11 +7,9 @@ from collections.abc import Mapping
 from bot.commands.context import Context
 from bot.commands.proposals import EDIT
 from bot.commands.rich_text import shape_words
-from bot.domain.backgrounds import About
 from bot.domain.policy import Action
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.groups import list_postable_groups
-from bot.facts.meetings import find_coming_meeting
 from bot.home.cards.guesses import can_use, offer_secretariat
 from bot.home.cards.offers import OFFERS, Offer
 from bot.phrases import marked
@@ -41,18 +39,7 @@ _NO_CLOSING = (
 IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
     "proxy": _NO_PROXY,
     "alternate": _NO_PROXY,
-    "tell all": (
-        marked("I cannot send a message to all members"),
-        (
-            _POST,
-            Offer(
-                marked("Add to the briefing"),
-                "background",
-                _open_form(about="meeting", number="{meeting}", text="{briefing}"),
-                action=Action.ADMINISTER,
-            ),
-        ),
-    ),
+    "tell all": (marked("Only the secretariat can write to all members"), (_POST,)),
     "own reminder": (
         marked("I cannot set a personal reminder"),
         (
@@ -130,11 +117,8 @@ def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None
 
 
 def _collect_values(text: str, ctx: Context) -> dict[str, str]:
-    """The placeholders of the offers. In the briefing, the text follows the words that are already there."""
+    """The placeholders of the offers."""
     values = {"text": text}
     if list_postable_groups(ctx.tx, ctx.member):
         values["news"] = text
-    if meeting := find_coming_meeting(ctx.tx):
-        values["meeting"] = str(meeting.id)
-        values["briefing"] = f"{ctx.tx.backgrounds.get(About.MEETING, meeting.id).text}\n\n{text}".strip()
     return {name: value for name, value in values.items() if len(value) <= LONGEST_ARGUMENT}

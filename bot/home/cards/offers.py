@@ -352,10 +352,13 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "why": (Offer(marked("Why?"), "why", "{vote}"), Offer(marked("Why?"), "why")),
     "forget": (Offer(marked("Forget me"), "forget", acts=True), _MY_DATA),
     "tools": (Offer(marked("Other tools"), "tools"),),
+    "tell all": (
+        Offer(marked("Make an announcement"), "announce", "{text}"),
+        Offer(marked("Make an announcement"), "announce"),
+    ),
     # `impossible.py` answers these
     "proxy": (),
     "secrecy": (),
-    "tell all": (),
     "own reminder": (),
     "export people": (),
     "change vote": (),

@@ -70,7 +70,9 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
     groups = tx.memberships.list_group_ids(member.id)
     if not groups:
         return []
-    news, rest = render_list(tx, tx.updates.list_of_groups(groups, PAGE + 1), speech, NEWS_ROOM)
+    news, rest = render_list(
+        tx, tx.updates.list_of_groups([tx.groups.plenary.id, *groups], PAGE + 1), speech, NEWS_ROOM
+    )
     older = [Actions((speech.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
     return [
         Divider(),

@@ -1,0 +1,133 @@
+"""The command with which a secretary or a lead makes an announcement."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form
+from bot.commands.registry import Router
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import OVER, Group
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import Refusal
+from bot.groups.announcing import Reach, find_reach, post_announcement
+from bot.groups.commands.new_update import show_posted
+from bot.requests import Reply
+from bot.views import Form, Spans, Style, join_sentences
+
+router = Router()
+
+MOST_NAMED = 8
+
+
+def _list_groups(ctx: Context) -> list[Group]:
+    """The groups to which the sender can write. The plenary stands for everybody, and comes first."""
+    groups = (group for group in ctx.tx.groups.all() if group.state not in OVER and ctx.may_run(group.id))
+    return sorted(groups, key=lambda group: group.kind is not GroupKind.PLENARY)
+
+
+def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
+    everybody = ctx.speech.words("All members")
+    return [
+        (group.slug, everybody if group.kind is GroupKind.PLENARY else group.title_in(ctx.language))
+        for group in _list_groups(ctx)
+    ]
+
+
+AUDIENCE = Param("group", Takes.GROUP, "Who gets it", options=_list_audiences)
+TEXT = Param(
+    "text", Takes.TEXT, "Announcement", hint="The first line is also the subject of the mail.", shaped=True
+)
+
+
+def _choose_group(ctx: Context) -> Group:
+    """The named group, the channel's, or else the sender's first. The preview names it."""
+    own = _list_groups(ctx)
+    here = ctx.implied_group()
+    usual = here if here and here in own else next(iter(own), ctx.tx.groups.plenary)
+    group = ctx.optional_group() or usual
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+    if group.state in OVER:
+        raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
+    if not (ctx.member.organisation_id or ctx.tx.organisations.all()):
+        raise Refusal("Nobody is in {group} yet.", group=group)
+    return group
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    group = values.get("group") or _choose_group(ctx).slug
+    return build_form(ctx, replace(ctx.command, params=(AUDIENCE, TEXT)), {**values, "group": group})
+
+
+@router.command(
+    "announce",
+    Action.RUN_GROUP,
+    summary="Send a message to all members or to your group",
+    example="announce The workshop is closed tomorrow",
+    params=(replace(AUDIENCE, optional=True, leads_text=True), TEXT),
+    title="Make an announcement",
+    submit="Preview",
+    form=_build_form,
+    writes_if=lambda ctx: ctx.is_sure,  # so that no ballot waits for a preview
+    requires=_choose_group,
+)
+def announce(ctx: Context) -> Reply:
+    group = _choose_group(ctx)
+    text = ctx.text("text")
+    if not ctx.is_sure:
+        _ask_first(ctx, group, text)
+    return show_posted(ctx, post_announcement(ctx, group, text))
+
+
+def _ask_first(ctx: Context, group: Group, text: str) -> None:
+    speech = ctx.speech
+    reach = find_reach(ctx.tx, group, ctx.member.id, mails=ctx.mails)
+    if group.kind is GroupKind.PLENARY:
+        title = speech.count_words(
+            "Send this to {count} member?", "Send this to all {count} members?", reach.size
+        )
+    else:
+        title = speech.count_words(
+            "Send this to {count} person in {group}?",
+            "Send this to the {count} people in {group}?",
+            reach.size,
+            group=group,
+        )
+    ways = join_sentences(*_describe_reach(ctx, group, reach))
+    ctx.exact["group"] = group.slug
+    ctx.confirm(
+        title,
+        speech.prose(text),
+        speech.paragraph(*ways, style=Style.MUTED) if ways else None,
+        yes=speech.words("Send it"),
+    )
+
+
+def _describe_reach(ctx: Context, group: Group, reach: Reach) -> Iterator[Spans]:
+    speech = ctx.speech
+    if reach.in_channels:
+        names = (
+            known.entrance.name or speech.words("a channel") for known in ctx.tx.rosters.list_known(group.id)
+        )
+        channels = ", ".join(dict.fromkeys(names))
+        yield speech.count(
+            "{count} reads it in {channels}.",
+            "{count} read it in {channels}.",
+            reach.in_channels,
+            channels=channels,
+        )
+    if reach.last_at > ctx.now:
+        yield speech.count(
+            "{count} gets a message, {at}.",
+            "{count} get a message, the last {at}.",
+            reach.in_private,
+            at=reach.last_at,
+        )
+    elif reach.in_private:
+        yield speech.count("{count} gets a message now.", "{count} get a message now.", reach.in_private)
+    if reach.unreached:
+        named = [member.name for member in reach.unreached[:MOST_NAMED]]
+        yield speech.say("I cannot reach {names}.", names=speech.join_some(named, len(reach.unreached)))

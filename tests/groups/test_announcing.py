@@ -1,0 +1,114 @@
+"""An announcement is an update that is delivered now."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from bot.people.enrolment import enrol
+from bot.requests import split_command
+from tests.crowd.screens import read_view
+from tests.rigs.chat_club import ChatClub
+from tests.rigs.office import HOME, NOW, Office, add_person, find_group, read_untouched
+
+NEWS = "The workshop is closed tomorrow"
+
+
+@pytest.fixture
+def club(tmp_path: Path) -> Iterator[ChatClub]:
+    """Sam and Kim are in the channel “general”."""
+    with ChatClub(tmp_path) as club:
+        club.platform.channels["general"] = ["Sam", "Kim"]
+        club.outside_channels = {"Jo", "Lee"}
+        club.chats("Sam", "follow meeting", "general")
+        club.settle()
+        yield club
+
+
+def list_readers(club: ChatClub) -> list[str]:
+    return sorted(one.user for one in club.find_sent(NEWS))
+
+
+def test_the_preview_says_who_gets_it_and_sends_nothing(club: ChatClub) -> None:
+    club.do(lambda tx: enrol(tx, tx.people.add("Ivy Chen", "en", "UTC")))
+    club.chats("Lee", "timezone America/Lima")
+
+    preview = read_view(club.chats("Sam", f"announce: {NEWS}"))
+    club.settle()
+
+    assert preview.startswith("Send this to all 5 members?")
+    assert (
+        "2 read it in a channel. 2 get a message, the last 2026-09-01 13:00 UTC. I cannot reach Ivy Chen."
+        in preview
+    )
+    assert list_readers(club) == []
+
+
+def test_it_goes_to_the_channel_and_once_to_each_other_member_in_their_hours(club: ChatClub) -> None:
+    club.chats("Lee", "timezone America/Lima")
+    for _ in range(2):
+        club.confirms("Sam", f"announce {NEWS}\nThe roof is being mended.")
+
+    club.settle()
+    assert list_readers(club) == ["Jo", "general"]
+    club.jump_to("09-01 13:00")
+    assert list_readers(club) == ["Jo", "Lee", "general"]
+    assert {one.card.title for one in club.find_sent("The roof")} == {NEWS}
+
+
+def test_a_lead_writes_only_to_her_group(club: ChatClub) -> None:
+    assert club.asks("Jo", *split_command(f"announce meeting: {NEWS}")).refused
+    assert club.asks("Kim", *split_command(f"announce {NEWS}")).refused
+
+    club.confirms("Jo", f"announce {NEWS}")
+    club.settle()
+
+    assert list_readers(club) == ["Kim", "Lee"]
+
+
+def test_edit_changes_the_audience_and_shows_the_preview_again(club: ChatClub) -> None:
+    form = club.presses("Sam", club.chats("Sam", "announce: Woodwork Day is cancelled"), "Edit")
+    assert read_untouched(form) == {"group": "meeting", "text": "Woodwork Day is cancelled"}
+
+    assert club.submits("Sam", form, group="woodwork").view.title == "Send this to the 3 people in Woodwork?"
+
+
+def test_editing_and_withdrawing_reach_every_copy(club: ChatClub) -> None:
+    club.chats("Lee", "timezone America/Lima")
+    club.confirms("Sam", f"announce {NEWS}")
+    club.settle()
+
+    club.does("Sam", "edit 1 The workshop is closed today")
+    club.settle()
+    assert club.read_all().count("closed today") == 2
+
+    club.does("Sam", "withdraw 1")
+    club.jump_to("09-01 13:00")
+    assert "workshop" not in club.read_all()
+    assert list_readers(club) == ["Jo", "general"]
+
+
+def test_it_is_nobodys_news(club: ChatClub) -> None:
+    club.jump_to("09-03 09:00")
+    club.does("Jo", "ask for news woodwork every Friday 10:00")
+    club.confirms("Jo", f"announce {NEWS}")
+
+    for moment in ("09-03 10:00", "09-04 10:00", "09-07 10:00"):
+        club.jump_to(moment)
+
+    assert list_readers(club) == ["Kim", "Lee"]  # no weekly digest repeats it
+    assert "Jo" in [one.user for one in club.find_sent("Stop asking me")]
+    assert NEWS not in club.says("Kim", "show woodwork")
+    assert NEWS in club.says("Kim", "updates woodwork")
+
+
+def test_a_secretary_without_an_organisation_can_announce_and_withdraw(tmp_path: Path) -> None:
+    with Office(tmp_path) as office:
+        office.do(lambda tx: tx.people.grant(add_person(tx, "Sol", None).id, "secretary"))
+
+        assert "Announced to Training" in office.confirms("Sol", f"announce training: {NEWS}")
+        assert not office.do(lambda tx: tx.updates.has_written(find_group(tx).id, office.home(tx).id, NOW))
+        assert HOME not in office.says("Sol", "updates")
+        assert "Withdrawn" in office.confirms("Sol", "withdraw 1")
