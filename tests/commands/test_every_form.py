@@ -72,6 +72,7 @@ CASES = {
     "edit links": Case(
         "links", f"A {LINK}1", f"B {LINK}2", {"group": "training"}, (f"links training {LINK}",)
     ),
+    "editpoll": change_text("question", "askgroup training Lunch? Pizza, Sushi", poll="1"),
     "extend": replace(change_date("until", *VOTE, vote="1"), also={"reason": "Travel"}),
     "follow": Case("languages", "fr", "es", before=("follow training",)),
     "language": Case("language", "fr", "es"),
