@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -28,17 +29,24 @@ def mai(town: Town, circle: Circle, mailboxes: MailHost) -> MailPerson:
 
 
 def test_a_poll_is_corrected_and_deleted_from_each_platform(circle: Circle) -> None:
-    for author in (circle.slack, circle.teams, circle.web):
-        do(author, f"askgroup {GROUP} Lunch? Pizza, Shushi")
+    """In chat, the poll itself is the only answer to the command."""
+    in_slack = partial(circle.slack.client.command, circle.slack.user, "/wg")
+    in_teams = partial(circle.teams.client.message, circle.teams.user)
+    for author, ask in (
+        (circle.slack, in_slack),
+        (circle.teams, in_teams),
+        (circle.web, circle.web.says),
+    ):
+        ask(f"askgroup {GROUP} “Shushi for lunch?” “Yes” “No”")
         until(lambda: circle.in_slack("Shushi") and circle.in_teams("Shushi"))
 
         author.presses("Edit", "Shushi")
-        assert "Poll changed" in author.fills(options="Pizza\nSushi")
+        assert "Poll changed" in author.fills(question="Sushi for lunch?")
         until(lambda: circle.in_slack("Sushi") and circle.in_teams("Sushi"))
         do(author, "poll delete")
 
-        until(lambda: not (circle.in_slack("Lunch?") or circle.in_teams("Lunch?")))
-    until(lambda: "Lunch?" not in " ".join((*circle.slack.reads(), *circle.teams.reads())))
+        until(lambda: not (circle.in_slack("for lunch?") or circle.in_teams("for lunch?")))
+    until(lambda: "for lunch?" not in " ".join((*circle.slack.reads(), *circle.teams.reads())))
 
 
 def test_a_group_is_asked_for_news_and_gets_announcements(
