@@ -51,7 +51,8 @@ def read_label(line: Line) -> Understood | None:
     allowed = [label for label in labels if ctx.commands[label.command].is_open_to(ctx.actor)]
     if not allowed:
         return Reading(labels[0].command, Args())  # its refusal says who may do it
-    if len(allowed) > 1 and (line.has("personal") or line.is_question):
+    asks = line.is_question and not all(ctx.commands[label.command].hidden for label in allowed)
+    if len(allowed) > 1 and (line.has("personal") or asks):
         return None  # “I can’t come” is a sentence, and the guesses know which event is next
     ready = [label for label in allowed if not _find_missing(ctx, label)]
     if not ready and line.has("personal") and find_current_meeting(ctx.tx):
