@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.rigs.waiting import until
 from tests.scenarios.mail_person import MailPerson, enter
 from tests.scenarios.people import Person, told
 from tests.scenarios.slack_person import SlackPerson
@@ -36,8 +37,7 @@ def test_a_lead_in_slack_allows_a_channel_in_teams_and_ends_that(stage: Town) ->
     lead.presses("Show it there")
     told(member, "Training now appears in")
     lead.says("update training: The module is ready.")
-    stage.rests()
-    assert "Répondre" in buttons(stage.teams.channel(team.general)[-1])
+    until(lambda: "Répondre" in buttons(stage.teams.channel(team.general)[-1]))
     lead.presses("Stop showing it")
     lead.says("update training: Too late.")
     stage.rests()
