@@ -197,7 +197,8 @@ class Sql:
 
         A card that reads one part is not drawn again when another part is written.
         """
-        sources, written = self.sources, self.written
+        sources = self.sources
+        written = self.written
         self.sources, self.written = set(), set()
         try:
             yield

@@ -115,7 +115,8 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
     items, slots = [], []
     for item, at in find_timetable(tx, meeting):
-        title, background = name_slot(tx, item, speech), read_background(tx, item)
+        title = name_slot(tx, item, speech)
+        background = read_background(tx, item)
         topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
         if background and not (item.source and item.source.kind is SourceKind.VOTE):
             items.append(Topic(f"item-{item.id}", title, background=background))
