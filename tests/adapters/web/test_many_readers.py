@@ -247,7 +247,7 @@ def test_time_zones_share_a_part_unless_a_part_within_it_has_a_time() -> None:
         assert html.share(rendered, "timeless", partial(str, zone)) == "Asia/Bangkok"
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="only Linux is told")
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")
 def test_the_server_goes_before_a_process_that_writes(site: Website, monkeypatch: pytest.MonkeyPatch) -> None:
     code = "import os, sys; sys.stdin.buffer.read(); print(os.nice(0))"
     monkeypatch.setattr(workshop, "COMMAND", (sys.executable, "-c", code))
