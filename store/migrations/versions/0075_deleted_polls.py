@@ -12,7 +12,7 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
-    op.add_column("quick_polls", sa.Column("withdrawn_at", big))
+    op.add_column("quick_polls", sa.Column("withdrawn_at", big, nullable=True))
     where = sa.text("withdrawn_at IS NOT NULL")
     op.create_index(
         "ix_quick_polls_removed", "quick_polls", ["id"], sqlite_where=where, postgresql_where=where
