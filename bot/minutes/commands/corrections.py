@@ -15,7 +15,7 @@ from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.meetings.minutes import Part
 from bot.domain.policy import Action
 from bot.domain.prose import quote_plain
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.text_limits import LIMIT
 from bot.domain.titled_links import spell_out_lines
 from bot.facts.decisions import list_decisions
@@ -200,7 +200,13 @@ def correct_parts(ctx: Context) -> Reply:
     if not sent:
         return Reply(open_form(ctx, ctx.words))
     editing = _open_minutes(ctx)
-    return _save_parts(editing, {part: text for part, text in sent.items() if _is_touched(editing, part)})
+    changes = {part: text for part, text in sent.items() if _is_touched(editing, part)}
+    if not changes:
+        with name_parameter(f"text-{next(iter(sent))}"):
+            raise Refusal(
+                "Nothing has changed since version {number}.", number=find_minutes(ctx).latest.number
+            )
+    return _save_parts(editing, changes)
 
 
 def _is_touched(editing: Editing, part: Part) -> bool:
@@ -223,8 +229,6 @@ def _is_touched(editing: Editing, part: Part) -> bool:
 
 def _save_parts(editing: Editing, changes: Mapping[Part, str]) -> Reply:
     ctx = editing.ctx
-    if not changes:
-        raise Refusal("Nothing has changed since version {number}.", number=find_minutes(ctx).latest.number)
     form = None
     for part, text in changes.items():
         default = YES if _is_replaced_elsewhere(editing, part) else ""
