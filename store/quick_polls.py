@@ -59,7 +59,9 @@ class QuickPolls(Subject):
     def change(self, poll: QuickPoll) -> None:
         """Stores its question, options and close. `lock` it first."""
         wording = {"question": poll.question, "options": list(poll.options), "dates": poll.dates}
-        self._sql.update(quick_polls, poll.id, closes_at=poll.closes_at, **wording)
+        self._sql.update(
+            quick_polls, poll.id, closes_at=poll.closes_at, rewordings=poll.rewordings, **wording
+        )
         self._sql.execute(delete(quick_counts).filter_by(poll_id=poll.id))
         self._store_counts(poll, self.answers(poll.id))
 

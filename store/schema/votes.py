@@ -207,6 +207,7 @@ quick_polls = table(
     Column("group_id", Id, index=True),
     Column("most_choices", Integer),
     instant_if_any("withdrawn_at"),
+    Column("rewordings", Integer, nullable=False, server_default="0"),
     numbered=True,
 )
 

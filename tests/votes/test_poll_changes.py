@@ -140,3 +140,30 @@ def test_it_says_that_names_are_shown_and_can_be_repeated_after_the_close(club: 
     club.chats("Sam", "endpoll 1", "C1")
 
     assert list_labels(club, "Lee") == ["Who answered", "Ask again"]
+
+
+@pytest.mark.parametrize(
+    ("touched", "counted"),
+    [
+        ({"options": "Sushi\nPizza"}, 0),
+        ({"question": "Never again?"}, 0),
+        ({"options": "Pizza\nShushi\nDal"}, 1),
+    ],
+)
+def test_an_old_button_counts_only_if_it_still_means_the_same(
+    club: ChatClub, touched: dict[str, str], counted: int
+) -> None:
+    old = club.chats("Lee", "poll show 1", "C1").buttons[0]
+    edit(club, 1, **touched)
+
+    answer = club.chats("Lee", old, "C1")
+
+    assert len(club.do(lambda tx: tx.quick_polls.answers(1))) == counted
+    assert ("has been edited" in read_view(answer)) == (not counted)
+    club.chats("Lee", club.chats("Lee", "poll show 1", "C1").buttons[1], "C1")
+    assert list(club.do(lambda tx: tx.quick_polls.answers(1)).values()) == [(2,)]
+
+
+@pytest.mark.parametrize("line", ["delete my poll", "delete the poll", "supprimer mon sondage"])
+def test_a_small_word_before_the_noun_changes_nothing(club: ChatClub, line: str) -> None:
+    assert club.chats("Kim", line).title == "Delete this poll?"

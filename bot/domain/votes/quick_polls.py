@@ -44,11 +44,18 @@ class QuickPoll:
     """how many options one person may choose, if `several` has a limit"""
     withdrawn_at: datetime | None = None
     """when it was deleted. It then has no question, options or answers"""
+    rewordings: int = 0
+    """how often an edit has changed what its buttons mean"""
 
     @property
     def limit(self) -> int | None:
         """`most_choices`, if there are more options than that."""
         return self.most_choices if self.most_choices and self.most_choices < len(self.options) else None
+
+    def write_answer(self, option: int) -> tuple[str, ...]:
+        """The arguments of an option's button. They say which wording its reader has seen."""
+        args = (str(self.id), str(option))
+        return (*args, str(self.rewordings)) if self.rewordings else args
 
     def is_open(self, now: datetime) -> bool:
         return self.closed_at is None and now < self.closes_at

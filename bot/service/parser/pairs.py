@@ -34,6 +34,7 @@ class Pair:
 def find_pair(line: Line) -> Pair | None:
     words = Args.from_text(line.text)
     pair = _find_noun_first(words, line) or _find_verb_first(words, line.fitter.registry)
+    pair = pair or _find_change_of_poll(words, line.fitter.registry)
     if pair is None or not pair.rest.tokens or pair.rest.follows_colon:
         return pair
     if pair.rest.source != "?" and find_verb(pair.rest.source, line.fitter.registry) is Verb.HELP:
@@ -98,6 +99,17 @@ def _find_verb_first(words: Args, registry: Registry) -> Pair | None:
     verb = find_verb(words.tokens[0], registry)
     noun, end = _find_noun(words, 1, registry)
     return Pair(noun, verb, _cut(words, end), is_noun_first=False) if verb and noun else None
+
+
+def _find_change_of_poll(words: Args, registry: Registry) -> Pair | None:
+    """“delete my poll”. For other nouns the classifier knows such sentences."""
+    if len(words.tokens) != 3 or not words.tokens[1].isalpha():
+        return None
+    verb = find_verb(words.tokens[0], registry)
+    noun, end = _find_noun(words, 2, registry)
+    if noun != "poll" or verb is None or verb not in (Verb.EDIT, Verb.DELETE):
+        return None
+    return Pair(noun, verb, _cut(words, end), is_noun_first=False)
 
 
 def _find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:

@@ -212,7 +212,7 @@ def _render_buttons(
     """A button for each option; more than five options are one menu, and named above it or in a chart."""
     labels = _list_labels(poll)
     options = tuple(
-        views.Button(labels[number - 1], "answer", (str(poll.id), str(number)))
+        views.Button(labels[number - 1], "answer", poll.write_answer(number))
         for number in poll.list_possible(tx.now)
     )
     more = _build_menu(tx, poll, reader, speech)
@@ -325,6 +325,8 @@ def _render_footer(tx: Transaction, poll: QuickPoll, people: int, speech: Speech
     spans: list[views.Span] = []
     if poll.limit:
         spans += [speech.words("Choose up to {most}", most=poll.limit), " · "]
+    elif poll.several and not poll.dates and poll.most_choices:
+        spans += [speech.words("Several answers allowed"), " · "]
     spans += [_name_secrecy(poll, speech), " · "]
     spans += _say_who_asks(tx, poll, mention(tx, poll.asker_id), speech)
     if people:

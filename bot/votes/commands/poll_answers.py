@@ -19,6 +19,7 @@ from bot.votes.commands.quick_polls import check_may_ask, find_conversation, pos
 router = Router()
 
 POLL = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
+WORDING = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
 MOST_OFFERED = 20
 
 
@@ -86,7 +87,7 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     Action.BASICS,
     summary="Answer a quick poll",
     example="answer 3 1",
-    params=(POLL, Param("option", Takes.NUMBER, "Option")),
+    params=(POLL, Param("option", Takes.NUMBER, "Option"), WORDING),
     title="Poll",
     effect=Effect.CASTS,
     hidden=True,
@@ -96,11 +97,22 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
 def answer(ctx: Context) -> Reply:
     ctx.tx.quick_polls.hold(ctx.number("poll"))
     poll = find_open_poll(ctx)
+    _refuse_old_wording(ctx, poll)
     before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     after = change_answer(poll, before, ctx.number("option"), ctx.now)
     if after != before:
         ctx.tx.quick_polls.answer(poll.id, ctx.member.id, after)
     return show_poll_again(ctx, poll)
+
+
+def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
+    """A page or a slow phone can still show the options from before an edit."""
+    if not ctx.request.args.pressed and WORDING.name in ctx.values:
+        raise Refusal("I do not understand “{word}” here.", word=ctx.text(WORDING.name))
+    if ctx.request.args.pressed and ctx.number(WORDING.name) != poll.rewordings:
+        raise Refusal("This poll has been edited.", remedy="Read it again, and then answer.").offer(
+            "Show the poll", "answers", str(poll.id), "own"
+        )
 
 
 @router.command(

@@ -128,6 +128,8 @@ def edit_poll(ctx: Context) -> Reply:
     poll = replace(before, question=question or before.question)
     poll = _replace_options(ctx, poll, options)
     _refuse_late_rewording(ctx, before, poll)
+    if _is_reworded(before, poll) and not _was_mailed(ctx, before):
+        poll = replace(poll, rewordings=before.rewordings + 1)
     poll = _add_options(ctx, poll)
     if ctx.text("closes") not in ("", write_moment(before.closes_at, ctx.member.zone)):
         poll = replace(poll, closes_at=read_close(ctx, ()))
@@ -164,15 +166,22 @@ def _add_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
     return replace(poll, options=(*poll.options, *new))
 
 
+def _keeps_options(before: QuickPoll, poll: QuickPoll) -> bool:
+    return poll.options[: len(before.options)] == before.options
+
+
+def _is_reworded(before: QuickPoll, poll: QuickPoll) -> bool:
+    return poll.question != before.question or not _keeps_options(before, poll)
+
+
 @name_parameter("options")
 def _refuse_late_rewording(ctx: Context, before: QuickPoll, poll: QuickPoll) -> None:
-    keeps_options = poll.options[: len(before.options)] == before.options
-    if _has_other_answers(ctx, before) and not (keeps_options and poll.question == before.question):
+    if _has_other_answers(ctx, before) and _is_reworded(before, poll):
         raise Refusal(
             "Others have answered, so the question and its options stay as they are.",
             remedy="You can add options, or delete the poll and ask again.",
         )
-    if not keeps_options and _was_mailed(ctx, before):
+    if not _keeps_options(before, poll) and _was_mailed(ctx, before):
         raise Refusal("These options went out by mail, so you can only add more.")
 
 

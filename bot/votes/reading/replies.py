@@ -103,7 +103,9 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Reading | None:
     for key in ("yes", "no"):  # 👍 is a yes
         if not number and fold_text(words) in (spoken := ctx.list_spellings("choice", key)):
             number = next((place for name, place in by_name.items() if name in spoken), "")
-    return Reading("answer", Args.from_button(str(poll.id), number), is_certain=True) if number else None
+    if not number:
+        return None
+    return Reading("answer", Args.from_button(*poll.write_answer(int(number))), is_certain=True)
 
 
 def _pick(words: str, keys: Sequence[str]) -> str:

@@ -1,4 +1,4 @@
-"""Adds when a quick poll was deleted."""
+"""Adds when a quick poll was deleted, and how often it was reworded."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 def upgrade() -> None:
     op.add_column("quick_polls", sa.Column("withdrawn_at", big, nullable=True))
+    op.add_column("quick_polls", sa.Column("rewordings", sa.Integer, nullable=False, server_default="0"))
     where = sa.text("withdrawn_at IS NOT NULL")
     op.create_index(
         "ix_quick_polls_removed", "quick_polls", ["id"], sqlite_where=where, postgresql_where=where
