@@ -112,3 +112,29 @@ def test_a_secretary_without_an_organisation_can_announce_and_withdraw(tmp_path:
         assert not office.do(lambda tx: tx.updates.has_written(find_group(tx).id, office.home(tx).id, NOW))
         assert HOME not in office.says("Sol", "updates")
         assert "Withdrawn" in office.confirms("Sol", "withdraw 1")
+
+
+@pytest.mark.parametrize(
+    ("opening", "readers", "kept"),
+    [
+        ("announce to woodwork: ", ["Jo", "Kim", "Lee"], ""),
+        ("announce to all: ", ["Jo", "Lee", "general"], ""),
+        ("announce everybody: ", ["Jo", "Lee", "general"], ""),
+        ("announce: to woodwork: ", ["Jo", "Lee", "general"], "to woodwork: "),
+        ("announce Note: ", ["Jo", "Lee", "general"], "Note: "),
+    ],
+)
+def test_words_before_a_colon_can_name_the_audience(
+    club: ChatClub, opening: str, readers: list[str], kept: str
+) -> None:
+    club.chats("Sam", club.chats("Sam", opening + NEWS).buttons[0])
+    club.settle()
+
+    assert list_readers(club) == readers
+    assert {one.card.title for one in club.find_sent(NEWS)} == {kept + NEWS}
+
+
+def test_a_word_that_is_no_group_can_stay_in_the_announcement(club: ChatClub) -> None:
+    as_text = club.chats("Sam", f"announce wodwork: {NEWS}").buttons[-1]
+
+    assert club.chats("Sam", as_text).title == "Send this to all 4 members?"

@@ -92,5 +92,7 @@ def render_for_group(tx: Transaction, group: Group, reader: Member, speech: Spee
         buttons += offer_changes(group, speech)
     if reader.id in tx.news_schedules.list_muting(group.id):
         buttons.append(speech.button("Ask me again", "unmute-news", group.slug))
+    elif not buttons and group.id in tx.memberships.list_group_ids(reader.id):
+        buttons.append(speech.button("Stop asking me", "mute-news", group.slug))
     lines = render_schedule(schedule, speech)
     return [*lines, Actions(tuple(buttons))] if buttons else lines

@@ -12,7 +12,8 @@ from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import OVER, Group
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import NotAllowed, Refusal
+from bot.domain.spelling import fold_text
 from bot.groups.announcing import Reach, find_reach, post_announcement
 from bot.groups.commands.new_update import show_posted
 from bot.requests import Reply
@@ -43,12 +44,35 @@ TEXT = Param(
 )
 
 
+def _find_audience(ctx: Context, words: str) -> Group | None:
+    """Reads the words before a colon: “everybody”, “to all”, “to Training”."""
+    first, _, rest = words.strip().partition(" ")
+    is_addressed = ctx.means("audience", "to", first)
+    if ctx.means("audience", "everybody", rest if is_addressed else words):
+        return ctx.tx.groups.plenary
+    named = (one for one in ctx.tx.groups.all() if fold_text(rest) in map(fold_text, one.entry.list_names()))
+    return next(named, None) if is_addressed else None
+
+
+def _split_audience(ctx: Context) -> tuple[Group | None, str]:
+    """The named audience and the text. Only a typed line can have the audience in its text."""
+    args = ctx.request.args
+    heading, _, rest = ctx.text("text").partition(":")
+    is_whole = ctx.optional_group() or args.by_name or args.follows_colon or not rest.strip()
+    if is_whole or args.is_quoted(0) or (audience := _find_audience(ctx, heading)) is None:
+        return ctx.optional_group(), ctx.text("text")
+    return audience, rest.strip()
+
+
 def _choose_group(ctx: Context) -> Group:
     """The named group, the channel's, or else the sender's first. The preview names it."""
     own = _list_groups(ctx)
     here = ctx.implied_group()
     usual = here if here and here in own else next(iter(own), ctx.tx.groups.plenary)
-    group = ctx.optional_group() or usual
+    named, _ = _split_audience(ctx)
+    group = named or usual
+    if group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
+        raise NotAllowed("Only the secretariat can write to all members, and a lead to their group.")
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
     if group.state in OVER:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
@@ -72,11 +96,12 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Preview",
     form=_build_form,
     writes_if=lambda ctx: ctx.is_sure,  # so that no ballot waits for a preview
+    is_heading=lambda ctx, words: _find_audience(ctx, words) is not None,
     requires=_choose_group,
 )
 def announce(ctx: Context) -> Reply:
     group = _choose_group(ctx)
-    text = ctx.text("text")
+    _, text = _split_audience(ctx)
     if not ctx.is_sure:
         _ask_first(ctx, group, text)
     return show_posted(ctx, post_announcement(ctx, group, text))
@@ -97,7 +122,7 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
             group=group,
         )
     ways = join_sentences(*_describe_reach(ctx, group, reach))
-    ctx.exact["group"] = group.slug
+    ctx.exact |= {"group": group.slug, "text": text}
     ctx.confirm(
         title,
         speech.prose(text),

@@ -110,7 +110,7 @@ def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
     hint = ctx.speech.words("You can ask each person once a week. A regular request goes to everybody.")
     choice = Several(CHOSEN, ctx.speech.words("Who gets it"), options, tuple(chosen), hint, optional=True)
     return replace(
-        form, intro=(count_silent(len(audience.silent), ctx.speech),), inputs=(choice, *form.inputs)
+        form, intro=(count_silent(len(audience.silent), ctx.speech),), inputs=(*form.inputs, choice)
     )
 
 
@@ -179,6 +179,7 @@ def _confirm_proposed(ctx: Context, readers: Collection[int]) -> None:
         ctx.speech.text(
             "Nothing for four weeks from: {names}", names=ctx.speech.join_some(names, len(readers))
         ),
+        ctx.muted("I ask now, with these words:") if sentence else None,
         # With a sentence, the question gets the button *Edit*, which opens the same form.
         ctx.speech.prose(sentence) if sentence else offer_asking(ctx.group(), ctx.speech),
         yes=ctx.speech.words("Ask for news"),

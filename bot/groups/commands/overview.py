@@ -75,6 +75,9 @@ def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
     if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
         yield ctx.button("Show the mandate", "mandate", group.slug)
     yield ctx.button("Outputs", "outputs", group.slug)
+    if ctx.may_run(group.id) and group.state in ACTIVE_STATES:
+        yield ctx.button("Ask for news", "ask for news", group.slug, form=True)
+        yield ctx.button("Make an announcement", "announce", group.slug, form=True)
     if group in list_groups_with_standing(ctx.tx):
         yield ctx.button("Taking part", "standing", group.slug)
 

@@ -205,8 +205,9 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
     """Shows the update. The number may be meant for a draft of a vote, which is offered too."""
     place = {IN_PLACE: "yes"} if IN_PLACE in ctx.request.args.by_name else {}
     keeping = Args.from_names({"update": str(update.id), **place})
+    title = ctx.speech.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(
-        ctx.speech.words("Withdraw update {number}?", number=update.id),
+        ctx.speech.words("Withdraw this announcement?") if update.is_announcement else title,
         *cards.render_body(ctx.tx, update, ctx.speech),
         _warn_of_loss(ctx, update),
         ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from bot.commands.access import has_right
 from bot.domain.community import choose_name
 from bot.domain.people.people import Member
+from bot.domain.policy import Action
 from bot.elections.cards import elections
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_organisation
@@ -66,18 +68,20 @@ def render_start(
 
 
 def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
-    """The button for an update, and the latest ones of the member's groups."""
+    """The button for an update, and the latest ones of the member's groups or to everybody."""
     groups = tx.memberships.list_group_ids(member.id)
-    if not groups:
+    if not (groups or has_right(tx, member, Action.SEE)):
         return []
-    news, rest = render_list(
-        tx, tx.updates.list_of_groups([tx.groups.plenary.id, *groups], PAGE + 1), speech, NEWS_ROOM
-    )
+    latest = tx.updates.list_of_groups([tx.groups.plenary.id, *groups], PAGE + 1)
+    if not (groups or latest):
+        return []
+    news, rest = render_list(tx, latest, speech, NEWS_ROOM)
+    writing = [Actions((offer_update(tx, member, None, speech),))] if groups else []
     older = [Actions((speech.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
     return [
         Divider(),
         speech.text("Latest updates", Style.HEADING),
-        Actions((offer_update(tx, member, None, speech),)),
+        *writing,
         *(news or [speech.text("No updates yet.")]),
         *older,
     ]

@@ -155,6 +155,8 @@ class Guess:
         is_weak = (self.certain if fits else self.sure) in ("", "other")
         if is_formal or is_weak or len(self._odd_words) > max(1, len(words) // 3):
             return False
+        if (self.sure, command) == ("tell all", "announce"):
+            return False
         if self.sure != command or command in ASKING_TO_WRITE:
             return True
         return not fits and any(offer.args for offer in self._choose_offers(command))

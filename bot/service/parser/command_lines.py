@@ -69,7 +69,7 @@ def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
     if not line.is_unclear or match.command.reads or not match.free_texts:
         return False
     is_marked = line.has_quotes or line.is_separated(1) or (line.is_addressed and not match.is_only_text)
-    if is_marked or match.command.takes_question:
+    if is_marked or match.command.takes_question or match.command.name == "ask for news":
         return False
     return match.args.tokens[0].islower()  # a number or a capital letter begins an argument
 

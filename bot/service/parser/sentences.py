@@ -205,7 +205,8 @@ def _convert_attempt(line: Line, attempt: Attempt) -> Reading:
     if len(text) > LONGEST_ARGUMENT:
         return reading
     args = Args.from_names({"text": text}).to_button()
-    return replace(reading, others=(line.ctx.button("It is all text", "preview-update", *args),))
+    previewing = "preview-update" if reading.command in POSTING else reading.command
+    return replace(reading, others=(line.ctx.button("It is all text", previewing, *args),))
 
 
 def _looks_like_prose(line: Line) -> bool:
