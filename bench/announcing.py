@@ -39,18 +39,19 @@ REQUESTS = "prompts: {vote-open: {about: vote, at: [opening], whom: voters}}"
 
 async def measure(bench: Bench) -> list[Figure]:
     recipients = max(bench.scale(RECIPIENTS), 4 * SAMPLE)
+    voters = max(bench.voters, 2 * SAMPLE)
     bench.say(f"Announcing: seeding {recipients:,}")
     url = find_database(bench.folder)
-    (vote,) = (await seed_slack(url, bench.folder, bench.voters, 1, HALL)).votes
+    (vote,) = (await seed_slack(url, bench.folder, voters, 1, HALL)).votes
     await grow(url, recipients)
     await _prepare(bench)
     source = without_prompts().replace("prompts: {}", REQUESTS)
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
-            slack = SlackBallots(bench.voters, sink)
+            slack = SlackBallots(voters, sink)
             with build_server(bench.folder, core, slack.settings, source=source) as server:
                 await server.settle()
-                ballots = slack.requests(vote.slack, Press.lot(bench.voters, 1))
+                ballots = slack.requests(vote.slack, Press.lot(voters, 1))
                 run, _ = await asyncio.gather(
                     load.send(server.port, [ballots], PACE),
                     load.send_at_once(server.port, _confirm(slack, "announce", text=NEWS)),
@@ -59,7 +60,7 @@ async def measure(bench: Bench) -> list[Figure]:
                 opened_at = time.monotonic()
                 await load.send_at_once(server.port, _confirm(slack, "open", vote=str(vote.id + 1)))
                 await sink.wait_until(lambda: _list_times(sink, QUESTION)[SAMPLE:])
-    require(count_rows(url, "ballots") == bench.voters, "ballots are missing")
+    require(count_rows(url, "ballots") == voters, "ballots are missing")
     _, first, *_, last = _list_times(sink, QUESTION)  # the channel's message comes first
     overtaking = sum(first < at < last for at in _list_times(sink, NEWS))
     heading = f"An announcement to {recipients:,} people"
