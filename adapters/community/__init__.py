@@ -10,20 +10,30 @@ from pydantic import ValidationError
 
 from adapters.community.build import build_community
 from adapters.community.checks import check_clear_voters, check_entries
-from adapters.community.defaults import fill_in_defaults, find_languages
-from adapters.community.document import LARGEST, CommunityErrors, parse_document
+from adapters.community.defaults import fill_in_defaults, find_languages, list_omitted_prompts
+from adapters.community.document import LARGEST, CommunityErrors, Document, parse_document
 from adapters.community.errors import explain_errors
 from adapters.community.logo import embed_logo
 from adapters.community.schema import CommunityShape
+from adapters.community.short_keys import add_settings, apply_short_keys, check_short_keys
 from adapters.community.writing import write_community
 from adapters.file_problems import Problem
 from adapters.text import catalogues
 from adapters.text_files import decode_text, line_of
-from bot.domain.community import Community
+from bot.domain.community import Community, FileRefused, Setting
+from bot.domain.settings import Settings
 from bot.domain.spelling import find_nearest, quote_text
 from manifest import list_communities
 
-__all__ = ["CommunityErrors", "find", "read_community", "read_stored", "require_spoken", "write_community"]
+__all__ = [
+    "CommunityErrors",
+    "find",
+    "list_warnings",
+    "read_community",
+    "read_stored",
+    "require_spoken",
+    "write_community",
+]
 
 
 def read_community(source: str, name: str, *, may_be_unclear: bool = False) -> Community:
@@ -31,7 +41,11 @@ def read_community(source: str, name: str, *, may_be_unclear: bool = False) -> C
 
     A file that `may_be_unclear` need not say `who_votes`, because a club of an earlier version may run on it.
     """
-    document = parse_document(source, name)
+    return _read_document(parse_document(source, name), {}, may_be_unclear=may_be_unclear)
+
+
+def _read_document(file: Document, settings: Settings, *, may_be_unclear: bool) -> Community:
+    document = add_settings(file, settings)
     tree, lacking = fill_in_defaults(document)
     problems = [*document.problems, *lacking, *check_entries(document, replace(document, tree=tree))]
     if not may_be_unclear:
@@ -42,12 +56,31 @@ def read_community(source: str, name: str, *, may_be_unclear: bool = False) -> C
         raise CommunityErrors([*problems, *explain_errors(error, document)]) from None
     if problems:
         raise CommunityErrors(problems)
-    return build_community(shape)
+    community = apply_short_keys(build_community(shape), shape, document.tree)
+    if conflicts := list(check_short_keys(community, document, settings)):
+        raise CommunityErrors(conflicts)
+    return replace(community, calendar=None) if settings.get(Setting.RULE) == "" else community
 
 
-def read_stored(source: str) -> Community:
-    """Reads the text that the database keeps."""
-    return read_community(source, "stored", may_be_unclear=True)
+def read_stored(source: str, settings: Settings | None = None) -> Community:
+    """Reads the text that the database keeps. Raises FileRefused if the values from chat do not fit it."""
+    if not settings:
+        return read_community(source, "stored", may_be_unclear=True)
+    try:
+        return _read_document(parse_document(source, "stored"), settings, may_be_unclear=True)
+    except CommunityErrors as errors:
+        raise FileRefused([problem.what for problem in errors.problems]) from None
+
+
+def list_warnings(source: str, name: str) -> list[str]:
+    """What a valid file may do by mistake."""
+    document = parse_document(source, name)
+    omitted = list_omitted_prompts(document.tree)
+    if not omitted:
+        return []
+    what = f"these reminders are off, because it leaves them out: {', '.join(omitted)}"
+    remedy = "add their rules, with `sent: no` if you mean that. To move only the invitation, use `reminders`"
+    return [f"Warning: {document.problem(('prompts',), what, remedy)}"]
 
 
 def require_spoken(source: str, name: str) -> None:

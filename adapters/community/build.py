@@ -139,6 +139,8 @@ def _build_calendar(calendar: CalendarShape, zone: str, meeting: Names) -> Calen
         days=calendar.days,
         names=_build_names(calendar.name) or meeting,
         lasts=calendar.lasts,
+        place=calendar.place,
+        link=calendar.link,
     )
 
 

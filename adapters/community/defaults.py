@@ -116,6 +116,15 @@ def list_later_prompts(known: Mapping[str, str], members: Members) -> Iterator[t
             yield next(name for name in names if name not in known), rule
 
 
+def list_omitted_prompts(tree: dict[str, Any]) -> list[str]:
+    """The default reminders that a valid file turns off without naming them."""
+    usual = _read_defaults(is_club=tree.get("members") == Members.PEOPLE)["prompts"]
+    named = {rule["about"] for rule in tree.get("prompts", usual).values()}
+    if "meeting" in named:  # its name in older files
+        named.add("update")
+    return [rule["about"] for rule in usual.values() if rule["about"] in _FIRST_PROMPTS - named]
+
+
 def read_usual_phases(members: Members) -> dict[str, Any]:
     return dict(_read_defaults(is_club=members is Members.PEOPLE).get(_PHASES, {}))
 

@@ -15,6 +15,7 @@ from adapters.community.values import Duration, Entry, Fault, Language, Line, Li
 from adapters.file_problems import suggest_word
 from bot.domain.community import GroupKind, Logo, Members, Milestone, PhasePlan
 from bot.domain.people.retention import LEAST, PERIODS, Kept
+from bot.domain.profiles import Quorum
 from bot.domain.spelling import quote_text
 from bot.prompts.kinds import REMINDERS
 
@@ -133,6 +134,8 @@ class CalendarShape(Entry):
     days: int = Field(default=1, ge=1, le=31)
     lasts: Duration = timedelta(hours=4)
     name: Name | None = None
+    place: values.Place = ""
+    link: Link = ""
     phases: PhasesShape = PhasesShape()
 
     def list_faults(self) -> Iterator[Fault]:
@@ -145,6 +148,30 @@ class CalendarShape(Entry):
             )
         if not timedelta(0) < self.lasts <= timedelta(days=1):
             yield Fault("a session lasts some time, at most a day", "write one such as `4h`", ("lasts",))
+
+
+def _check_days(period: timedelta) -> timedelta:
+    if not timedelta(days=1) <= period <= timedelta(days=365):
+        raise values.make_single_error("not between a day and a year", "write one such as `7 days`")
+    return period
+
+
+_Days = Annotated[Duration, AfterValidator(_check_days)]
+
+
+class RemindersShape(Entry):
+    """How long before a meeting people are asked to come, reports are due, and the briefing goes out."""
+
+    notice: _Days | None = None
+    reports: _Days | None = None
+    briefing: _Days | None = None
+
+
+class VotesShape(Entry):
+    """The rules for the votes of all members of a club."""
+
+    quorum: Annotated[Quorum | None, PlainValidator(values.parse_quorum)] = None
+    open_for: _Days | None = None
 
 
 class RecordShape(Entry):
@@ -265,6 +292,8 @@ class CommunityShape(Entry):
     profiles: dict[Slug, ProfileShape] = Field(default={})
     more_profiles: dict[Slug, ProfileShape] = Field(default={})
     calendar: CalendarShape | None = None
+    reminders: RemindersShape = RemindersShape()
+    votes: VotesShape = VotesShape()
     record: RecordShape | None = None
     prompts: dict[Slug, PromptShape] = Field(default={})
     standing: StandingShape = StandingShape()

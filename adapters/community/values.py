@@ -25,7 +25,9 @@ from pydantic_core import PydanticCustomError, PydanticKnownError
 
 from adapters.file_problems import suggest_word
 from bot.domain.links import is_public
-from bot.domain.profiles import Share
+from bot.domain.meetings.meeting_days import MeetingDays
+from bot.domain.meetings.sessions import LONGEST_TITLE
+from bot.domain.profiles import Quorum, QuorumOf, Share
 from bot.domain.spelling import LANGUAGE, clean_text, find_nearest, fold_text, is_printable, quote_text
 
 _SHARE = re.compile(r"(more than|at least) (\d{1,4}) ?/ ?(\d{1,4})")
@@ -45,6 +47,17 @@ _PARTS = {
 _MANY = "|".join(f"{name}={value}(,{value})*" for name, value in _PARTS.items() if name.startswith("BY"))
 _ONE = "|".join(f"{name}={value}" for name, value in _PARTS.items() if not name.startswith("BY"))
 _RULE = re.compile(f"FREQ=(YEARLY|MONTHLY|WEEKLY)(;({_MANY}|{_ONE}))*")
+_WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
+_PLACES = ("first", "second", "third", "fourth", "last")
+_RULES_IN_WORDS = {
+    **{f"every {name}": MeetingDays(day, weeks=1) for day, name in enumerate(_WEEKDAYS)},
+    **{f"every other {name}": MeetingDays(day, weeks=2) for day, name in enumerate(_WEEKDAYS)},
+    **{
+        f"{word} {name} of the month": MeetingDays(day, place=place)
+        for day, name in enumerate(_WEEKDAYS)
+        for place, word in enumerate(_PLACES, 1)
+    },
+}
 _USUAL = {"more than": "1/2", "at least": "2/3", "at most": "1/4"}
 _LONGEST = timedelta(days=20 * 365)
 _UNITS = {
@@ -97,6 +110,16 @@ def parse_share(value: object) -> Share:
 
 def write_share(value: Share) -> str:
     return f"{'at least' if value.at_least else 'more than'} {value.of.numerator}/{value.of.denominator}"
+
+
+def parse_quorum(value: object) -> Quorum:
+    """Parses a share, a number of members, or `none`."""
+    text = _require_text(value)
+    if text == "none":
+        return Quorum(QuorumOf.NONE)
+    if re.fullmatch(r"[1-9][0-9]{0,4}", text):
+        return Quorum(QuorumOf.NUMBER, number=int(text))
+    return Quorum(QuorumOf.CAST, parse_share(text))
 
 
 def parse_limit(value: object) -> Share:
@@ -209,11 +232,16 @@ def parse_zone(value: object) -> str:
 
 
 def parse_rule(value: object) -> str:
-    """Parses an RFC 5545 rule for years, months or weeks, such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU`."""
+    """Parses an RFC 5545 rule for years, months or weeks, such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU`.
+
+    The usual ones can also be words: `second Tuesday of the month`, `every other Monday`.
+    """
     text = _require_text(value).upper().removeprefix("RRULE:")
+    if days := _RULES_IN_WORDS.get(text.casefold()):
+        return days.write_rule()
     keys = [part.partition("=")[0] for part in text.split(";")]
     if len(keys) > len(set(keys)) or not _RULE.fullmatch(text):
-        remedy = "write one such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU`"
+        remedy = "write one such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU` or `second Tuesday of the month`"
         raise make_single_error(f"{quote_text(text)} is not a rule of recurrence", remedy)
     return text
 
@@ -311,6 +339,7 @@ Slug = Annotated[str, AfterValidator(_check_slug)]
 Language = Annotated[str, AfterValidator(_check_language)]
 Line = Annotated[str, Field(max_length=100), AfterValidator(_check_line)]
 Link = Annotated[str, AfterValidator(_check_link)]
+Place = Annotated[str, Field(max_length=LONGEST_TITLE), AfterValidator(_check_line)]
 _Paragraph = Annotated[str, Field(max_length=2000), AfterValidator(_check_line)]
 Name = Annotated[dict[str, Line], BeforeValidator(_add_language), AfterValidator(_check_translations)]
 Text = Annotated[dict[str, _Paragraph], BeforeValidator(_add_language), AfterValidator(_check_translations)]

@@ -22,9 +22,11 @@ from bot.domain.community import (
     PromptRule,
     RecordRule,
     SeatEntry,
+    Setting,
     Source,
 )
 from bot.domain.profiles import Body, Profile
+from bot.domain.settings import collect_periods
 
 
 class _Dumper(yaml.SafeDumper):
@@ -59,6 +61,7 @@ def build_tree(community: Community) -> dict[str, Any]:
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
         "calendar": _write_calendar(community.calendar, community.phases) if community.calendar else None,
+        "reminders": None if community.calendar else _write_reminders(community),
         "record": _write_record(record) if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
@@ -188,8 +191,17 @@ def _write_calendar(calendar: CalendarRule, phases: PhasePlan) -> dict[str, Any]
         "days": calendar.days,
         "lasts": calendar.lasts,
         "name": _write_text(calendar.names),
+        "place": calendar.place or None,
+        "link": calendar.link or None,
         "phases": asdict(phases),
     }
+
+
+def _write_reminders(community: Community) -> dict[str, timedelta] | None:
+    """Without a calendar, only the short keys can say when reports and the briefing are due."""
+    periods = collect_periods(community)
+    stated = (setting for setting in (Setting.REPORTS, Setting.BRIEFING) if setting in community.stated)
+    return {setting.key: periods[setting] for setting in stated} or None
 
 
 def _write_prompt(prompt: PromptRule) -> dict[str, Any]:

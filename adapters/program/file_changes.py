@@ -29,6 +29,20 @@ _VOTERS = {
 }
 
 
+def describe_loading(tx: Transaction, file: Community, source: str) -> list[str]:
+    """What a file would change, and what would become of each value that was set in chat."""
+    loading = tx.plan_file(file, source)
+    lines = describe_changes(tx, loading.after)
+    for setting, value in tx.read_settings().items():
+        fate = (
+            "holds until the file changes that key"
+            if setting in loading.settings
+            else "gives way to this file"
+        )
+        lines.append(f"{setting}: {value or 'none'} was set in chat, and {fate}.")
+    return lines
+
+
 def describe_changes(tx: Transaction, file: Community) -> list[str]:
     """One line per change. Raises FileRefused if the file cannot be loaded."""
     groups, seats = tx.successions(file)

@@ -11,7 +11,7 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
-from adapters.program.file_changes import describe_changes
+from adapters.program.file_changes import describe_loading
 from adapters.program.organisation_lists import ListOptions, describe_plan, list_warnings, plan_list
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
@@ -60,7 +60,7 @@ class Maintenance:
         """What loading a file would change, one line each. Empty if there is no database yet."""
         loaded = community.read_community(source, label)
         try:
-            return run(read_from_store(read_settings(), lambda tx: describe_changes(tx, loaded)))
+            return run(read_from_store(read_settings(), lambda tx: describe_loading(tx, loaded, source)))
         except DatabaseIsOlder as older:
             return [f"It was not compared with the stored community. {older}"]
         except (DatabaseUnusable, LookupError, SettingsErrors):

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from bot.domain.meetings.attendance import list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.profiles import Body, Kind, Profile, Roll
+from bot.domain.profiles import Roll
 from bot.domain.votes.quorum import Gathering, count_needed
 from bot.domain.votes.rolls import as_unit, find_top_organisation
 from bot.facts.closed_accounts import list_locked_out_units
@@ -21,7 +21,7 @@ _RECENT = timedelta(hours=1)
 def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """How many voters are there now, and how many the meeting needs. A club counts against all members."""
     is_club = tx.community.is_of_people
-    usual = _find_usual_profile(tx)
+    usual = next(iter(tx.community.plenary_profiles), None)
     kind = usual.roll if usual else Roll.SIGNED_UP
     units = list_plenary_units(tx, Roll.EVERYBODY if is_club else kind, meeting.id)
     roll = {unit.id for unit in units} - list_locked_out_units(tx)
@@ -30,12 +30,6 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     else:
         here = _estimate_present(tx, meeting, roll)
     return Gathering(here, len(roll), count_needed(usual.quorum, len(roll)) if usual else 0)
-
-
-def _find_usual_profile(tx: Transaction) -> Profile | None:
-    """The first rules for a formal vote of the plenary."""
-    formal = (one for one in tx.community.profiles if one.kind is not Kind.CONSENSUS and not one.straw)
-    return next((one for one in formal if one.body is Body.PLENARY), None)
 
 
 def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:

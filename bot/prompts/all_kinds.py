@@ -12,6 +12,7 @@ from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
 from bot.minutes import prompts as minutes
+from bot.people import new_rules
 from bot.people import prompts as people
 from bot.prompts import weekly_news
 from bot.votes import date_polls, group_notices
@@ -96,6 +97,8 @@ MESSAGE_KINDS: tuple[PromptKind, ...] = (
     minutes.MINUTES_STEP,
     minutes.ACTION_GIVEN,
     minutes.ACTION_TAKEN,
+    new_rules.NEW_RULES,
+    new_rules.SETTINGS_LOST,
     people.ACCOUNT_CLOSED,
     people.ACCOUNT_ENDED,
     people.ACTION_OWNERLESS,

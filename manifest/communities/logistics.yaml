@@ -576,6 +576,9 @@ calendar:
   lasts: 4h
   phases: {papers: 14 days, freeze: 7 days, voting: 5d, record: 14 days}
 
+# reminders: {notice: 10 weeks}       # a short way to move the invitation, the reports or the briefing
+# votes: {quorum: at least 1/4}       # only for a club
+
 # The minutes of a meeting. NFR 2027/1 belongs to the first meeting of 2027.
 record:
   name: {en: Minutes, fr: Compte rendu, es: Acta}

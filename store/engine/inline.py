@@ -14,8 +14,8 @@ from pathlib import Path
 from tempfile import mkdtemp
 from typing import TypeVar, cast
 
-from bot.domain.community import Community
 from bot.ports import Transaction
+from bot.ports.community import ReadCommunity
 from store.engine.sqlite import connect_carelessly, migrate
 from store.engine.sqlite_file import ProcessLock, keep_private
 from store.statements.sql import Clock
@@ -35,7 +35,7 @@ def set_aside(path: Path) -> None:
 class InlineStore:
     """Implements `bot.ports.Store` for one event loop. After a power failure its file may be damaged."""
 
-    def __init__(self, path: Path, parse: Callable[[str], Community], clock: Clock) -> None:
+    def __init__(self, path: Path, parse: ReadCommunity, clock: Clock) -> None:
         with ExitStack() as opened:
             path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             opened.callback(ProcessLock(path).release)

@@ -17,9 +17,13 @@ community = table(
     words("hash"),
     instant("loaded_at"),
     Column("instead_of", Text),
+    Column("settings", Text, nullable=False, server_default=""),
     CheckConstraint("id = 1", name="one"),
 )
-"""`instead_of` is the community in the settings that an operator replaced by loading this one."""
+"""`instead_of` is the community in the settings that an operator replaced by loading this one.
+
+`settings` has the values from chat as a JSON object, or is empty.
+"""
 
 groups = table(
     "groups",

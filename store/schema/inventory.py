@@ -66,7 +66,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "tenants": Holding(codes="platform key name"),
     "installations": Holding(words="installer", codes="platform tenant app name scopes token"),
     # groups
-    "community": Holding(codes="source hash instead_of"),
+    "community": Holding(codes="source hash instead_of settings"),
     "groups": Holding(words="last_entry changes", codes="slug state"),
     "memberships": Holding(Kept.ROLES, codes="role"),
     "wishes": _erased_with_member(Kept.ROLES, codes="role"),

@@ -190,7 +190,7 @@ def _opened(file: Path) -> list[str]:
 async def _healthy(file: Path) -> None:
     store = open_store(
         f"sqlite:///{file}",
-        parse=lambda source: community.read_community(source, "stored"),
+        parse=community.read_stored,
         clock=lambda at: at,
     )
     try:

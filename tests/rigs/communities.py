@@ -6,10 +6,15 @@ from functools import cache
 
 from adapters import community
 from bot.domain.community import Community
+from bot.domain.settings import Settings
+
+
+def described(source: str, settings: Settings | None = None) -> Community:
+    return community.read_stored(source, settings) if settings else _read_file(source)
 
 
 @cache
-def described(source: str) -> Community:
+def _read_file(source: str) -> Community:
     return community.read_community(source, "a test's file")
 
 

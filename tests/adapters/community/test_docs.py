@@ -55,6 +55,8 @@ def test_every_example_of_the_manual_is_accepted(members: str) -> None:
         ("profiles", "x", "election"),
         ("calendar",),
         ("calendar", "phases"),
+        ("reminders",),
+        ("votes",),
         ("prompts", "x"),
         ("standing",),
         ("keep",),
@@ -76,7 +78,7 @@ def test_every_shipped_community_is_named() -> None:
 def test_the_largest_shipped_file_writes_every_key_in_the_order_of_the_page() -> None:
     source, label = find("logistics")
     tree = yaml.safe_load(
-        re.sub(r"(?m)^# (?=(?:logo|who_votes|more_profiles):)", "", source)
+        re.sub(r"(?m)^# (?=(?:logo|who_votes|more_profiles|reminders|votes):)", "", source)
     )  # it needs none
 
     assert list(tree) == list(list_known_keys(())), label

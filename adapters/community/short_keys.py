@@ -1,0 +1,145 @@
+"""Applies `reminders` and `votes`, which each change several long keys, and adds the values from chat."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+from adapters.community.document import Document
+from adapters.community.schema import CommunityShape, RemindersShape, VotesShape
+from adapters.community.values import write_duration
+from adapters.file_problems import Problem
+from bot.domain.community import Community, PromptRule, Setting
+from bot.domain.profiles import Profile
+from bot.domain.settings import Settings, collect_periods, find_invitation_rule, list_timed_profiles
+
+_NIGHT = timedelta(hours=13)
+"""The last request to sign up is due this long after the briefing, so that both come in one message."""
+_PHASES = {Setting.REPORTS: "papers", Setting.BRIEFING: "freeze"}
+_WITH_INVITATION = ("missing", "role-vacant")
+"""A club's secretary gets these reminders together with a request to sign up."""
+
+
+def add_settings(document: Document, settings: Settings) -> Document:
+    """The file as if somebody had written these values into it."""
+    tree = dict(document.tree)
+    has_no_calendar = settings.get(Setting.RULE) == ""
+    for setting, value in settings.items():
+        if setting.section == "calendar" and has_no_calendar:
+            continue
+        section = {**tree.get(setting.section, {}), setting.key: value}
+        tree[setting.section] = {key: text for key, text in section.items() if text != ""}
+    return replace(document, tree=tree)
+
+
+def apply_short_keys(community: Community, shape: CommunityShape, tree: dict[str, Any]) -> Community:
+    """`tree` is the valid file without its defaults."""
+    community = replace(
+        community,
+        stated=frozenset(_list_stated(tree)),
+        overruled=frozenset(_list_overruled(community, tree)),
+        profiles=tuple(_apply_votes(community, one, shape.votes, tree) for one in community.profiles),
+    )
+    return _move_phases(_move_invitations(community, shape.reminders), shape.reminders)
+
+
+def _list_stated(tree: dict[str, Any]) -> Iterator[Setting]:
+    yield from (setting for setting in Setting if setting.key in tree.get(setting.section, {}))
+    yield from _list_stated_phases(tree)
+    if "prompts" in tree:
+        yield Setting.NOTICE
+
+
+def _list_stated_phases(tree: dict[str, Any]) -> list[Setting]:
+    phases = tree.get("calendar", {}).get("phases", {})
+    return [setting for setting, key in _PHASES.items() if key in phases]
+
+
+def _has_own(tree: dict[str, Any], profile: Profile, key: str) -> bool:
+    return any(key in tree.get(name, {}).get(profile.slug, {}) for name in ("profiles", "more_profiles"))
+
+
+def _list_overruled(community: Community, tree: dict[str, Any]) -> Iterator[Setting]:
+    if any(_has_own(tree, profile, "quorum") for profile in community.plenary_profiles):
+        yield Setting.QUORUM
+    if any(_has_own(tree, profile, "window") for profile in list_timed_profiles(community)):
+        yield Setting.OPEN_FOR
+
+
+def _apply_votes(community: Community, profile: Profile, votes: VotesShape, tree: dict[str, Any]) -> Profile:
+    """A profile keeps what the file says about it."""
+    is_timed = profile in list_timed_profiles(community)
+    if votes.quorum and profile in community.plenary_profiles and not _has_own(tree, profile, "quorum"):
+        profile = replace(profile, quorum=votes.quorum)
+    if votes.open_for and is_timed and not _has_own(tree, profile, "window"):
+        profile = replace(profile, window=votes.open_for)
+        if not _has_own(tree, profile, "shortest"):
+            profile = replace(profile, shortest=min(profile.shortest, profile.window))
+    return profile
+
+
+def _move_phases(community: Community, reminders: RemindersShape) -> Community:
+    """Reports without a time of their own are due with the briefing at the latest."""
+    freeze = reminders.briefing or community.phases.freeze
+    papers = reminders.reports or community.phases.papers
+    if reminders.briefing and Setting.REPORTS not in community.stated:
+        papers = max(papers, freeze)
+    return replace(community, phases=replace(community.phases, papers=papers, freeze=freeze))
+
+
+def _move_invitations(community: Community, reminders: RemindersShape) -> Community:
+    """The notice moves the first request to sign up, and the last one follows the briefing."""
+    invitation = find_invitation_rule(community)
+    if invitation is None:
+        return community
+    old_first = max(invitation.before)
+    old_last = min(invitation.before)
+    first = reminders.notice or old_first
+    last = old_last
+    if reminders.briefing and reminders.briefing != community.phases.freeze:
+        last = reminders.briefing - _NIGHT
+    moves = {old_last: last, old_first: first}
+
+    def move(rule: PromptRule) -> PromptRule:
+        times = tuple(dict.fromkeys(moves.get(time, time) for time in rule.before))
+        if rule is invitation:
+            return replace(rule, before=tuple(time for time in times if min(last, first) <= time <= first))
+        comes_along = community.is_of_people and rule.about in _WITH_INVITATION
+        return replace(rule, before=times) if comes_along else rule
+
+    return replace(community, prompts=tuple(map(move, community.prompts)))
+
+
+def check_short_keys(community: Community, document: Document, settings: Settings) -> Iterator[Problem]:
+    """`document` includes the `settings` from chat."""
+    for setting in Setting:
+        if setting.key in document.tree.get(setting.section, {}):
+            for what, remedy in _list_conflicts(
+                community, document, setting, is_from_chat=setting in settings
+            ):
+                yield document.problem((setting.section, setting.key), what, remedy)
+    if "reminders" in document.tree:
+        periods = collect_periods(community)
+        briefing = periods[Setting.BRIEFING]
+        for setting in (Setting.NOTICE, Setting.REPORTS):
+            if periods.get(setting, briefing) < briefing:
+                remedy = f"write `{setting.key}: {write_duration(briefing)}` or more"
+                yield document.problem(("reminders", setting.key), "later than the briefing", remedy)
+
+
+def _list_conflicts(
+    community: Community, document: Document, setting: Setting, *, is_from_chat: bool
+) -> Iterator[tuple[str, str]]:
+    timed = list_timed_profiles(community)
+    if setting.section == "votes" and not (community.is_of_people and community.plenary_profiles):
+        yield "this is for a club in which all members vote", "change the rules in `more_profiles`"
+    elif setting is Setting.OPEN_FOR and not (timed and all(one.shortest <= one.window for one in timed)):
+        yield "it does not fit the `plenary-*` profiles", "compare it with their `shortest`, or remove it"
+    if setting is Setting.NOTICE and find_invitation_rule(community) is None:
+        yield "`prompts` must have one rule about `registration`", "add that rule, or remove this key"
+    if is_from_chat and setting in community.overruled:
+        yield "a profile has a value of its own", "remove one of the two"
+    if not is_from_chat and setting in _list_stated_phases(document.tree):
+        yield f"`calendar.phases.{_PHASES[setting]}` says the same", "keep one of the two"

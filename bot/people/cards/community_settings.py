@@ -1,0 +1,113 @@
+"""The meeting day, the reminders and the usual voting rules in words."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from bot.domain.community import CalendarRule, Community, Setting
+from bot.domain.meetings.meeting_days import read_meeting_days
+from bot.domain.profiles import Roll
+from bot.domain.rhythms import LAST, WEEKS
+from bot.domain.settings import collect_periods
+from bot.facts.votes import list_plenary_units
+from bot.groups.cards.call_series import name_days
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Spans, join_sentences
+from bot.votes.cards.rule_words import describe_quorum
+
+LABELS = {
+    Setting.RULE: marked("Meeting day"),
+    Setting.FIRST: marked("Meeting day"),
+    Setting.AT: marked("Hour"),
+    Setting.LASTS: marked("How long"),
+    Setting.PLACE: marked("Usual place"),
+    Setting.LINK: marked("Usual link"),
+    Setting.NOTICE: marked("People are asked to come"),
+    Setting.REPORTS: marked("Reports are due"),
+    Setting.BRIEFING: marked("The briefing goes out"),
+    Setting.QUORUM: marked("Quorum"),
+    Setting.OPEN_FOR: marked("Days to vote"),
+}
+_PLACES = {
+    1: marked("on the first {weekday}"),
+    2: marked("on the second {weekday}"),
+    3: marked("on the third {weekday}"),
+    4: marked("on the fourth {weekday}"),
+    LAST: marked("on the last {weekday}"),
+}
+_RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS.items()}
+
+
+def name_setting(setting: Setting, speech: Speech) -> str:
+    return speech.words(LABELS[setting])
+
+
+def name_months(months: Sequence[int], speech: Speech) -> str:
+    *first, last = (speech.month(date.min.replace(month=month)) for month in months)
+    return speech.words("{months} and {month}", months=", ".join(first), month=last) if first else last
+
+
+def name_rule(calendar: CalendarRule, speech: Speech) -> str:
+    """“on the second Tuesday of each month”."""
+    days = read_meeting_days(calendar.rule)
+    if days is None:
+        return speech.words("on the days in the community file")
+    if days.weeks:
+        return name_days(_RHYTHMS[days.weeks], calendar.first, speech)
+    day = speech.words(_PLACES[days.place], weekday=speech.vocabulary.weekdays[days.weekday])
+    if days.months:
+        return speech.words("{day} in {months}", day=day, months=name_months(days.months, speech))
+    return speech.words("{day} of each month", day=day)
+
+
+def name_new_day(community: Community, speech: Speech) -> str:
+    calendar = community.calendar
+    if calendar is None:
+        return speech.words("We no longer meet regularly")
+    if read_meeting_days(calendar.rule) is None:
+        return speech.words("Our meetings have new dates")
+    hour = speech.hour(calendar.at, calendar.zone)
+    return speech.words("We now meet {days}, at {hour}", days=name_rule(calendar, speech), hour=hour)
+
+
+def name_meetings(community: Community, speech: Speech) -> str:
+    calendar = community.calendar
+    if calendar is None:
+        return speech.words("Not regularly")
+    facts = (name_rule(calendar, speech), speech.hour(calendar.at, calendar.zone), calendar.place)
+    return ", ".join(filter(None, facts))
+
+
+def name_period(period: timedelta, speech: Speech) -> str:
+    """In days, as the forms count it, unless the file has given it in hours."""
+    if period % timedelta(days=1):
+        return speech.length(period)
+    return speech.count_words("{count} day", "{count} days", period.days)
+
+
+def name_reminders(community: Community, speech: Speech) -> str:
+    periods = {key: name_period(period, speech) for key, period in collect_periods(community).items()}
+    values = {"reports": periods[Setting.REPORTS], "briefing": periods[Setting.BRIEFING]}
+    if Setting.NOTICE not in periods:
+        return speech.words("reports {reports} before, briefing {briefing}", **values)
+    return speech.words(
+        "invitation {notice} before, reports {reports}, briefing {briefing}",
+        notice=periods[Setting.NOTICE],
+        **values,
+    )
+
+
+def count_voters(tx: Transaction) -> int:
+    """0 if that depends on who signs up for a meeting."""
+    return 0 if tx.community.needs_sign_up else len(list_plenary_units(tx, Roll.EVERYBODY, None))
+
+
+def say_votes(tx: Transaction, speech: Speech) -> Spans:
+    """The rules of the plenary's usual vote."""
+    usual = tx.community.plenary_profiles[0]
+    return join_sentences(
+        speech.say("A vote is open for {time}.", time=name_period(usual.window, speech)),
+        speech.phrase(describe_quorum(usual.quorum, count_voters(tx))),
+    )

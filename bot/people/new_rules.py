@@ -1,0 +1,137 @@
+"""What follows if the file or a secretary changes the meeting day, its deadlines or the voting rules."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from bot.domain.community import Community, Setting, choose_name
+from bot.domain.keys import join_key
+from bot.domain.meetings.meetings import Phase, schedule_phases
+from bot.domain.people.people import Member
+from bot.domain.policy import Action
+from bot.domain.profiles import Profile
+from bot.domain.prompts.prompts import Prompt
+from bot.domain.settings import Settings, describe_settings, list_timed_profiles
+from bot.domain.spelling import hash_text
+from bot.domain.votes.votes import VoteState
+from bot.facts.audience import list_everybody
+from bot.facts.changes import Facts, find_outdated, read_heard, tell_change
+from bot.facts.prompt_kinds import PromptKind
+from bot.facts.prompts import NEWS_FOR, list_secretary_ids, tell
+from bot.people.cards import community_settings as cards
+from bot.phrases import Speech, marked
+from bot.ports import Transaction
+from bot.views import Card, Style, Text
+
+_DAY = "meeting day"
+_VOTES = "usual vote"
+_MOST_DRAFTS = 10_000
+
+
+def _collect_facts(community: Community) -> Facts:
+    """The meeting day, the usual rules for votes, and the other rules of each profile by its slug."""
+    values = describe_settings(community)
+    zone = community.calendar.zone if community.calendar else ""
+    return {
+        _DAY: f"{values[Setting.RULE]} {values[Setting.AT]} {zone}",
+        _VOTES: f"{values[Setting.QUORUM]} {values[Setting.OPEN_FOR]}",
+        **{profile.slug: _hash_own_rules(community, profile) for profile in community.profiles},
+    }
+
+
+def _hash_own_rules(community: Community, profile: Profile) -> str:
+    plenary = community.plenary_profiles
+    timed = list_timed_profiles(community)
+    quorum = None if profile in plenary and profile.quorum == plenary[0].quorum else profile.quorum
+    window = None if profile in timed and profile.window == timed[0].window else profile.window
+    rules = (quorum, window, profile.threshold, profile.secrecy, profile.kind, profile.body, profile.roll)
+    return hash_text(repr(rules))[:12]
+
+
+def _render_new_rules(
+    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+) -> Card | None:
+    changed = find_outdated(read_heard(prompt), _collect_facts(tx.community))
+    votes = list(_render_votes(tx, changed, speech))
+    if votes:
+        votes.append(speech.text("Open votes keep their rules.", Style.MUTED))
+    if _DAY not in changed:
+        return speech.card(speech.words("New rules for votes"), *votes) if votes else None
+    meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
+    return speech.card(
+        cards.name_new_day(tx.community, speech),
+        speech.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
+        *votes,
+        speech.button("Meetings", "meetings"),
+    )
+
+
+def _render_votes(tx: Transaction, changed: Facts, speech: Speech) -> Iterator[Text]:
+    if _VOTES in changed and tx.community.plenary_profiles:
+        yield speech.paragraph(*cards.say_votes(tx, speech))
+    names = [choose_name(one.names, speech.language) for one in tx.community.profiles if one.slug in changed]
+    if names:
+        yield speech.text(
+            "The rules have changed for: {names}. Each vote shows its rules.", names=", ".join(names)
+        )
+
+
+def _render_lost(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+    names = dict.fromkeys(cards.name_setting(one, speech) for one in Setting if one in prompt.unit.split())
+    return speech.card(
+        speech.words("The community file has replaced a setting"),
+        speech.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
+        speech.button("Settings", "settings"),
+    )
+
+
+NEW_RULES = PromptKind(
+    "new-rules",
+    _render_new_rules,
+    is_moment=True,
+    waits=True,
+    collects=True,
+    comes_first=True,
+    why=marked("Everybody hears of a new meeting day and of new rules for votes."),
+)
+SETTINGS_LOST = PromptKind("settings-lost", _render_lost, topic=marked("Settings"), right=Action.ADMINISTER)
+
+
+def follow_new_rules(tx: Transaction, before: Community) -> None:
+    _update_drafts(tx, before)
+    _keep_near_deadlines(tx, before)
+    facts = _collect_facts(tx.community)
+    known = _collect_facts(before)
+    heard = {name: known.get(name, value) for name, value in facts.items()}  # a new profile changes no rule
+    tell_change(tx, NEW_RULES, 0, heard, facts, list_everybody(tx), tx.now + NEWS_FOR)
+
+
+def _update_drafts(tx: Transaction, before: Community) -> None:
+    """A vote that has not opened yet gets the new quorum."""
+    for vote in tx.votes.list_in_state(states=(VoteState.DRAFT, VoteState.SCHEDULED), limit=_MOST_DRAFTS):
+        old = before.profile(vote.rule.profile)
+        new = tx.community.profile(vote.rule.profile)
+        if old and new and old.quorum != new.quorum:
+            tx.votes.redraft(vote.id, replace(vote.rule, quorum=new.quorum))
+
+
+def _keep_near_deadlines(tx: Transaction, before: Community) -> None:
+    """A meeting keeps its deadlines if the change would move one into the past."""
+    for meeting in tx.meetings.upcoming():
+        own = tx.phases.of_meeting(meeting.id)
+        old = schedule_phases(before.phases, meeting, own)
+        new = schedule_phases(tx.community.phases, meeting, own)
+        if any(new[phase] <= tx.now < old[phase] for phase in (Phase.PAPERS, Phase.FREEZE)):
+            tx.phases.set(meeting.id, Phase.PAPERS, old[Phase.PAPERS])
+            tx.phases.set(meeting.id, Phase.FREEZE, old[Phase.FREEZE])
+
+
+def tell_lost_settings(tx: Transaction, lost: Settings) -> None:
+    """Tells the secretaries of values from chat that no longer hold, unless the file says the same."""
+    values = describe_settings(tx.community)
+    keys = " ".join(
+        key for key, value in lost.items() if value != values[key] or key in tx.community.overruled
+    )
+    if keys:
+        tell(tx, join_key(SETTINGS_LOST.name, tx.now), SETTINGS_LOST, 0, list_secretary_ids(tx), keys)

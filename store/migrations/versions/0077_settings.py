@@ -1,0 +1,13 @@
+"""Adds the values that a secretary has set in chat, next to the community's file."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0077"
+down_revision = "0076"
+
+
+def upgrade() -> None:
+    op.add_column("community", sa.Column("settings", sa.Text, nullable=False, server_default=""))
