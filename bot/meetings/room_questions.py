@@ -26,6 +26,7 @@ from bot.requests import Args, Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
 from bot.votes.new_votes import find_usual_profile, list_profiles
 from bot.votes.opening import list_units
+from bot.votes.two_thirds import TWO_THIRDS
 
 MOST_NAMED = 40
 _CARRIED = "ask-"
@@ -94,6 +95,8 @@ def _quote_question(question: RoomQuestion, speech: Speech) -> Iterator[Text]:
         yield speech.paragraph(" · ".join(options.splitlines()))
     if is_secret(question.profile):
         yield speech.text("It is secret.")
+    if question.values.get(TWO_THIRDS.name):
+        yield speech.text("It needs two thirds.")
 
 
 def _offer_ways_on(ctx: Context, question: RoomQuestion, title: str, *reasons: Text) -> Reply:

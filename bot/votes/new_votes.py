@@ -22,6 +22,7 @@ from bot.views import Form
 from bot.votes.cards import draft_forms
 from bot.votes.endorsements import list_endorsable
 from bot.votes.opening import list_units
+from bot.votes.two_thirds import TWO_THIRDS, write_box
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +112,7 @@ def _describe_choices(
         [(one.slug, choose_name(one.names, speech.language)) for one in rules],
         has_options=any(map(takes_options, usable)),
         has_secrecy=any(map(is_secret, usable)),
+        has_two_thirds=tx.community.is_of_people,
         subjects=list_endorsable(tx, speech) if any(one.endorses for one in profiles) else None,
     )
 
@@ -175,6 +177,7 @@ def _list_values(tx: Transaction, vote: Vote, language: str) -> dict[str, str]:
         "secret": "secret" if is_secret(rule) else "",
         "profile": "" if usual and usual.slug == rule.profile else rule.profile,
         "seats": str(rule.seats) if rule.seats > 1 else "",
+        TWO_THIRDS.name: write_box(rule, tx.community.profile(rule.profile)),
         "on": rule.subject,
         "until": rule.expires,
         "withdrawing": "withdrawing" if rule.withdraws else "",

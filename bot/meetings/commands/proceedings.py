@@ -42,6 +42,7 @@ from bot.votes.cards.drafts import render_secrecy_warning
 from bot.votes.commands.motions import OPTIONS, QUESTION, SECRET, find_room_profile, read_rule
 from bot.votes.drafting import create_draft, plan_draft
 from bot.votes.opening import open_vote
+from bot.votes.two_thirds import TWO_THIRDS
 
 router = Router()
 
@@ -147,9 +148,14 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     lengths = _list_lengths(ctx)
     profiles = list_room_profiles(ctx.tx)
     form = _build_item_form(ctx, {"closes": lengths[-1][0] if lengths else "", **values})
-    has = {"options": any(map(takes_options, profiles)), "secret": any(map(is_secret, profiles))}
+    has = {
+        "options": any(map(takes_options, profiles)),
+        "secret": any(map(is_secret, profiles)),
+        TWO_THIRDS.name: ctx.tx.community.is_of_people,
+    }
     inputs = (field for field in form.inputs if has.get(field.name, True) or values.get(field.name))
-    return replace(form, inputs=tuple(inputs))
+    folded = (name for name in form.folded if has.get(name, True))
+    return replace(form, inputs=tuple(inputs), folded=tuple(folded))
 
 
 def _require_room(ctx: Context) -> None:
@@ -172,6 +178,7 @@ def _require_room(ctx: Context) -> None:
         OPTIONS,
         SECRET,
         Param("closes", Takes.LINE, "Time to vote", optional=True, after="closes", options=_list_lengths),
+        TWO_THIRDS,
     ),
     submit="Preview",
     form=_build_question_form,
@@ -206,6 +213,7 @@ def _list_values(ctx: Context, item: Item, rule: Rule) -> dict[str, str]:
         "options": "\n".join(choose_name(option.names, ctx.language) for option in options),
         "secret": "secret" if ctx.text("secret") else "",
         "closes": ctx.text("closes"),
+        TWO_THIRDS.name: ctx.text(TWO_THIRDS.name),
     }
 
 

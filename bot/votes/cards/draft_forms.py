@@ -27,6 +27,7 @@ class Choices:
     rules: Pairs
     has_options: bool
     has_secrecy: bool
+    has_two_thirds: bool
     subjects: Pairs | None
     """what can be endorsed; None if no rules endorse"""
 
@@ -44,6 +45,8 @@ def build_vote_form(choices: Choices, values: Mapping[str, str], speech: Speech)
         _build_closes(speech.words("If you leave this empty, the rules decide."), values, speech),
         _build_choice("profile", speech.words("Rules"), choices.rules, values),
     ]
+    if choices.has_two_thirds or values.get("two_thirds"):
+        more.append(_build_box("two_thirds", speech.words("Needs two thirds"), values))
     if choices.has_options or values.get("seats"):
         more.append(Line("seats", speech.words("How many win"), values.get("seats", ""), optional=True))
     if choices.subjects is not None or any(map(values.get, ENDORSING)):

@@ -45,6 +45,7 @@ from bot.votes.endorsements import PARAMS, is_handed_in
 from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
 from bot.votes.prompts import SUGGESTED
+from bot.votes.two_thirds import TWO_THIRDS
 
 router = Router()
 
@@ -180,6 +181,7 @@ def _require_changeable(ctx: Context) -> None:
         motions.RULES,
         motions.SEATS,
         motions.CLOSES,
+        TWO_THIRDS,
         *(replace(param, moves=param.takes is Takes.MOMENT) for param in PARAMS),
     ),
     title="Change a draft",
@@ -225,7 +227,7 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
     zone = ctx.member.zone
     kept = new_votes.list_draft_values(ctx.tx, vote, zone)
     if fields := ctx.request.args.fields:  # an older form has no input for the secrecy
-        kept = {name: "" if name in fields else kept[name] for name in ("profile", "secret")}
+        kept = {name: "" if name in fields else kept[name] for name in ("profile", "secret", TWO_THIRDS.name)}
     if ctx.text("profile"):
         kept["secret"] = ""
     values = {**kept, **{name: ctx.text(name) for name in ctx.values}}

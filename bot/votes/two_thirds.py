@@ -1,0 +1,37 @@
+"""The box with which a club's vote on yes or no needs two thirds."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from fractions import Fraction
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.domain.profiles import Kind, Profile, Share
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.votes.rule import Rule
+
+TWO_THIRDS = Param(
+    "two_thirds", Takes.FLAG, "Needs two thirds", optional=True, after="--two-thirds", rare=True
+)
+_SHARE = Share(Fraction(2, 3), at_least=True)
+
+
+@name_parameter(TWO_THIRDS.name)
+def raise_threshold(ctx: Context, rule: Rule) -> Rule:
+    """Rules that need more than two thirds stay as they are."""
+    if not ctx.text(TWO_THIRDS.name):
+        return rule
+    if not ctx.tx.community.is_of_people:
+        raise Refusal("This community does not use that.")
+    if rule.kind is not Kind.MOTION:
+        raise Refusal("Only a vote on yes or no can need two thirds.")
+    if rule.threshold.share.of >= _SHARE.of:
+        return rule
+    return replace(rule, threshold=replace(rule.threshold, share=_SHARE), tie_break=False)
+
+
+def write_box(rule: Rule, profile: Profile | None) -> str:
+    """The value of the box for a vote with this rule."""
+    is_raised = profile is not None and rule.threshold.share == _SHARE != profile.threshold.share
+    return TWO_THIRDS.name if is_raised else ""
