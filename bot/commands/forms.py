@@ -15,7 +15,7 @@ from bot.commands.proposals import EDIT
 from bot.commands.seen_values import SEEN, write_seen
 from bot.commands.values import replace_mentions, resolve_values
 from bot.domain.groups.groups import Group
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
 from bot.phrases import Speech
@@ -39,6 +39,15 @@ def read_saved(ctx: Context) -> Saved | None:
     command = ctx.command
     has_keys = all(param.name in ctx.values for param in command.params if param.key and not param.optional)
     return command.stored(ctx) if command.stored and has_keys else None
+
+
+def read_option(ctx: Context, menu: Param) -> str:
+    """The value of a menu. Refuses one that is not among its options."""
+    options = dict(_list_options(ctx, menu))
+    if ctx.text(menu.name) not in options:
+        with name_parameter(menu.name):
+            raise Refusal("Choose one of: {names}.", names=" · ".join(options.values()))
+    return ctx.text(menu.name)
 
 
 def open_form(ctx: Context, values: Mapping[str, str]) -> Form:

@@ -7,8 +7,7 @@ from datetime import date
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.domain.expecting import expect
-from bot.domain.refusal import Refusal, name_parameter
+from bot.commands.forms import read_option
 from bot.domain.rhythm_grammar import Repetition, read_repetition
 from bot.domain.rhythms import Rhythm, find_place, fit_rhythm
 from bot.phrases import marked
@@ -47,10 +46,5 @@ def write_rhythm(rhythm: Rhythm, first: date) -> dict[str, str]:
 
 def read_rhythm(ctx: Context) -> Repetition:
     """What the two menus say."""
-    for menu in (HOW_OFTEN, WEEKDAY):
-        options = dict(expect(menu.options)(ctx))
-        if ctx.text(menu.name) not in options:
-            with name_parameter(menu.name):
-                raise Refusal("Choose one of: {names}.", names=" · ".join(options.values()))
-    repetition = read_repetition(ctx.text(HOW_OFTEN.name), ctx.speech.vocabulary)
-    return replace(repetition, weekday=int(ctx.text(WEEKDAY.name)))
+    repetition = read_repetition(read_option(ctx, HOW_OFTEN), ctx.speech.vocabulary)
+    return replace(repetition, weekday=int(read_option(ctx, WEEKDAY)))

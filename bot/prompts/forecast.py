@@ -11,6 +11,7 @@ from bot.domain.prompts import prompts as rules
 from bot.domain.prompts.daytime import choose_send_time
 from bot.facts.audience import find_return
 from bot.facts.prompt_kinds import History, Recipient
+from bot.meetings.prompts import REGISTRATION
 from bot.ports import Transaction
 from bot.prompts.planning import (
     TOGETHER,
@@ -37,18 +38,22 @@ class ForecastPrompt:
     unit: str
 
 
-def forecast_prompts(tx: Transaction, until: datetime, *, mails: bool = True) -> list[ForecastPrompt]:
-    """The reminders until an instant, in order. People who act in the meantime get none."""
+def forecast_prompts(
+    tx: Transaction, until: datetime, *, mails: bool = True, reader: int | None = None
+) -> list[ForecastPrompt]:
+    """The reminders of one `reader` or of all, in order. People who act in the meantime get none."""
     forecast: list[ForecastPrompt] = []
     for case in list_cases(tx):
         if case.occasions[0].at - rules.AHEAD <= until:
-            forecast += _forecast_case(tx, case, until, mails=mails)
+            forecast += _forecast_case(tx, case, until, reader, mails=mails)
     return sorted(
         forecast, key=lambda prompt: (prompt.at, prompt.member.name, prompt.about, prompt.subject_id)
     )
 
 
-def _forecast_case(tx: Transaction, case: Case, until: datetime, *, mails: bool) -> Iterator[ForecastPrompt]:
+def _forecast_case(
+    tx: Transaction, case: Case, until: datetime, reader: int | None, *, mails: bool
+) -> Iterator[ForecastPrompt]:
     """The reminders of one case, assuming that nobody acts."""
     history = find_history(tx, case)
     rule = case.rule
@@ -56,7 +61,8 @@ def _forecast_case(tx: Transaction, case: Case, until: datetime, *, mails: bool)
 
     def schedule(sent: History) -> Iterator[tuple[Recipient, tuple[rules.Due, ...]]]:
         audience = list_audience(tx, case, sent, at=deadline.at, mails=mails)
-        return schedule_readers(tx, case, (one for one, way in audience if way.arrives))
+        reached = (one for one, way in audience if way.arrives and reader in (None, one.member.id))
+        return schedule_readers(tx, case, reached)
 
     unanswered = {member: list(sent) for member, sent in history.items()}
     for recipient, dues in schedule(history):
@@ -91,3 +97,9 @@ def _list_left(
         for due in add_end_of_pause(case, recipient, needed[max(past - 1, 0) :], sent, start)
         if not any(at >= due.at - TOGETHER or can_come_at(case, recipient, due, at) for at in sent)
     ]
+
+
+def find_next_invitation(tx: Transaction) -> datetime | None:
+    """When the first request to sign up is due, for the next meeting about which nobody was asked."""
+    cases = (case for case in list_cases(tx) if case.kind is REGISTRATION and not find_history(tx, case))
+    return min((case.occasions[0].at for case in cases), default=None)

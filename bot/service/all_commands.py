@@ -38,7 +38,18 @@ from bot.groups.commands import (
     update_previews,
     updates,
 )
-from bot.home.commands import calendar_invitations, catch_up, quiet_hours, search, settings, start, trial, why
+from bot.home.commands import (
+    calendar_invitations,
+    catch_up,
+    community_settings,
+    meeting_settings,
+    quiet_hours,
+    search,
+    settings,
+    start,
+    trial,
+    why,
+)
 from bot.home.commands import help as help_commands
 from bot.meetings.commands import (
     actions,
@@ -87,7 +98,7 @@ from bot.people.commands import (
     workspaces,
 )
 from bot.phrases import Speech
-from bot.prompts.commands import desk, invite_all, nudge, send_briefing
+from bot.prompts.commands import desk, invite_all, nudge, reminders, send_briefing
 from bot.tools.commands import tools
 from bot.votes.commands import (
     ballot_forms,
@@ -125,6 +136,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         elections, club_elections, nominations, candidacies,
         closing, extending, resuming, ties, challenges, recusing,
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
+        community_settings, meeting_settings, reminders,
         leaving, absences, mail, closed_accounts, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         meeting_changes, meeting_details, session_changes, sites, proceedings,

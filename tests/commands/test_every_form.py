@@ -14,6 +14,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args, ConversationKey, Reply, Request, split_command
 from bot.views import Form
+from tests.rigs.club import Club
 from tests.rigs.command_words import write_tokens
 from tests.rigs.digest import digests
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, read_untouched
@@ -103,6 +104,9 @@ CASES = {
         "statement 1 Old words",
         election="1",
     ),
+    "set-meetings": Case("at", "10:00", "11:00"),
+    "set-reminders": Case("notice", "30", "40"),
+    "set-votes": Case("open_for", "3", "4"),
     "time-item": Case("minutes", "25", "35", {"item": "1"}, (f"{ITEM} lasts 20",)),
     "timezone": Case("zone", "Africa/Dakar", "Asia/Tokyo"),
     "translate": change_text("question", DRAFT, "translate 1 fr “Adopter ?”", vote="1", language="fr"),
@@ -139,6 +143,11 @@ class Writer:
 
 @pytest.fixture
 def ana(tmp_path: Path, name: str) -> Iterator[Writer]:
+    if name == "set-votes":
+        with Club(tmp_path) as club:
+            club.member("Ana", "secretary")
+            yield Writer(club)
+        return
     with Office(tmp_path, mails=True) as office:
         office.add_voting_lead("Ana", "secretary")
         office.members("Ben", "Cleo")

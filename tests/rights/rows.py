@@ -54,6 +54,11 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "start-code": {"-": Row(("7CK5-4CZY-NHCP",), EVERYONE)},  # the code decides
         "help": {"-": Row((), EVERYONE), "one": Row(("vote",), EVERYONE)},
         "me": {"-": Row((), EVERYONE)},
+        "settings": {"-": Row((), EVERYONE)},
+        "reminders": {"-": Row((), SEEING)},
+        "set-meetings": {"-": Row(("months:", "1", "2"), frozenset({"secretary"}))},
+        "set-reminders": {"-": Row(("30",), frozenset({"secretary"}))},
+        "set-votes": {"-": Row(("none",), frozenset({"secretary"}))},
         "speak": {"-": Row(("fr",), EVERYONE)},
         "contact": {"-": Row(("Hello",), EVERYONE)},
         "reply": {"-": Row(("1", "Hello"), frozenset({"secretary"}))},

@@ -9,7 +9,7 @@ from bot.domain.people.people import Platform
 from bot.requests import Args, Reply
 from bot.views import Form
 from tests.crowd.screens import read_view
-from tests.rigs.club import Club
+from tests.rigs.club import CLUB, Club
 from tests.rigs.office import read_untouched
 from tests.rigs.recorder import Recorder, Sent
 
@@ -17,8 +17,8 @@ from tests.rigs.recorder import Recorder, Sent
 class ChatClub(Club):
     """Sam is the secretary. Jo leads Woodwork, which Kim and Lee have joined. It is Tuesday, 09:00 UTC."""
 
-    def __init__(self, folder: Path) -> None:
-        super().__init__(folder)
+    def __init__(self, folder: Path, file: str = CLUB) -> None:
+        super().__init__(folder, file=file)
         self.platform = Recorder(lambda: self.now)
         connections = ((Platform.SLACK, "T1"), (Platform.WEB, "web"))
         self.connect(dict.fromkeys(connections, self.platform), self._count_seconds)

@@ -148,3 +148,45 @@ def test_a_club_has_its_decision_and_its_treasurer_on_the_same_evening(club: Clu
     club.town.rests()
     messages = [text for person in club.people for text in person.reads()]
     assert UNUSED.findall("\n".join((*club.read, *messages, *club.town.read_channel()))) == []
+
+
+def set_the_bylaws(club: Club) -> None:
+    club.sol.says("settings")
+    for form, fields in (
+        ("Reminders", {"notice": "14"}),
+        ("Meetings", {"rhythm": "months:", "weekday": "1"}),
+        ("Votes", {"quorum": "at least 1/4"}),
+    ):
+        club.sol.presses(form)
+        assert "Settings saved" in club.fills(club.sol, **fields)
+
+
+@pytest.mark.timeout(400)
+def test_a_club_sets_its_bylaws_in_chat_and_a_restore_keeps_them(club: Club) -> None:
+    tuesday = EVENING.replace(month=2, day=9)
+    server = club.town.server
+    start(club)
+    set_the_bylaws(club)
+    club.town.later(hours=24)
+    told(club.people[1], "We now meet on the second Tuesday of each month")
+    server.cli("backup", "bylaws.plenary")
+    assert "Settings saved" in club.does(club.sol, "set-reminders 5")
+
+    server.stop()
+    server.cli("restore", "bylaws.plenary", "--replace")
+    assert "reminders.notice: 14d was set in chat" in server.cli("community", "check", "community.yaml")
+    server.start()
+
+    club.go_to(tuesday - timedelta(days=13))
+    told(club.people[1], "Are you coming")
+    club.sol.says("vote Buy a bandsaw?")
+    assert "2 must vote" in club.sol.fills(secret="secret")
+    club.go_to(tuesday + timedelta(minutes=1))
+    club.does(club.sol, f"attendance 1 {', '.join(NAMES[:2])} in")
+    club.does(club.sol, "agenda")
+    club.presses(club.sol, "Next item")
+    club.sol.presses("Ask the room")
+    club.fills(club.sol, question="Open on Fridays?")
+    for person in club.people[:2]:
+        assert counted(club.presses(person, "Yes", "Fridays"))
+    club.town.await_in_channel("Passed")

@@ -231,6 +231,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "move meeting": (
         _MEETING,
         *_also(Offer(marked("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
+        *_also(Offer(marked("Regular meetings"), "set-meetings")),
     ),
     "change-meeting": (Offer(marked("Change the details"), "change-meeting", "{meeting}"), *_also(_MEETING)),
     "cancel-meeting": (Offer(marked("Cancel the meeting"), "cancel-meeting", "{meeting}"), *_also(_MEETING)),

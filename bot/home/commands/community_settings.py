@@ -1,0 +1,327 @@
+"""Commands with which a secretary sees the community's settings, and changes its reminders and votes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from datetime import datetime, timedelta
+from fractions import Fraction
+
+from bot.commands.command import Effect, Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form, read_option
+from bot.commands.registry import Router
+from bot.domain.community import FileRefused, Setting, choose_name
+from bot.domain.dates import shorten_units
+from bot.domain.instants import to_local
+from bot.domain.keys import Key
+from bot.domain.meetings.meetings import Phase
+from bot.domain.policy import Action
+from bot.domain.profiles import Quorum, QuorumOf, Share
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.settings import (
+    Settings,
+    collect_periods,
+    describe_settings,
+    list_read_only,
+    write_period,
+    write_quorum,
+)
+from bot.domain.votes.quorum import count_needed
+from bot.facts.briefing import find_briefing_time
+from bot.facts.calendar import AHEAD
+from bot.facts.meetings import find_phases
+from bot.home.commands.settings import show_profile
+from bot.meetings.calendar import plan_calendar
+from bot.people.cards import community_settings as cards
+from bot.people.founding import change_settings
+from bot.phrases import Cell
+from bot.ports import Transaction
+from bot.prompts.forecast import find_next_invitation
+from bot.requests import Reply
+from bot.views import Button, Form, Text, plain
+from bot.votes.cards.rule_words import name_share
+
+router = Router()
+
+_MOST_DAYS = 365
+_LARGEST_QUORUM = 30
+"""The menu's largest fixed number. The file can have any."""
+_SHARES = (
+    *(Share(Fraction(1, parts), at_least=True) for parts in (20, 10, 5, 4, 3, 2)),
+    Share(Fraction(1, 2), at_least=False),
+    Share(Fraction(2, 3), at_least=True),
+    Share(Fraction(3, 4), at_least=True),
+)
+_REMINDERS = (Setting.NOTICE, Setting.REPORTS, Setting.BRIEFING)
+
+
+def _has_club_votes(tx: Transaction) -> bool:
+    return tx.community.is_of_people and bool(tx.community.plenary_profiles)
+
+
+@router.command(
+    "settings",
+    Action.BASICS,
+    summary="Your settings; for a secretary also the meeting day, reminders and quorum",
+    example="settings",
+    title="Settings",
+    effect=Effect.READS,
+)
+def show_settings(ctx: Context) -> Reply:
+    if not ctx.is_allowed(Action.ADMINISTER):
+        return show_profile(ctx)
+    name = choose_name(ctx.tx.community.names, ctx.language)
+    return show_overview(ctx, ctx.speech.words("Settings of {community}", community=name))
+
+
+def show_overview(ctx: Context, title: str) -> Reply:
+    speech = ctx.speech
+    rows: list[tuple[str, Cell, str]] = [
+        (speech.words("Meetings"), cards.name_meetings(ctx.tx.community, speech), "set-meetings"),
+        (speech.words("Reminders"), cards.name_reminders(ctx.tx.community, speech), "set-reminders"),
+    ]
+    if _has_club_votes(ctx.tx):
+        rows.append((speech.words("Votes"), cards.say_votes(ctx.tx, speech), "set-votes"))
+    return ctx.show(
+        title,
+        speech.fields((label, value) for label, value, _ in rows),
+        *(Button(label, command, (), form=True) for label, _, command in rows),
+        ctx.button("My own", "me"),
+    )
+
+
+def save_settings(ctx: Context, wanted: Settings) -> Settings:
+    """Applies the values that differ from today's, and returns them."""
+    if ctx.occurrences is None:
+        raise Refusal("This community does not use that.")
+    current = describe_settings(ctx.tx.community)
+    changes = {setting: value for setting, value in wanted.items() if value != current[setting]}
+    if not changes:
+        return changes
+    if changes.get(Setting.RULE):
+        changes[Setting.FIRST] = wanted[Setting.FIRST]
+    refusal = Refusal(
+        "That does not fit the community file.", remedy="Ask the person who runs Plenary to change it there."
+    )
+    if changes.keys() & list_read_only(ctx.tx.community):
+        raise refusal
+    try:
+        # One value can move another, as the briefing moves reports without a time of their own.
+        result = describe_settings(ctx.tx.plan_settings(changes).after)
+        moved = {setting: value for setting, value in wanted.items() if value != result[setting]}
+        change_settings(ctx.tx, changes | moved)
+    except FileRefused:
+        raise refusal from None
+    plan_calendar(ctx.tx, ctx.occurrences)
+    ctx.log("settings-changed", Key.GROUP.of(ctx.tx.groups.plenary.id), keys=" ".join(changes))
+    return changes
+
+
+def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
+    label = cards.name_setting(setting, ctx.speech)
+    return ctx.speech.text(
+        "{label}: {value}. Only the community file can change this (usually community.yaml).",
+        label=label,
+        value=value,
+    )
+
+
+def render_next_invitation(ctx: Context) -> Text | None:
+    at = find_next_invitation(ctx.tx)
+    if at is None:
+        return None
+    if at <= ctx.now:
+        return ctx.speech.text("The invitation to the next meeting is due, so it goes out now.")
+    return ctx.speech.text("The next invitation goes out on {day}.", day=name_day(ctx, at))
+
+
+def name_day(ctx: Context, at: datetime) -> str:
+    day = to_local(at, ctx.tx.community.zone).date()
+    return ctx.speech.weekday(day) if day.year == ctx.now.year else ctx.speech.day(day)
+
+
+def _list_settings(ctx: Context) -> list[Setting]:
+    """The settings of the running command. Its parameters have their names."""
+    names = {param.name for param in ctx.command.params}
+    return [setting for setting in Setting if setting.key in names]
+
+
+def _read_saved(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    values = describe_settings(ctx.tx.community)
+    values |= {setting: str(period.days) for setting, period in collect_periods(ctx.tx.community).items()}
+    fixed = list_read_only(ctx.tx.community)
+    return Saved({setting.key: values[setting] for setting in _list_settings(ctx) if setting not in fixed})
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    editable = _read_saved(ctx).values
+    params = tuple(replace(one, optional=False) for one in ctx.command.params if one.name in editable)
+    fixed = (setting for setting in _list_settings(ctx) if setting.key not in editable)
+    intro = tuple(render_read_only(ctx, setting, _name_fixed(ctx, setting)) for setting in fixed)
+    return build_form(ctx, replace(ctx.command, params=params), values, intro)
+
+
+def _name_fixed(ctx: Context, setting: Setting) -> str:
+    if setting is Setting.QUORUM:
+        quorums = dict.fromkeys(profile.quorum for profile in ctx.tx.community.plenary_profiles)
+        voters = cards.count_voters(ctx.tx)
+        return " / ".join(_name_quorum(ctx, quorum, voters) for quorum in quorums)
+    period = collect_periods(ctx.tx.community).get(setting)
+    return "—" if period is None else cards.name_period(period, ctx.speech)
+
+
+def _show_form(ctx: Context) -> Reply:
+    form = open_form(ctx, ctx.words)
+    return Reply(form) if form.inputs else ctx.show(form.title, *form.intro)
+
+
+def _read_days(ctx: Context, setting: Setting) -> timedelta:
+    """Reads “14”, and also “14 days” or “2 weeks”."""
+    words = shorten_units(ctx.text(setting.key), ctx.speech.vocabulary)
+    typed = re.fullmatch(r"([0-9]{1,3}) ?([dw]?)", words.strip())
+    days = int(typed[1]) * (7 if typed[2] == "w" else 1) if typed else 0
+    if not 1 <= days <= _MOST_DAYS:
+        with name_parameter(setting.key):
+            raise Refusal("Write a number of days, from 1 to {most}.", most=_MOST_DAYS)
+    return timedelta(days=days)
+
+
+@router.command(
+    "set-reminders",
+    Action.ADMINISTER,
+    summary="Set when people are invited, reports are due and the briefing goes out",
+    example="set-reminders",
+    params=tuple(
+        Param(one.key, Takes.WORD, cards.LABELS[one], optional=True, hint="Days before a meeting")
+        for one in _REMINDERS
+    ),
+    title="Reminders before a meeting",
+    submit="Preview",
+    hidden=True,
+    stored=_read_saved,
+    form=_build_form,
+)
+def set_reminders(ctx: Context) -> Reply:
+    if not ctx.values:
+        return _show_form(ctx)
+    wanted = {setting: _read_days(ctx, setting) for setting in _REMINDERS if ctx.text(setting.key)}
+    _check_order(collect_periods(ctx.tx.community) | wanted)
+    if not save_settings(ctx, {setting: write_period(period) for setting, period in wanted.items()}):
+        return show_overview(ctx, ctx.speech.words("Nothing changed"))
+    ctx.confirm(
+        ctx.speech.words("Change the reminders?"),
+        ctx.speech.text("From now on: {times}.", times=cards.name_reminders(ctx.tx.community, ctx.speech)),
+        render_next_invitation(ctx),
+        *_render_deadlines(ctx),
+        yes=ctx.speech.words("Change the reminders"),
+    )
+    return show_overview(ctx, ctx.speech.words("Settings saved"))
+
+
+def _check_order(periods: Mapping[Setting, timedelta]) -> None:
+    briefing = periods[Setting.BRIEFING]
+    for setting in (Setting.NOTICE, Setting.REPORTS):
+        if periods.get(setting, briefing) < briefing:
+            with name_parameter(setting.key):
+                raise Refusal(
+                    "The invitation and the reports must not come after the briefing.",
+                    remedy="Give them at least as many days as the briefing.",
+                )
+
+
+def _render_deadlines(ctx: Context) -> Iterator[Text]:
+    for meeting in ctx.tx.meetings.upcoming()[:AHEAD]:
+        briefing = find_briefing_time(ctx.tx, meeting)
+        if briefing > ctx.now:
+            yield ctx.speech.text(
+                "Meeting on {day}: reports by {reports}, briefing on {briefing}.",
+                day=name_day(ctx, meeting.starts_at),
+                reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
+                briefing=name_day(ctx, briefing),
+            )
+
+
+def _name_quorum(ctx: Context, quorum: Quorum, voters: int) -> str:
+    speech = ctx.speech
+    if quorum.of is QuorumOf.NONE:
+        return speech.words("no quorum")
+    if quorum.share is None:
+        return speech.count_words("always {count} member", "always {count} members", quorum.number)
+    share = plain(speech.phrase(name_share(quorum.share)))
+    needed = count_needed(quorum, voters)
+    return (
+        speech.words("{share} (now {needed} of {all})", share=share, needed=needed, all=voters)
+        if voters
+        else share
+    )
+
+
+def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
+    voters = cards.count_voters(ctx.tx)
+    quorums = (
+        *(Quorum(QuorumOf.CAST, share) for share in _SHARES),
+        Quorum(QuorumOf.NONE),
+        *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, min(voters, _LARGEST_QUORUM) + 1)),
+        *(profile.quorum for profile in ctx.tx.community.plenary_profiles[:1]),
+    )
+    return list({write_quorum(quorum): _name_quorum(ctx, quorum, voters) for quorum in quorums}.items())
+
+
+def _require_club_votes(ctx: Context) -> None:
+    ctx.authorise(Action.ADMINISTER)
+    if not _has_club_votes(ctx.tx):
+        raise Refusal("This community does not use that.")
+
+
+_QUORUM = Param(
+    "quorum",
+    Takes.LINE,
+    "Quorum",
+    optional=True,
+    hint="For decisions and elections of all members, also secret ones and those in the room.",
+    options=_list_quorums,
+)
+_OPEN_FOR = Param(
+    "open_for",
+    Takes.WORD,
+    "Days to vote",
+    optional=True,
+    hint="For decisions of all members. Whoever starts a vote can choose another close.",
+)
+
+
+@router.command(
+    "set-votes",
+    Action.ADMINISTER,
+    summary="Set the quorum, and how long a vote is open",
+    example="set-votes",
+    params=(_QUORUM, _OPEN_FOR),
+    title="Votes of all members",
+    submit="Preview",
+    hidden=True,
+    requires=_require_club_votes,
+    stored=_read_saved,
+    form=_build_form,
+)
+def set_votes(ctx: Context) -> Reply:
+    if not ctx.values:
+        return _show_form(ctx)
+    wanted = {}
+    if ctx.text(_QUORUM.name):
+        wanted[Setting.QUORUM] = read_option(ctx, _QUORUM)
+    if ctx.text(_OPEN_FOR.name):
+        wanted[Setting.OPEN_FOR] = write_period(_read_days(ctx, Setting.OPEN_FOR))
+    if not save_settings(ctx, wanted):
+        return show_overview(ctx, ctx.speech.words("Nothing changed"))
+    closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window
+    ctx.confirm(
+        ctx.speech.words("Change the rules for votes?"),
+        ctx.speech.paragraph(*cards.say_votes(ctx.tx, ctx.speech)),
+        ctx.speech.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
+        ctx.muted("Open votes keep their rules."),
+        yes=ctx.speech.words("Change the rules"),
+    )
+    return show_overview(ctx, ctx.speech.words("Settings saved"))

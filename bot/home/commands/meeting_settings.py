@@ -1,0 +1,254 @@
+"""The command with which a secretary sets when and where the community usually meets."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.commands.command import Param, Saved, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form, read_option
+from bot.commands.registry import Router
+from bot.commands.rhythm_inputs import WEEKDAY
+from bot.domain.community import Setting
+from bot.domain.dates import read_hour
+from bot.domain.instants import to_local
+from bot.domain.meetings.meeting_days import MeetingDays, read_meeting_days
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.rhythms import LAST
+from bot.domain.settings import (
+    DAY,
+    MINUTE,
+    Settings,
+    collect_periods,
+    describe_settings,
+    list_read_only,
+    write_period,
+)
+from bot.groups.cards.calls import name_length
+from bot.home.commands.community_settings import (
+    name_day,
+    render_next_invitation,
+    render_read_only,
+    save_settings,
+    show_overview,
+)
+from bot.meetings.commands.meeting_details import read_details
+from bot.people.cards import community_settings as cards
+from bot.phrases import Cell, marked
+from bot.requests import Reply
+from bot.views import Element, Form, Link, Text, plain
+
+router = Router()
+
+_NEVER = "never"
+_MONTHLY = "months:"
+_RHYTHMS = {
+    "weeks:1": marked("Every week"),
+    "weeks:2": marked("Every two weeks"),
+    "weeks:4": marked("Every four weeks"),
+    _MONTHLY: marked("Every month"),
+}
+_MONTHS = tuple(tuple(range(first, 13, step)) for step in (2, 3, 6, 12) for first in range(1, step + 1))
+"""Every second month, every quarter, twice a year, and once."""
+_WEEKS = {
+    1: marked("The first of the month"),
+    2: marked("The second of the month"),
+    3: marked("The third of the month"),
+    4: marked("The fourth of the month"),
+    LAST: marked("The last of the month"),
+}
+_LENGTHS = tuple(minutes * MINUTE for minutes in (15, 30, 45, 60, 90, 120, 150, 180, 240, 300, 360, 480))
+_WITHOUT_CALENDAR = {"rhythm": _NEVER, "weekday": "0", "week": "1", "at": "18:00", "lasts": "120 min"}
+
+
+def _find_days(ctx: Context) -> MeetingDays | None:
+    calendar = ctx.tx.community.calendar
+    return read_meeting_days(calendar.rule) if calendar else None
+
+
+def _write_months(months: Sequence[int]) -> str:
+    return _MONTHLY + "-".join(map(str, months))
+
+
+def _list_rhythms(ctx: Context) -> list[tuple[str, str]]:
+    speech = ctx.speech
+    options = {value: speech.words(label) for value, label in _RHYTHMS.items()}
+    days = _find_days(ctx)
+    own = [days.months] if days and days.months else []
+    for months in (*own, *_MONTHS):
+        options[_write_months(months)] = speech.words("In {months}", months=cards.name_months(months, speech))
+    return [*options.items(), (_NEVER, speech.words("Not regularly"))]
+
+
+def _list_weeks(ctx: Context) -> list[tuple[str, str]]:
+    return [(str(place), ctx.speech.words(label)) for place, label in _WEEKS.items()]
+
+
+def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
+    calendar = ctx.tx.community.calendar
+    lengths = {*_LENGTHS, calendar.lasts} if calendar else _LENGTHS
+    return [(write_period(length), plain(name_length(length, ctx.speech))) for length in sorted(lengths)]
+
+
+RHYTHM = Param("rhythm", Takes.WORD, "How often?", optional=True, options=_list_rhythms)
+WEEK = Param(
+    "week",
+    Takes.WORD,
+    "Which of these days?",
+    optional=True,
+    hint="It does not matter if you meet every week, or every two or four weeks.",
+    options=_list_weeks,
+)
+HOUR = Param("at", Takes.WORD, "Hour", optional=True)
+LENGTH = Param("lasts", Takes.LINE, "How long", optional=True, options=_list_lengths)
+_DETAILS = (
+    Param("place", Takes.LINE, "Usual place", optional=True, after="place"),
+    Param("link", Takes.WORD, "Usual link", optional=True, after="link"),
+)
+
+
+def _read_saved(ctx: Context) -> Saved:
+    ctx.authorise(Action.ADMINISTER)
+    settings = describe_settings(ctx.tx.community)
+    values = {one.key: settings[one] for one in (Setting.AT, Setting.LASTS, Setting.PLACE, Setting.LINK)}
+    if ctx.tx.community.calendar is None:
+        values |= _WITHOUT_CALENDAR
+    if days := _find_days(ctx):
+        values[RHYTHM.name] = f"weeks:{days.weeks}" if days.weeks else _write_months(days.months)
+        values[WEEKDAY.name] = str(days.weekday)
+        values[WEEK.name] = str(days.place or 1)
+    return Saved(values)
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    community = ctx.tx.community
+    calendar = community.calendar
+    zone = calendar.zone if calendar else community.zone
+    intro = [ctx.muted("Time zone: {place}", place=ctx.speech.place(zone))]
+    needed = [RHYTHM, WEEKDAY, WEEK, HOUR, LENGTH]
+    if calendar and Setting.RULE in list_read_only(community):
+        intro.append(render_read_only(ctx, Setting.RULE, calendar.rule))
+        needed = [HOUR, LENGTH]
+    if calendar and calendar.days > 1:
+        intro.append(
+            ctx.muted(
+                "The community file gives each meeting {count} days with these hours.", count=calendar.days
+            )
+        )
+    params = (*(replace(param, optional=False) for param in needed), *_DETAILS)
+    return build_form(ctx, replace(ctx.command, params=params), values, tuple(intro))
+
+
+@router.command(
+    "set-meetings",
+    Action.ADMINISTER,
+    summary="Set when and where you usually meet",
+    example="set-meetings",
+    params=(RHYTHM, WEEKDAY, WEEK, HOUR, LENGTH, *_DETAILS),
+    title="Regular meetings",
+    submit="Preview",
+    hidden=True,
+    stored=_read_saved,
+    form=_build_form,
+)
+def set_meetings(ctx: Context) -> Reply:
+    if not ctx.values:
+        return Reply(open_form(ctx, ctx.words))
+    before = ctx.tx.meetings.upcoming()
+    changes = save_settings(ctx, _read_wanted(ctx))
+    if not changes:
+        return show_overview(ctx, ctx.speech.words("Nothing changed"))
+    speech = ctx.speech
+    calendar = ctx.tx.community.calendar
+    title = speech.words("Change the regular meetings?")
+    yes = speech.words("Change the meetings")
+    if calendar is None:
+        title = speech.words("Stop meeting regularly?")
+    elif Setting.RULE in changes:
+        title = speech.words("Meet {days}?", days=cards.name_rule(calendar, speech))
+        yes = speech.words("Change the day")
+    ctx.confirm(
+        title,
+        *_render_details(ctx, changes),
+        *_render_dates(ctx, before),
+        render_next_invitation(ctx),
+        yes=yes,
+    )
+    return show_overview(ctx, speech.words("Settings saved"))
+
+
+def _read_wanted(ctx: Context) -> Settings:
+    """A typed line can leave values out, and these stay."""
+    details = {
+        Setting(f"calendar.{name}"): text for name, text in read_details(ctx).items() if name != "chair"
+    }
+    saved = _read_saved(ctx).values
+    is_changed = any(ctx.text(name) not in ("", value) for name, value in saved.items())
+    ctx = replace(ctx, values={**saved, **ctx.values})
+    if ctx.text(RHYTHM.name) == _NEVER:
+        if is_changed and ctx.tx.community.calendar is None:
+            with name_parameter(RHYTHM.name):
+                raise Refusal("Choose how often you meet.")
+        return {Setting.RULE: ""}
+    with name_parameter(HOUR.name):
+        hour = read_hour(ctx.text(HOUR.name), ctx.speech.vocabulary)
+    wanted = {Setting.AT: hour.isoformat("minutes"), Setting.LASTS: read_option(ctx, LENGTH), **details}
+    if ctx.text(RHYTHM.name) and (days := _read_days(ctx)) != _find_days(ctx):
+        wanted[Setting.RULE] = days.write_rule()
+        wanted[Setting.FIRST] = days.find_first(_find_earliest_day(ctx)).isoformat()
+    return wanted
+
+
+def _read_days(ctx: Context) -> MeetingDays:
+    unit, _, numbers = read_option(ctx, RHYTHM).partition(":")
+    weekday = int(read_option(ctx, WEEKDAY))
+    if unit == "weeks":
+        return MeetingDays(weekday, weeks=int(numbers))
+    months = tuple(int(number) for number in numbers.split("-") if number)
+    return MeetingDays(weekday, place=int(read_option(ctx, WEEK)), months=months)
+
+
+def _find_earliest_day(ctx: Context) -> date:
+    """People get the usual notice. A meeting that is sooner than that can still move by a few days."""
+    notice = collect_periods(ctx.tx.community).get(Setting.NOTICE, DAY)
+    starts = (meeting.starts_at for meeting in ctx.tx.meetings.upcoming() if meeting.starts_at > ctx.now)
+    earliest = min([ctx.now + notice, *(start - 6 * DAY for start in starts)])
+    return to_local(max(earliest, ctx.now + DAY), ctx.tx.community.zone).date()
+
+
+def _render_details(ctx: Context, changes: Settings) -> Iterator[Element]:
+    speech = ctx.speech
+    calendar = ctx.tx.community.calendar
+    if calendar is None:
+        return
+    values: dict[Setting, Cell] = {
+        Setting.AT: speech.hour(calendar.at, calendar.zone),
+        Setting.LASTS: name_length(calendar.lasts, speech),
+        Setting.PLACE: calendar.place or "—",
+        Setting.LINK: (Link(calendar.link, calendar.link),) if calendar.link else "—",
+    }
+    if rows := [(cards.name_setting(one, speech), value) for one, value in values.items() if one in changes]:
+        yield speech.fields(rows)
+
+
+def _render_dates(ctx: Context, before: Sequence[Meeting]) -> Iterator[Text]:
+    """What becomes of each coming meeting."""
+    speech = ctx.speech
+    old = {meeting.id: meeting for meeting in before}
+    new = {meeting.id: meeting for meeting in ctx.tx.meetings.upcoming()}
+    for number, meeting in (old | new).items():
+        day = name_day(ctx, meeting.starts_at)
+        if number not in new:
+            yield speech.text("The meeting on {day} is cancelled.", day=day)
+        elif number not in old:
+            yield speech.text("I plan a meeting on {day}.", day=day)
+        elif (was := name_day(ctx, old[number].starts_at)) != day:
+            yield speech.text("The meeting on {was} moves to {day}.", was=was, day=day)
+        elif meeting != old[number]:
+            yield speech.text("This applies to the meeting on {day}.", day=day)
+        else:
+            yield speech.text("The meeting on {day} stays as it is.", day=day)

@@ -1,0 +1,100 @@
+"""The command that shows which reminders come next."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from bot.commands.command import Effect
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.policy import Action
+from bot.domain.prompts.prompts import Prompt
+from bot.groups.news_schedules import list_scheduled_requests
+from bot.phrases import Speech, marked
+from bot.prompts.forecast import ForecastPrompt, forecast_prompts
+from bot.prompts.kinds import REMINDERS
+from bot.requests import Reply
+from bot.views import Moment, Strong, Text, join_facts
+
+router = Router()
+
+_HORIZONS = (timedelta(weeks=5), timedelta(weeks=53))
+"""The longer one costs more, so it is only used if the shorter one has too few reminders."""
+_FEW = 6
+_MOST = 10
+_NAMES = {
+    "mandate-expiring": marked("A mandate ends soon"),
+    "missing": marked("What is missing"),
+    "review-due": marked("A review is due"),
+    "role-vacant": marked("A role is vacant"),
+    "action-due": marked("An action is due"),
+}
+"""For the reminders that have no label, and no topic that suits this list."""
+
+_Row = tuple[datetime, str, int]
+"""When the first person gets it, its name, and how many people get it."""
+
+
+@router.command(
+    "reminders",
+    Action.SEE,
+    summary="Which reminders come next",
+    example="reminders",
+    effect=Effect.READS,
+)
+def show_reminders(ctx: Context) -> Reply:
+    """A secretary sees everybody's."""
+    speech = ctx.speech
+    is_secretary = ctx.is_allowed(Action.ADMINISTER)
+    reader = None if is_secretary else ctx.member.id
+    for horizon in _HORIZONS:
+        rows = list(_list_reminders(ctx, reader, horizon))
+        if len(rows) >= _FEW:
+            break
+    rows = sorted([*rows, *_list_requests(ctx, reader)])[:_MOST]
+    buttons = (ctx.button("Fewer messages", "unsubscribe"), ctx.button("Settings", "settings"))
+    if not rows:
+        return ctx.show(speech.words("No reminders are planned"), *buttons)
+    return ctx.show(
+        speech.words("The next reminders for everybody")
+        if is_secretary
+        else speech.words("Your next reminders"),
+        *(_render_row(row, speech, has_count=is_secretary) for row in rows),
+        ctx.muted("I leave out what is no longer needed by then."),
+        *buttons,
+    )
+
+
+def _render_row(row: _Row, speech: Speech, *, has_count: bool) -> Text:
+    at, name, people = row
+    count = speech.count("to {count} person", "to {count} people", people) if has_count else ()
+    return speech.paragraph(*join_facts((Moment(at),), (Strong(name),), count))
+
+
+def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Iterator[_Row]:
+    alike: dict[object, list[ForecastPrompt]] = {}
+    for one in forecast_prompts(ctx.tx, ctx.now + horizon, mails=ctx.mails, reader=reader):
+        is_named_alike = one.about in _NAMES or REMINDERS[one.about].label
+        subject = one.deadline if is_named_alike else one.subject_id
+        alike.setdefault((one.about, one.occasion, subject), []).append(one)
+    for prompts in list(alike.values())[:_MOST]:
+        yield prompts[0].at, _name_reminder(ctx, prompts[0]), len({one.member.id for one in prompts})
+
+
+def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
+    kind = REMINDERS[one.about]
+    if label := _NAMES.get(one.about, kind.label):
+        return ctx.speech.words(label)
+    prompt = Prompt("", one.about, one.subject_id, one.at, one.deadline, one.unit, one.member.id)
+    return kind.name_topic(ctx.tx, prompt, ctx.speech)
+
+
+def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:
+    """The regular requests for news that leads have set."""
+    times: dict[int, list[datetime]] = {}
+    for prompt in list_scheduled_requests(ctx.tx):
+        if prompt.due_at > ctx.now and reader in (None, prompt.member_id):
+            times.setdefault(prompt.subject_id, []).append(prompt.due_at)
+    for group_id, due in times.items():
+        yield min(due), ctx.speech.words("Any news for {group}?", group=ctx.tx.groups.get(group_id)), len(due)
