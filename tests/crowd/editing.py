@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 from random import Random
 
+from adapters.community.document import parse_document
 from adapters.community.values import find_first_day
 
 Edit = Callable[[str, Random, datetime], str]
@@ -85,3 +87,21 @@ def vary(source: str, dice: Random, now: datetime) -> str:
         if dice.random() < (0.7 if edit is add_board else 0.3):
             source = edit(source, dice, now)
     return source
+
+
+def write_settings(source: str, settings: Mapping[str, str]) -> str:
+    """The file that somebody would write instead of setting these values in chat."""
+    if not settings:
+        return source
+    tree = parse_document(source, "community.yaml").tree
+    for path, value in settings.items():
+        section, key = path.split(".")
+        tree.setdefault(section, {}).pop(key, None)
+        if value:
+            tree[section][key] = value
+    for short, long in (("reports", "papers"), ("briefing", "freeze")):
+        if short in tree.get("reminders", {}):
+            tree["calendar"].get("phases", {}).pop(long, None)
+    if "rule" not in tree["calendar"]:
+        del tree["calendar"]
+    return json.dumps(tree, ensure_ascii=False)

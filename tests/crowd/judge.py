@@ -142,6 +142,9 @@ class Judge:
         return {*map(witnesses.name_button, buttons)}
 
     def notice_new_file(self) -> bool:
-        """Whether the community file was edited since the last call."""
-        before, self._file = self._file, self.world.file.read_text("utf-8")
+        """Whether the community file or a setting was edited since the last call."""
+        before = self._file
+        self._file = self.world.file.read_text("utf-8") + repr(
+            self.world.query("SELECT settings FROM community")
+        )
         return before not in ("", self._file)
