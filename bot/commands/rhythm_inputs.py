@@ -30,7 +30,8 @@ def list_rhythms(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _list_weekdays(ctx: Context) -> list[tuple[str, str]]:
-    return [(str(number), name.capitalize()) for number, name in enumerate(ctx.speech.vocabulary.weekdays)]
+    names = ctx.speech.vocabulary.weekdays[:7]  # French goes on with « lundi en 8 »
+    return [(str(number), name.capitalize()) for number, name in enumerate(names)]
 
 
 HOW_OFTEN = Param("repeat", Takes.WORD, "How often?", optional=True, options=list_rhythms)
