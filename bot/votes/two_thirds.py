@@ -10,6 +10,8 @@ from bot.commands.context import Context
 from bot.domain.profiles import Kind, Profile, Share
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes.rule import Rule
+from bot.domain.votes.votes import Vote
+from bot.ports import Transaction
 
 TWO_THIRDS = Param(
     "two_thirds", Takes.FLAG, "Needs two thirds", optional=True, after="--two-thirds", rare=True
@@ -35,3 +37,8 @@ def write_box(rule: Rule, profile: Profile | None) -> str:
     """The value of the box for a vote with this rule."""
     is_raised = profile is not None and rule.threshold.share == _SHARE != profile.threshold.share
     return TWO_THIRDS.name if is_raised else ""
+
+
+def needs_two_thirds(tx: Transaction, vote: Vote) -> bool:
+    """Whether a club's vote must say so, because its members expect a simple majority."""
+    return vote.rule.threshold.share == _SHARE and tx.community.is_of_people

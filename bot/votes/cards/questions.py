@@ -16,6 +16,7 @@ from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, p
 from bot.votes.cards import endorsements, history, remarks
 from bot.votes.cards.backgrounds import render_excerpt, render_whole
 from bot.votes.cards.rule_words import say_room_end
+from bot.votes.two_thirds import needs_two_thirds
 
 
 def say_question(rule: Rule, speech: Speech) -> Spans:
@@ -143,12 +144,16 @@ def say_who_decides(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
 def say_how_decided(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     """“The 5 members decide, in secret”."""
     who = say_who_decides(tx, vote, speech)
+    if needs_two_thirds(tx, vote):
+        who = speech.say("{who}, by two thirds", who=who)
     return who if vote.rule.secrecy is Secrecy.OPEN else speech.say("{who}, in secret", who=who)
 
 
 def say_voters(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     """The same as a sentence, if the vote reaches people whether or not they have signed up."""
-    return () if vote.rule.roll is Roll.SIGNED_UP else (*say_how_decided(tx, vote, speech), ".")
+    if vote.rule.roll is Roll.SIGNED_UP:
+        return speech.say("It needs two thirds.") if needs_two_thirds(tx, vote) else ()
+    return (*say_how_decided(tx, vote, speech), ".")
 
 
 def say_end(vote: Vote, speech: Speech, at: Spans = ()) -> Spans:
