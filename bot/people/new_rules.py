@@ -59,8 +59,10 @@ def _render_new_rules(
     if _DAY not in changed:
         return speech.card(speech.words("New rules for votes"), *votes) if votes else None
     meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
+    new_day = cards.name_new_day(tx.community, speech)
     return speech.card(
-        cards.name_new_day(tx.community, speech),
+        speech.words("A new meeting day, and new rules for votes") if votes else new_day,
+        speech.paragraph(f"{new_day}.") if votes else None,
         speech.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
         *votes,
         speech.button("Meetings", "meetings"),
@@ -77,11 +79,12 @@ def _render_votes(tx: Transaction, changed: Facts, speech: Speech) -> Iterator[T
         )
 
 
-def _render_lost(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def _render_lost(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
     names = dict.fromkeys(cards.name_setting(one, speech) for one in Setting if one in prompt.unit.split())
     return speech.card(
         speech.words("The community file has replaced a setting"),
         speech.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
+        *cards.render_overview(tx, speech),
         speech.button("Settings", "settings"),
     )
 
@@ -95,7 +98,7 @@ NEW_RULES = PromptKind(
     comes_first=True,
     why=marked("Everybody hears of a new meeting day and of new rules for votes."),
 )
-SETTINGS_LOST = PromptKind("settings-lost", _render_lost, topic=marked("Settings"), right=Action.ADMINISTER)
+SETTINGS_LOST = PromptKind("settings-lost", _render_lost, is_moment=True, right=Action.ADMINISTER)
 
 
 def follow_new_rules(tx: Transaction, before: Community) -> None:

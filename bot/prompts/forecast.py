@@ -99,7 +99,8 @@ def _list_left(
     ]
 
 
-def find_next_invitation(tx: Transaction) -> datetime | None:
-    """When the first request to sign up is due, for the next meeting about which nobody was asked."""
-    cases = (case for case in list_cases(tx) if case.kind is REGISTRATION and not find_history(tx, case))
-    return min((case.occasions[0].at for case in cases), default=None)
+def find_next_invitation(tx: Transaction, *, mails: bool) -> datetime | None:
+    """When the next person is asked to sign up for a meeting."""
+    cases = (case for case in list_cases(tx) if case.kind is REGISTRATION)
+    prompts = (one for case in cases for one in _forecast_case(tx, case, case.deadline.at, None, mails=mails))
+    return min((prompt.at for prompt in prompts), default=None)

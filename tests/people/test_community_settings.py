@@ -161,8 +161,8 @@ def test_regular_meetings_can_begin_and_end(club: ChatClub, source: str) -> None
 def test_the_invitation_comes_with_the_new_notice(club: ChatClub) -> None:
     change(club, "reminders", notice="2 weeks", reports="6", briefing="5")
 
-    assert "2026-09-24 18:00 UTC · “Are you coming?”\n" in read_view(club.chats("Kim", "reminders"))
-    assert "“Are you coming?” · to 4 people" in read_view(club.chats("Sam", "reminders"))
+    assert "Thu, 24 Sept: “Are you coming?”\n" in read_view(club.chats("Kim", "reminders"))
+    assert "“Are you coming?” (to 4 people)" in read_view(club.chats("Sam", "reminders"))
     club.jump_to("09-23 18:00")
     assert not [text for text in list_messages(club, "Kim") if "coming" in text]
     club.jump_to("09-24 18:00")
@@ -260,8 +260,19 @@ def test_a_vote_can_need_two_thirds(club: ChatClub) -> None:
     club.submits("Sam", form, two_thirds="two_thirds")
     club.submits("Sam", as_form(club.chats_form("Sam", "redraft 1")), question="Change article 4?")
     club.does("Sam", "open 1")
+    wait(club)
+    assert "by two thirds" in list_messages(club, "Kim")[-1]
     for name, choice in {"Sam": "yes", "Jo": "yes", "Kim": "yes", "Lee": "no", "Max": "no"}.items():
         club.says(name, f"vote 1 {choice}")
     wait(club)
 
-    assert club.do(lambda tx: tx.votes.get(1).result) == "not-passed"
+    assert "Rejected. 3 for, 2 against, 0 abstained. It needed two thirds." in club.read_all()
+
+
+@pytest.mark.parametrize("language", ["en", "fr", "es"])
+def test_a_week_has_seven_days_in_every_language(tmp_path: Path, language: str) -> None:
+    with ChatClub(tmp_path) as club:
+        club.chats("Sam", f"language {language}")
+
+        assert preview(club, "meetings", rhythm="months:", weekday="6").is_question
+        assert preview(club, "meetings", rhythm="months:", weekday="7").about == "weekday"

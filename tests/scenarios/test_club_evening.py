@@ -177,7 +177,7 @@ def test_a_club_sets_its_bylaws_in_chat_and_a_restore_keeps_them(club: Club) -> 
     assert "reminders.notice: 14d was set in chat" in server.cli("community", "check", "community.yaml")
     server.start()
 
-    club.go_to(tuesday - timedelta(days=13))
+    club.go_to(tuesday - timedelta(days=13, hours=6))
     told(club.people[1], "Are you coming")
     club.sol.says("vote Buy a bandsaw?")
     assert "2 must vote" in club.sol.fills(secret="secret")
@@ -186,7 +186,8 @@ def test_a_club_sets_its_bylaws_in_chat_and_a_restore_keeps_them(club: Club) -> 
     club.does(club.sol, "agenda")
     club.presses(club.sol, "Next item")
     club.sol.presses("Ask the room")
-    club.fills(club.sol, question="Open on Fridays?")
+    club.fills(club.sol, question="Open on Fridays?", two_thirds="two_thirds")
+    club.town.await_in_channel("by two thirds")
     for person in club.people[:2]:
         assert counted(club.presses(person, "Yes", "Fridays"))
     club.town.await_in_channel("Passed")

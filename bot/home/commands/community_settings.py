@@ -19,6 +19,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Phase
 from bot.domain.policy import Action
 from bot.domain.profiles import Quorum, QuorumOf, Share
+from bot.domain.prompts.daytime import find_next_decent
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.settings import (
     Settings,
@@ -36,11 +37,9 @@ from bot.home.commands.settings import show_profile
 from bot.meetings.calendar import plan_calendar
 from bot.people.cards import community_settings as cards
 from bot.people.founding import change_settings
-from bot.phrases import Cell
-from bot.ports import Transaction
 from bot.prompts.forecast import find_next_invitation
 from bot.requests import Reply
-from bot.views import Button, Form, Text, plain
+from bot.views import Form, Text, plain
 from bot.votes.cards.rule_words import name_share
 
 router = Router()
@@ -55,10 +54,6 @@ _SHARES = (
     Share(Fraction(3, 4), at_least=True),
 )
 _REMINDERS = (Setting.NOTICE, Setting.REPORTS, Setting.BRIEFING)
-
-
-def _has_club_votes(tx: Transaction) -> bool:
-    return tx.community.is_of_people and bool(tx.community.plenary_profiles)
 
 
 @router.command(
@@ -77,17 +72,12 @@ def show_settings(ctx: Context) -> Reply:
 
 
 def show_overview(ctx: Context, title: str) -> Reply:
-    speech = ctx.speech
-    rows: list[tuple[str, Cell, str]] = [
-        (speech.words("Meetings"), cards.name_meetings(ctx.tx.community, speech), "set-meetings"),
-        (speech.words("Reminders"), cards.name_reminders(ctx.tx.community, speech), "set-reminders"),
-    ]
-    if _has_club_votes(ctx.tx):
-        rows.append((speech.words("Votes"), cards.say_votes(ctx.tx, speech), "set-votes"))
     return ctx.show(
         title,
-        speech.fields((label, value) for label, value, _ in rows),
-        *(Button(label, command, (), form=True) for label, _, command in rows),
+        *cards.render_overview(ctx.tx, ctx.speech),
+        ctx.button("Meetings", "set-meetings", form=True),
+        ctx.button("Reminders", "set-reminders", form=True),
+        ctx.button("Votes", "set-votes", form=True) if cards.has_club_votes(ctx.tx) else None,
         ctx.button("My own", "me"),
     )
 
@@ -129,7 +119,7 @@ def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
 
 
 def render_next_invitation(ctx: Context) -> Text | None:
-    at = find_next_invitation(ctx.tx)
+    at = find_next_invitation(ctx.tx, mails=ctx.mails)
     if at is None:
         return None
     if at <= ctx.now:
@@ -139,7 +129,8 @@ def render_next_invitation(ctx: Context) -> Text | None:
 
 def name_day(ctx: Context, at: datetime) -> str:
     day = to_local(at, ctx.tx.community.zone).date()
-    return ctx.speech.weekday(day) if day.year == ctx.now.year else ctx.speech.day(day)
+    words = ctx.speech.weekday(day) if day.year == ctx.now.year else ctx.speech.day(day)
+    return words.removesuffix(".")  # « 17 sept. » often ends a sentence
 
 
 def _list_settings(ctx: Context) -> list[Setting]:
@@ -240,7 +231,7 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
                 "Meeting on {day}: reports by {reports}, briefing on {briefing}.",
                 day=name_day(ctx, meeting.starts_at),
                 reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
-                briefing=name_day(ctx, briefing),
+                briefing=name_day(ctx, find_next_decent(briefing, ctx.member.zone, ctx.member.hours)),
             )
 
 
@@ -264,7 +255,7 @@ def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
     quorums = (
         *(Quorum(QuorumOf.CAST, share) for share in _SHARES),
         Quorum(QuorumOf.NONE),
-        *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, min(voters, _LARGEST_QUORUM) + 1)),
+        *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, _LARGEST_QUORUM + 1)),
         *(profile.quorum for profile in ctx.tx.community.plenary_profiles[:1]),
     )
     return list({write_quorum(quorum): _name_quorum(ctx, quorum, voters) for quorum in quorums}.items())
@@ -272,13 +263,13 @@ def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
 
 def _require_club_votes(ctx: Context) -> None:
     ctx.authorise(Action.ADMINISTER)
-    if not _has_club_votes(ctx.tx):
+    if not cards.has_club_votes(ctx.tx):
         raise Refusal("This community does not use that.")
 
 
 _QUORUM = Param(
     "quorum",
-    Takes.LINE,
+    Takes.WORD,
     "Quorum",
     optional=True,
     hint="For decisions and elections of all members, also secret ones and those in the room.",

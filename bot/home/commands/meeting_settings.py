@@ -55,11 +55,11 @@ _RHYTHMS = {
 _MONTHS = tuple(tuple(range(first, 13, step)) for step in (2, 3, 6, 12) for first in range(1, step + 1))
 """Every second month, every quarter, twice a year, and once."""
 _WEEKS = {
-    1: marked("The first of the month"),
-    2: marked("The second of the month"),
-    3: marked("The third of the month"),
-    4: marked("The fourth of the month"),
-    LAST: marked("The last of the month"),
+    1: marked("The first one in the month"),
+    2: marked("The second one in the month"),
+    3: marked("The third one in the month"),
+    4: marked("The fourth one in the month"),
+    LAST: marked("The last one in the month"),
 }
 _LENGTHS = tuple(minutes * MINUTE for minutes in (15, 30, 45, 60, 90, 120, 150, 180, 240, 300, 360, 480))
 _WITHOUT_CALENDAR = {"rhythm": _NEVER, "weekday": "0", "week": "1", "at": "18:00", "lasts": "120 min"}
@@ -100,7 +100,7 @@ WEEK = Param(
     Takes.WORD,
     "Which of these days?",
     optional=True,
-    hint="It does not matter if you meet every week, or every two or four weeks.",
+    hint="Only for meetings that are a month or more apart.",
     options=_list_weeks,
 )
 HOUR = Param("at", Takes.WORD, "Hour", optional=True)
@@ -176,6 +176,9 @@ def set_meetings(ctx: Context) -> Reply:
         *_render_details(ctx, changes),
         *_render_dates(ctx, before),
         render_next_invitation(ctx),
+        ctx.muted("I skip dates that are too soon for the invitation.")
+        if changes.get(Setting.RULE)
+        else None,
         yes=yes,
     )
     return show_overview(ctx, speech.words("Settings saved"))

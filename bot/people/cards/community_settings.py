@@ -14,7 +14,7 @@ from bot.facts.votes import list_plenary_units
 from bot.groups.cards.call_series import name_days
 from bot.phrases import Speech, marked
 from bot.ports import Transaction
-from bot.views import Spans, join_sentences
+from bot.views import Spans, Strong, Text, join_sentences
 from bot.votes.cards.rule_words import describe_quorum
 
 LABELS = {
@@ -111,3 +111,17 @@ def say_votes(tx: Transaction, speech: Speech) -> Spans:
         speech.say("A vote is open for {time}.", time=name_period(usual.window, speech)),
         speech.phrase(describe_quorum(usual.quorum, count_voters(tx))),
     )
+
+
+def has_club_votes(tx: Transaction) -> bool:
+    return tx.community.is_of_people and bool(tx.community.plenary_profiles)
+
+
+def render_overview(tx: Transaction, speech: Speech) -> list[Text]:
+    lines: dict[str, Spans] = {
+        speech.words("Meetings"): (name_meetings(tx.community, speech),),
+        speech.words("Reminders"): (name_reminders(tx.community, speech),),
+    }
+    if has_club_votes(tx):
+        lines[speech.words("Votes")] = say_votes(tx, speech)
+    return [speech.paragraph(Strong(label), speech.words(": "), *value) for label, value in lines.items()]

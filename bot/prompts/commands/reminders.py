@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
+from itertools import groupby
 
 from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.registry import Router
+from bot.domain.instants import to_local
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
 from bot.groups.news_schedules import list_scheduled_requests
-from bot.phrases import Speech, marked
+from bot.phrases import marked
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.prompts.kinds import REMINDERS
+from bot.prompts.upcoming import count_audience
 from bot.requests import Reply
-from bot.views import Moment, Strong, Text, join_facts
+from bot.views import Strong, Text
 
 router = Router()
 
@@ -25,7 +28,7 @@ _FEW = 6
 _MOST = 10
 _NAMES = {
     "mandate-expiring": marked("A mandate ends soon"),
-    "missing": marked("What is missing"),
+    "missing": marked("What the meeting still needs"),
     "review-due": marked("A review is due"),
     "role-vacant": marked("A role is vacant"),
     "action-due": marked("An action is due"),
@@ -60,16 +63,21 @@ def show_reminders(ctx: Context) -> Reply:
         speech.words("The next reminders for everybody")
         if is_secretary
         else speech.words("Your next reminders"),
-        *(_render_row(row, speech, has_count=is_secretary) for row in rows),
+        *_render_days(ctx, rows, has_counts=is_secretary),
         ctx.muted("I leave out what is no longer needed by then."),
         *buttons,
     )
 
 
-def _render_row(row: _Row, speech: Speech, *, has_count: bool) -> Text:
-    at, name, people = row
-    count = speech.count("to {count} person", "to {count} people", people) if has_count else ()
-    return speech.paragraph(*join_facts((Moment(at),), (Strong(name),), count))
+def _render_days(ctx: Context, rows: Sequence[_Row], *, has_counts: bool) -> Iterator[Text]:
+    """One line per day, because the reminders of a day usually come in one message."""
+    speech = ctx.speech
+    for day, of_day in groupby(rows, key=lambda row: to_local(row[0], ctx.member.zone).date()):
+        names = (
+            f"{name} ({count_audience(people, 0, speech)})" if has_counts else name
+            for _, name, people in of_day
+        )
+        yield speech.paragraph(Strong(speech.weekday(day)), speech.words(": "), " · ".join(names))
 
 
 def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Iterator[_Row]:
