@@ -94,7 +94,7 @@ def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
     kind = REMINDERS[one.about]
     if label := _NAMES.get(one.about, kind.label):
         return ctx.speech.words(label)
-    prompt = Prompt("", one.about, one.subject_id, one.at, one.deadline, one.unit, one.member.id)
+    prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.unit, one.member.id)
     return kind.name_topic(ctx.tx, prompt, ctx.speech)
 
 
