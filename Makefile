@@ -6,10 +6,10 @@ UV ?= $(BIN)/uv
 
 .PHONY: install demo test test-slow test-installed test-all lab release crowd simulate faults lint bench mutate texts lock
 
-# .venv/bin/plenary
+# Installs the command .venv/bin/plenary.
 install: .venv/.runtime
 
-# The Logistics community with personas and an accelerated clock: make demo PORT=8080
+# A demo with invented people and a clock that you can move: make demo PORT=8080
 demo: install
 	exec $(BIN)/plenary demo --port $(PORT)
 
@@ -25,7 +25,7 @@ test: WORKERS = 2
 test: .venv/.development
 	$(PYTEST) $(IN_PARALLEL) $(ARGS)
 
-# The tests that are neither in the quick suite nor in the laboratory.
+# The tests that are neither in the quick suite nor in `make lab`.
 test-slow: .venv/.development
 	$(PYTEST) $(IN_PARALLEL) -m "not lab" --without-quick $(ARGS)
 
@@ -33,13 +33,13 @@ test-slow: .venv/.development
 test-installed: .venv/.development
 	$(PYTEST) tests/installed/scenario.py $(ARGS)
 
-# Every test. The laboratory comes last, because it needs the machine to itself.
+# Every test. Those of `make lab` come last, because they need an idle machine.
 test-all: .venv/.development
 	$(MAKE) test-installed ARGS=
 	$(PYTEST) $(IN_PARALLEL) --hypothesis-profile thorough -m "not lab" $(ARGS)
 	$(PYTEST) $(IN_PARALLEL) --hypothesis-profile thorough -m lab $(ARGS)
 
-# Only the laboratory: vote storms, power cuts, crashes, PostgreSQL clusters, each row of the bench once.
+# The heavy tests: load, power cuts, crashes, PostgreSQL clusters, browsers, and each benchmark once.
 lab: .venv/.development
 	$(PYTEST) $(IN_PARALLEL) -m lab $(ARGS)
 
@@ -47,16 +47,16 @@ lab: .venv/.development
 release: .venv/.development
 	$(BIN)/python -m tests.released.add $(COMMIT)
 
-# A simulated crowd lives half a year in each run, and laws find the faults (tests/crowd/README.md): make crowd SEED=1 RUNS=20
+# Simulates half a year of random users in each run, and checks invariants (tests/crowd/README.md): make crowd SEED=1 RUNS=20
 crowd: RUNS = 20
 crowd: .venv/.development
 	PYTHONDONTWRITEBYTECODE= $(BIN)/python -m tests.crowd --seed $(SEED) --runs $(RUNS) $(ARGS)
 
-# Every prompt of half a year, compared with a second calculation: 20 minutes.
+# Simulates every reminder of half a year, and compares them with a second calculation: 20 minutes.
 simulate: .venv/.development
 	$(PYTEST) tests/simulation/half_year.py $(ARGS)
 
-# Vote storms while processes, database, clock and platforms fail (tests/faults/README.md): half an hour for 100 on each database.
+# Load tests of voting while processes, database, clock and platforms fail (tests/faults/README.md): half an hour for 100 on each database.
 RUNS ?= 100
 faults: .venv/.development
 	$(BIN)/python -m tests.faults storm --db sqlite --runs $(RUNS) --jobs 2 $(ARGS)
@@ -68,24 +68,24 @@ lint: .venv/.development
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-# Speed and size, compared with the stock SDKs: half an hour. One family: make bench ARGS=slack
+# Benchmarks, compared with the stock SDKs: half an hour. Only one: make bench ARGS=slack
 bench: .venv/.development
 	$(BIN)/python -m bench $(ARGS)
 
-# Small changes of the code that a test should notice: days. A sample takes minutes, and a second run tries its survivors:
+# Mutation testing, which takes days. A sample takes minutes, and a second run tries its survivors:
 # make mutate SAMPLE=200 SEED=2 ARGS='"bot.groups.*" "bot.facts.*"'
 SAMPLE ?= 0
 SEED ?= 1
 mutate: .venv/.development
 	$(BIN)/python -P tests/mutate.py --sample $(SAMPLE) --seed $(SEED) $(ARGS)
 
-# What the code says and the catalogues lack is added to them untranslated; what nobody says any more goes.
+# Adds new texts to the translation catalogues, and removes unused ones.
 # It also writes the tables of docs/commands.md.
 texts: .venv/.development
 	$(BIN)/python -m tests.texts
 	$(BIN)/python -m tests.command_reference
 
-# Newest versions: make lock ARGS=--upgrade
+# Writes the lock files. For the newest versions: make lock ARGS=--upgrade
 LOCK := $(UV) pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 	--custom-compile-command "make lock"
 PROJECT := pyproject.toml requirements/build.in

@@ -37,11 +37,11 @@ QUESTIONS = {
         "logistics",
     ),
     "url": Question(
-        "PLENARY_URL", "The address that members use. The default is for a trial on this machine.", TRIAL
+        "PLENARY_URL", "The URL that members use. The default is for a trial on this machine.", TRIAL
     ),
     "secretary": Question(
         "PLENARY_SECRETARIES",
-        "Mail address of the first secretary. With Slack or Teams, a start code can name them instead.",
+        "Email address of the first secretary. With Slack or Teams, a start code can name them instead.",
         unless=(*SLACK, *TEAMS),
     ),
     "smtp-url": Question(
@@ -49,18 +49,18 @@ QUESTIONS = {
     ),
     "mail-from": Question(
         "PLENARY_MAIL_FROM",
-        "The sender that members see in their mails.",
+        "The sender that members see in their emails.",
         "Plenary <plenary@{host}>",
         after=("PLENARY_SMTP_URL",),
     ),
     "slack-signing-secret": Question(
         "SLACK_SIGNING_SECRET",
         "From “Basic Information” in the settings of your Slack app. To create the app, use the output of "
-        "“PLENARY_URL=ADDRESS plenary manifest slack”.",
+        "“PLENARY_URL=URL plenary manifest slack”.",
         "",
     ),
     "slack-app-token": Question(
-        "SLACK_APP_TOKEN", "xapp-…, from “Basic Information”, for Socket Mode without a public address.", ""
+        "SLACK_APP_TOKEN", "xapp-…, from “Basic Information”, for Socket Mode without a public URL.", ""
     ),
     "slack-bot-token": Question(
         "SLACK_BOT_TOKEN", "xoxb-…, from “OAuth & Permissions” after you have installed the app.", after=SLACK

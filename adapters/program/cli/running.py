@@ -14,7 +14,7 @@ HostOption = Annotated[str, typer.Option(help="Address to listen on.")]
 PortOption = Annotated[int, typer.Option(help="Port to listen on.", min=1, max=65535)]
 DiagnosisOption = Annotated[bool, typer.Option("--json", help="Print JSON, for programs.")]
 TryOption = Annotated[
-    bool, typer.Option("--try", help="Also try the public address, and send the secretary a test message.")
+    bool, typer.Option("--try", help="Also try the public URL, and send the secretary a test message.")
 ]
 ToOption = Annotated[str, typer.Option(help="With --try: the secretary's name; by default the first one.")]
 WaitOption = Annotated[
@@ -28,17 +28,17 @@ LinesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSO
 def add_commands(app: typer.Typer, program: Program) -> None:
     @app.command()
     def serve(host: HostOption = "127.0.0.1", port: PortOption = 3978) -> None:
-        """Run Plenary: the website, Slack, Teams, mail and reminders."""
+        """Run Plenary: the website, Slack, Teams, email and reminders."""
         program.serve(host, port)
 
     @app.command()
     def demo(port: PortOption = 3978) -> None:
-        """Run a demonstration with invented people, open votes and a clock that you can move."""
+        """Run a demo with invented people, open votes and a clock that you can move."""
         program.demo(port)
 
     @app.command()
     def tick() -> None:
-        """Do once what is due now (timers, reminders, messages), then end."""
+        """Run the scheduler once: close due votes, plan reminders and send the outbox."""
         program.tick()
 
     @app.command()
