@@ -173,6 +173,24 @@ def serves(image: Stage, service: Mapping[str, Any], scratch: Path) -> None:
     assert process.wait(PATIENCE) == 0
 
 
+def runs_alone(image: Stage, check: Sequence[str]) -> None:
+    """Sets up, serves, backs up and restores on SQLite, as docs/deployment.md does with one container."""
+
+    def run_command(*args: str) -> None:
+        assert image.started([*image.entrypoint, *args], {}).wait() == 0, args
+
+    run_command("setup", "--yes", "--name=Elm Street", "--members=people", "--secretary=sol@example.org")
+    process = image.started([*image.entrypoint, *image.command], {})
+    until(lambda: process.poll() is not None or image.started(check, {}).wait() == 0)
+    run_command("backup", "today.plenary")
+    process.terminate()
+    assert process.wait(PATIENCE) == 0
+    run_command("restore", "today.plenary", "--replace")
+    run_command("doctor")
+    for volume in ("PLENARY_DATA", "PLENARY_KEYS"):
+        run("find", image.inside(image.env[volume]), "-mindepth", "1", "-delete")
+
+
 def check_fonts(image: Stage) -> None:
     """The image's PDFs can show emoji, Chinese and Amharic."""
     code = f"from adapters.documents.pdf import can_write; assert can_write({'🚚仓ስ'!a})"
@@ -186,6 +204,7 @@ def tried(scratch: Path) -> None:
     check_fonts(image)
     assert ctypes.CDLL(None, use_errno=True).unshare(NEW_NETWORK) == 0
     run("ip", "link", "set", "lo", "up")
+    runs_alone(image, services["plenary"]["healthcheck"]["test"][1:])
     with image.inside("/etc/hosts").open("a") as hosts:
         hosts.write("127.0.0.1 postgres\n")
     with postgres({}, address="127.0.0.1") as database:
