@@ -14,7 +14,19 @@ CHECKLISTS = [
     page for folder in ("adapters", "bot", "store", "tests") for page in (ROOT / folder).rglob("README.md")
 ]
 PAGES = [*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), *CHECKLISTS]
-GUIDES = ("members", "leads", "club", "first-week", "meeting", "secretariat")
+GUIDES = (
+    "members",
+    "leads",
+    "club",
+    "first-week",
+    "meeting",
+    "secretariat",
+    "voting",
+    "reminders",
+    "club-evening",
+    "minutes",
+    "lists",
+)
 
 
 def read_guide(name: str) -> str:
@@ -57,6 +69,6 @@ def test_every_path_in_the_pages_for_contributors_exists() -> None:
 
 def test_the_table_of_reminders_has_every_default_one() -> None:
     defaults = yaml.safe_load((ROOT / "manifest" / "community-defaults.yaml").read_text("utf-8"))
-    table = read_guide("meeting").partition("## Who gets which reminder")[2]
+    table = read_guide("reminders").partition("## Who gets which reminder")[2]
 
     assert set(re.findall(r"`(.*)` \|", table)) == {rule["about"] for rule in defaults["prompts"].values()}

@@ -24,6 +24,6 @@ USER 10001
 WORKDIR /var/lib/plenary
 ENV PLENARY_DATA=/var/lib/plenary PLENARY_KEYS=/var/lib/plenary-keys PLENARY_METRICS=0.0.0.0:9464
 EXPOSE 3978 9464
-# A stop is polite (SIGTERM) and takes up to a minute: see docs/operation.md.
+# After SIGTERM, Plenary needs up to a minute to stop: see docs/deployment.md.
 ENTRYPOINT ["/opt/plenary/bin/plenary"]
 CMD ["serve", "--host", "0.0.0.0"]

@@ -1,1 +1,1 @@
-"""A simulated crowd lives in Plenary, and a few laws find the faults. See docs/crowd.md."""
+"""A simulated crowd lives in Plenary, and a few laws find the faults. See README.md."""

@@ -1,4 +1,4 @@
-"""Who is owed which reminder before a meeting, by the table in docs/meeting.md.
+"""Who is owed which reminder before a meeting, by the table in docs/reminders.md.
 
 It reads the store and the community file, and asks nothing of Plenary's planner.
 """

@@ -194,9 +194,9 @@ def _configure_postfix(folder: Path, port: int) -> None:
 
 @contextmanager
 def run_nginx(folder: Path, behind: int) -> Iterator[str]:
-    """The proxy of docs/operation.md in front of the port `behind`. Returns its https address."""
+    """The proxy of docs/deployment.md in front of the port `behind`. Returns its https address."""
     nginx = _find_program("nginx")
-    manual = (ROOT / "docs" / "operation.md").read_text("utf-8")
+    manual = (ROOT / "docs" / "deployment.md").read_text("utf-8")
     location = find_in(manual, r"```nginx\n([^`]*)```").replace("127.0.0.1:3978", f"127.0.0.1:{behind}")
     port = free_port()
     (folder / "nginx.conf").write_text(_NGINX.format(folder=folder, port=port, location=location))

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
 import yaml
 
 from adapters.community import find, read_community
+from adapters.community.document import parse_document
 from adapters.community.errors import list_known_keys
 from manifest import list_communities
 from tests.rigs.server import ROOT
@@ -17,10 +19,10 @@ SMALLEST = "community: makers\nname: Makers\ngroups: {assembly: {kind: plenary, 
 
 
 def test_the_example_of_the_page_is_sound_and_is_the_fixture() -> None:
-    (council,) = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
+    council, *_ = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
     fixture = (ROOT / "tests" / "fixtures" / "communities" / "council.yaml").read_text("utf-8")
 
-    assert council.replace("members: people\n", "") == fixture
+    assert council.replace("members: people\nwho_votes: seats\n", "") == fixture
     assert read_community(council, "docs/community-file.md").slug == "council"
 
 
@@ -34,8 +36,11 @@ def test_every_example_of_the_manual_is_accepted(members: str) -> None:
     assert lines
 
     for file in files:
-        source = re.sub("(?m)^members: .*", "", file) + f"members: {members}\n"
-        assert read_community(source, "example").members == members
+        tree = (
+            parse_document(f"{SMALLEST}members: {members}", "base").tree
+            | parse_document(file, "example").tree
+        )
+        assert read_community(json.dumps(tree), "example").members == tree["members"]
     for line in lines:
         source = f"{SMALLEST}members: {members}\n{line}\n"
         assert read_community(source, line).members == members
