@@ -89,6 +89,8 @@ def elect_treasurer(office: Office) -> None:
     office.agrees("Sam", office.asks("Sam", "elect", Args.from_form(fields)))
     office.does("Jo", "nominate 1 me")
     office.does("Sam", "close-nominations 1")
+    office.ticks()
+    assert "Jo · Treasurer" in read_view(types(office, "people").view)
 
 
 def hold_meeting(office: Office, *, is_over: bool) -> None:
