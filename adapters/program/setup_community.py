@@ -28,8 +28,7 @@ LONGEST_SLUG = 30
 
 _COMMUNITY = """\
 # Your community. Edit this file, check it with “plenary community check {file}”, and restart Plenary.
-# A secretary can change the meeting day, the reminders and the quorum in chat, with “settings”.
-# docs/community-file.md describes all keys: more languages, reminders, and kinds of vote of your own.
+# docs/community-file.md describes all keys. In chat, “settings” sets meeting day, reminders and quorum.
 community: "{slug}"
 name: {name}
 zone: {zone}
