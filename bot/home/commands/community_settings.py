@@ -280,7 +280,7 @@ _OPEN_FOR = Param(
     Takes.WORD,
     "Days to vote",
     optional=True,
-    hint="For decisions of all members. Whoever starts a vote can choose another close.",
+    hint="For decisions of all members. A single vote can still have another close.",
 )
 
 
