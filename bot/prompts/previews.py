@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.arrivals import Arrival, Stage
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, name_parameter
 from bot.facts.addresses import find_private_address
 from bot.facts.audience import list_reached, list_recipients
 from bot.facts.people import describe_member
@@ -85,6 +85,7 @@ def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
     return (Several("to", ctx.speech.words("Who gets it"), options, tuple(value for value, _ in options)),)
 
 
+@name_parameter("to")
 def list_chosen(ctx: Context, readers: Collection[int]) -> list[int]:
     """The readers who were selected; all of them if nobody was asked."""
     ticked = ctx.request.args.by_name.get("to")
