@@ -169,6 +169,16 @@ def test_the_invitation_comes_with_the_new_notice(club: ChatClub) -> None:
     assert [text for text in list_messages(club, "Kim") if "coming" in text]
 
 
+@pytest.mark.parametrize("notice", ["14", "10"])
+def test_a_new_notice_does_not_repeat_an_invitation(club: ChatClub, notice: str) -> None:
+    club.jump_to("09-27 18:00")
+    change(club, "reminders", notice=notice)
+    for day in (28, 29, 30):
+        club.jump_to(f"09-{day} 18:30")
+
+    assert len([text for text in list_messages(club, "Kim") if "coming" in text]) == 1
+
+
 def test_no_deadline_moves_into_the_past(club: ChatClub) -> None:
     club.jump_to("10-02 12:00")
 
