@@ -9,10 +9,11 @@ import pytest
 from bot.domain.community import OrganisationRow
 from bot.domain.meetings.minutes import Edition
 from bot.people.organisation_import import load_organisations
+from bot.requests import Args
 from tests.meetings.noting import HeldMeeting, read, read_answer
 from tests.meetings.planning import DAY, HOUR
 from tests.rigs.club import Club
-from tests.rigs.office import Office, add_person
+from tests.rigs.office import Office, add_person, as_form, read_untouched
 
 pytestmark = pytest.mark.slow
 
@@ -27,6 +28,17 @@ def test_an_action_that_is_passed_on_later_keeps_its_owner_in_the_minutes(held: 
         assert name in held.says("clerk", f"reassign 1 {name}")
     held.says("clerk", "change-action 1 “Send the map”")
 
+    assert "Send the map | Beni (Beni Aid)" in draft(held)
+
+
+def test_the_form_of_a_done_action_changes_only_its_text(held: HeldMeeting) -> None:
+    held.office.member("Sue", "secretary")
+    held.office.does("Sue", "done 1")
+
+    form = as_form(held.office.chats_form("Sue", "change-action 1"))
+    held.office.asks("Sue", form.command, Args.from_form(read_untouched(form) | {"text": "Send the map"}))
+
+    assert [field.name for field in form.inputs] == ["text"]
     assert "Send the map | Beni (Beni Aid)" in draft(held)
 
 
