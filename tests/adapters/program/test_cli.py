@@ -27,7 +27,7 @@ def load(*words: str) -> tuple[str, set[str]]:
 
 
 @pytest.mark.parametrize(
-    ("word", "says"), [("--version", "plenary "), ("--help", "Teams, mail and reminders.")]
+    ("word", "says"), [("--version", "plenary "), ("--help", "Teams, email and reminders.")]
 )
 def test_a_small_command_imports_only_the_command_line(word: str, says: str) -> None:
     said, loaded = load(word)
