@@ -18,7 +18,7 @@ from bot.groups.cards.call_series import name_days
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Args
-from bot.views import Actions, Asks, Button, Card, Element, Spans, Text, TextAnswer, join_sentences
+from bot.views import Actions, Asks, Button, Card, Element, Spans, Style, Text, TextAnswer, join_sentences
 
 
 def render_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
@@ -33,8 +33,8 @@ def render_request(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
     card = speech.card(
         title or speech.words("Any news for {group}?", group=group),
         question,
-        speech.paragraph(*join_sentences(_say_who_asks(tx, schedule, speech), how)),
-        speech.button("Write an update", "update", group.slug),
+        speech.paragraph(*join_sentences(_say_who_asks(tx, schedule, speech), how), style=Style.MUTED),
+        speech.button("Write an update", "update", group.slug, style=Style.PRIMARY),
         speech.button("No news", "no-news", group.slug),
         speech.button("Stop asking me", "mute-news", group.slug),
     )
