@@ -105,7 +105,10 @@ class Visit:
         """A request that the reader makes with a form. `key` identifies the form."""
         signed_in = expect(self.session)
         hints = Hints(locale=self.speech.language)
-        return Request(key, signed_in.identity, signed_in.conversation, command, args, hints=hints)
+        # The demo's people use the pages with their chat accounts.
+        return Request(
+            key, signed_in.identity, signed_in.conversation, command, args, hints=hints, in_chat=False
+        )
 
     def find_asker(self, tx: Transaction) -> Asker:
         """The reader with their present rights. Only for members."""
