@@ -25,6 +25,9 @@ from bot.votes.cards.winners import say_seat
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     """Where the room is. A chat offers what the chair's desk does."""
     item = read_progress(ctx.tx, meeting).now
+    if item and ctx.request.args.pressed and not ctx.in_chat:  # the page has the rest
+        title = ctx.speech.words("Now: {title}", title=name_item(ctx.tx, item, ctx.speech))
+        return ctx.show(title, *_render_unopposed(ctx, meeting, item))
     buttons = list(build_next_buttons(ctx.tx, meeting, ctx.speech))
     if item and ctx.in_chat:
         buttons += (

@@ -54,12 +54,12 @@ def list_notes(hall: Website) -> list[str]:
     ]
 
 
-def test_an_answer_is_in_the_page_with_its_words_and_repeats_no_button_of_the_desk(chair: Browser) -> None:
+def test_the_next_item_is_confirmed_in_one_line_that_repeats_no_button_of_the_desk(chair: Browser) -> None:
     page = chair.press(chair.get(PAGE), NEXT)
 
     answer = page.html.partition('id="answer"')[2].partition("</section>")[0]
-    assert 'class="toast"' not in page.html
-    assert SECOND in answer
+    assert f"Now: {SECOND}" in answer
+    assert "<p" not in answer
     assert "<button" not in answer
 
 
