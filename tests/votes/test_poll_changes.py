@@ -14,7 +14,7 @@ from bot.groups.removals import remove_again
 from bot.requests import Reply
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
-from tests.rigs.office import WORDS, as_form
+from tests.rigs.office import WORDS, as_form, read_untouched
 
 
 @pytest.fixture
@@ -167,3 +167,25 @@ def test_an_old_button_counts_only_if_it_still_means_the_same(
 @pytest.mark.parametrize("line", ["delete my poll", "delete the poll", "supprimer mon sondage"])
 def test_a_small_word_before_the_noun_changes_nothing(club: ChatClub, line: str) -> None:
     assert club.chats("Kim", line).title == "Delete this poll?"
+
+
+def test_a_second_press_on_ask_again_posts_no_second_poll(club: ChatClub) -> None:
+    club.chats("Kim", "endpoll 1", "C1")
+
+    for _ in range(2):
+        club.chats("Kim", "repoll 1", "C1")
+
+    assert read_poll(club, 2).question == "Lunch?"
+    assert club.do(lambda tx: tx.quick_polls.get(3)) is None
+
+
+def test_an_option_that_the_poll_has_is_not_added(club: ChatClub) -> None:
+    club.chats("Lee", "answer 1 1", "C1")
+
+    assert "already has these options" in read_view(edit(club, added="pizza").view)
+
+
+def test_a_limit_at_the_end_of_an_unquoted_line_is_no_part_of_the_last_option(club: ChatClub) -> None:
+    form = as_form(club.chats_form("Kim", "poll Days? Mon, Wed, Sat limit 2", "C1"))
+
+    assert read_untouched(form).items() >= {"options": "Mon\nWed\nSat", "limit": "2"}.items()

@@ -57,6 +57,16 @@ class QuickPoll:
         args = (str(self.id), str(option))
         return (*args, str(self.rewordings)) if self.rewordings else args
 
+    def repeats(self, other: QuickPoll) -> bool:
+        """Whether it asks the same group the same, in the same way."""
+        is_worded_alike = (self.question, self.options) == (other.question, other.options)
+        has_same_rules = (self.several, self.limit, self.anonymous) == (
+            other.several,
+            other.limit,
+            other.anonymous,
+        )
+        return is_worded_alike and has_same_rules and self.group_id == other.group_id
+
     def is_open(self, now: datetime) -> bool:
         return self.closed_at is None and now < self.closes_at
 

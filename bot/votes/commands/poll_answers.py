@@ -14,7 +14,7 @@ from bot.domain.votes.quick_polls import QuickPoll, change_answer
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
-from bot.votes.commands.quick_polls import check_may_ask, find_conversation, post_poll
+from bot.votes.commands.quick_polls import check_may_ask, find_conversation, list_just_asked, post_poll
 
 router = Router()
 
@@ -174,12 +174,16 @@ def repoll(ctx: Context) -> Reply:
         raise Refusal("These dates have been asked already.", remedy="Ask for other dates.")
     if before.group_id is not None:
         check_may_ask(ctx, ctx.tx.groups.get(before.group_id))
+    here = find_conversation(ctx)
+    for earlier in list_just_asked(ctx):
+        if earlier.id != before.id and earlier.conversation_id == here and earlier.repeats(before):
+            return Reply(render_poll(ctx.tx, earlier, ctx.speech), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         before.question,
         before.options,
         ctx.now + (before.closes_at - before.opened_at),
-        conversation_id=find_conversation(ctx),
+        conversation_id=here,
         several=before.several,
         most_choices=before.most_choices,
         anonymous=before.anonymous,

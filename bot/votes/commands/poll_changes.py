@@ -163,6 +163,8 @@ def _add_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
         if not added:
             raise Refusal("This poll looks for a date, so each option needs a day and an hour.")
     new = check_options((*poll.options, *added))[len(poll.options) :]
+    if added and not new:
+        raise Refusal("The poll already has these options.")
     return replace(poll, options=(*poll.options, *new))
 
 

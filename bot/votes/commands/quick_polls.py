@@ -62,7 +62,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     most_choices = limit if limit > 1 else None
     anonymous = bool(ctx.text("anonymous"))
     closes_at = read_close(ctx, options)
-    for earlier in ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN):
+    for earlier in list_just_asked(ctx):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
         has_flags = (earlier.several, earlier.most_choices, earlier.anonymous) == (
             several,
@@ -70,7 +70,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
             anonymous,
         )
         is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
-        if earlier.is_open(ctx.now) and is_alike and content == (question, checked, group_id, here):
+        if is_alike and content == (question, checked, group_id, here):
             return Reply(cards.render_poll(ctx.tx, earlier, ctx.speech), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
@@ -98,6 +98,12 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         yes=ctx.speech.words("Start the poll"),
     )
     return post_poll(ctx, poll)
+
+
+def list_just_asked(ctx: Context) -> list[QuickPoll]:
+    """The sender's open polls that a repeated request may have made."""
+    asked = ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN)
+    return [poll for poll in asked if poll.is_open(ctx.now)]
 
 
 @name_parameter("limit")

@@ -48,7 +48,7 @@ def read_poll(args: Args, line: Line) -> Reading | None:
     if quoted.isdisjoint(options or [values.get("question")]):
         if not (settings or flags):
             return None
-        is_set_off = not flags and all(_SET_OFF.fullmatch(args.tokens[at]) for at in places)
+        is_set_off = not flags and _are_set_off(args, places, settings)
         whole, _ = line.fitter.place(command, args)  # “secret Santa” may be no setting
         return _open_form((values if is_set_off else whole) | settings, line)
 
@@ -86,6 +86,14 @@ def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
             places.add(at + 1)
         settings[name] = number
     return settings, places
+
+
+def _are_set_off(args: Args, places: set[int], settings: Mapping[str, str]) -> bool:
+    """Whether the settings' words are no part of the question or an option. A final “limit 2” is none."""
+    last = len(args.tokens) - 1
+    if settings.get("limit") == args.tokens[last]:
+        places = places - {last - 1, last}
+    return all(_SET_OFF.fullmatch(args.tokens[at]) for at in places)
 
 
 def _name_setting(word: str, ctx: Context) -> str | None:
