@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import cache, partial
 
 from bot.domain.groups.groups import ACTIVE_STATES
@@ -35,21 +35,21 @@ NEWS_SCHEDULED = PromptKind(
 )
 
 
-def list_scheduled_requests(tx: Transaction) -> Iterator[Prompt]:
-    """Each member's current or next request. Its card skips those who have just posted."""
+def list_scheduled_requests(tx: Transaction, *, late_by: timedelta = LATEST) -> Iterator[Prompt]:
+    """Each member's next request, or one that is at most so late. Its card skips people with fresh posts."""
     for schedule in tx.news_schedules.list_all():
         if tx.groups.get(schedule.group_id).state in ACTIVE_STATES:
-            yield from _list_requests(tx, schedule)
+            yield from _list_requests(tx, schedule, tx.now - late_by)
 
 
-def _list_requests(tx: Transaction, schedule: NewsSchedule) -> Iterator[Prompt]:
+def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> Iterator[Prompt]:
     group_id = schedule.group_id
     joined_at = {held.member_id: held.since for held in tx.memberships.of_group(group_id)}
     people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muting(group_id))
     just_asked = tx.messages.find_times_since(
         (NEWS_SCHEDULED.name, REQUEST_KIND), group_id, tx.now - JUST_POSTED
     )
-    find_time = cache(partial(schedule.find_next, tx.now - LATEST))
+    find_time = cache(partial(schedule.find_next, after))
     for recipient, way in choose_audience(tx, NEWS_SCHEDULED, people):
         member = recipient.member
         at = find_time(member.zone)

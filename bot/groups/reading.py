@@ -1,4 +1,4 @@
-"""Reads words for Plenary as a reply to an update."""
+"""Reads words for Plenary as a reply to an update, or as a schedule for a group's news."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.commands.context import Context
 from bot.commands.rich_text import shape_words
+from bot.domain.groups.news_schedules import split_schedule
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action
@@ -15,6 +16,7 @@ from bot.groups.cards.replies import REPLY
 from bot.groups.cards.update_lists import PAGE
 from bot.groups.cards.updates import shorten_update
 from bot.groups.unposted import ATTENDING, OTHER_USES
+from bot.reading.line import Line
 from bot.reading.readings import Reading
 from bot.requests import Args
 from bot.views import Button
@@ -22,6 +24,16 @@ from bot.votes.remarks import find_discussed
 
 _FIRST_WORDS = 24
 """Characters of an update on a button."""
+
+
+def read_schedule_line(line: Line) -> Reading | None:
+    """“ask for news every Friday 10:00” leaves out the group, whose place the rhythm would take."""
+    attempt = line.attempt
+    if attempt is None or attempt.fits or attempt.command.name != "ask for news":
+        return None
+    if split_schedule(attempt.args.source, line.vocabulary) is None:
+        return None
+    return Reading(attempt.command.name, Args.from_names({"text": attempt.args.source}), is_certain=True)
 
 
 def read_under_update(typed: str, ctx: Context) -> Reading | None:

@@ -9,6 +9,7 @@ import pytest
 
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
+from tests.rigs.office import as_form, read_untouched
 
 QUESTION = "What did you finish this week?"
 
@@ -114,7 +115,9 @@ def test_a_change_moves_the_requests_that_are_planned_already(weekly: ChatClub) 
     assert list_asked(weekly) == ["04 14:00 Jo", "04 14:00 Kim", "04 14:00 Lee"]
 
 
-@pytest.mark.parametrize("line", ["end-news woodwork", "ask for news woodwork off"])
+@pytest.mark.parametrize(
+    "line", ["end-news woodwork", "ask for news woodwork off", "stop asking for news woodwork"]
+)
 def test_a_lead_stops_it(weekly: ChatClub, line: str) -> None:
     weekly.jump_to("09-04 09:30")
 
@@ -131,3 +134,49 @@ def test_asking_once_needs_no_meeting_and_speaks_of_no_report(club: ChatClub) ->
     requests = club.find_sent("Any news")
     assert sorted(one.user for one in requests) == ["Kim", "Lee"]
     assert "report" not in requests[0].text
+
+
+@pytest.mark.parametrize("channel", ["", "C1"])
+def test_a_line_without_a_group_means_the_leads_own(club: ChatClub, channel: str) -> None:
+    club.platform.channels["C1"] = []
+    club.chats("Jo", "follow woodwork", "C1")
+
+    preview = club.chats("Jo", f"ask for news every Friday 10:00 {QUESTION}", channel)
+    club.chats("Jo", preview.buttons[0], channel)
+
+    assert read_schedules(club) == [f"1-week 04 10:00 {QUESTION}"]
+
+
+def test_a_lead_of_two_groups_picks_one_and_keeps_the_schedule(club: ChatClub) -> None:
+    club.does("Sam", "new group Textiles purpose “Sew” with Jo")
+
+    form = as_form(club.chats_form("Jo", f"ask for news every Monday 9:00 {QUESTION}"))
+    club.submits("Jo", as_form(club.submits("Jo", form, group="textiles").view))
+
+    assert read_schedules(club) == [f"1-week 07 09:00 {QUESTION}"]
+
+
+def test_a_refused_rhythm_leads_to_the_form_with_the_other_words(club: ChatClub) -> None:
+    refusal = club.chats("Jo", f"ask for news woodwork every day 9:00 {QUESTION}")
+
+    club.submits("Jo", as_form(club.presses("Jo", refusal, "Ask regularly")))
+
+    assert read_schedules(club) == [f"1-week 04 09:00 {QUESTION}"]
+
+
+def test_a_part_of_the_day_opens_the_form(club: ChatClub) -> None:
+    form = as_form(club.chats_form("Jo", "ask for news woodwork every Friday afternoon"))
+
+    assert read_untouched(form)["text"] == "afternoon"
+
+
+def test_a_new_day_keeps_the_question(weekly: ChatClub) -> None:
+    weekly.does("Jo", "ask for news woodwork every Monday 9:00")
+
+    assert read_schedules(weekly) == [f"1-week 07 09:00 {QUESTION}"]
+
+
+def test_the_next_request_is_listed_right_after_the_last_one(weekly: ChatClub) -> None:
+    weekly.jump_to("09-04 11:00")
+
+    assert "Fri, 11 Sept: Any news for Woodwork?" in read_view(weekly.chats("Kim", "reminders"))

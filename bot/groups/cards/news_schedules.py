@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.access import Asker
@@ -12,6 +13,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.rhythms import Rhythm
+from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import is_silent
 from bot.groups.cards.call_series import name_days
@@ -63,7 +65,9 @@ def render_schedule(schedule: NewsSchedule, speech: Speech) -> list[Element]:
         days=days,
         hour=f"{schedule.begins:%H:%M}",
     )
-    return [when, speech.prose(schedule.question)] if schedule.question else [when]
+    if not schedule.question:
+        return [when]
+    return [when, speech.text("I use these words:", Style.MUTED), speech.prose(schedule.question)]
 
 
 def offer_changes(group: Group, speech: Speech) -> tuple[Button, ...]:
@@ -74,12 +78,15 @@ def offer_changes(group: Group, speech: Speech) -> tuple[Button, ...]:
     )
 
 
-def offer_schedule(group: Group, speech: Speech) -> Button:
-    return speech.button("Ask regularly", "ask for news", *_open_schedule(group), form=True)
+def offer_schedule(group: Group, speech: Speech, typed: Mapping[str, str] | None = None) -> Button:
+    """Its form begins with the `typed` values, as far as a button can hold them."""
+    kept = {name: value for name, value in (typed or {}).items() if len(value) <= LONGEST_ARGUMENT}
+    return speech.button("Ask regularly", "ask for news", *_open_schedule(group, **kept), form=True)
 
 
-def _open_schedule(group: Group) -> tuple[str, ...]:
-    return Args.from_names({"group": group.slug, "repeat": Rhythm.WEEKLY.value, EDIT: "yes"}).to_button()
+def _open_schedule(group: Group, **typed: str) -> tuple[str, ...]:
+    values = {"group": group.slug, "repeat": Rhythm.WEEKLY.value, **typed, EDIT: "yes"}
+    return Args.from_names(values).to_button()
 
 
 def render_for_group(tx: Transaction, group: Group, reader: Member, speech: Speech) -> list[Element]:

@@ -27,6 +27,7 @@ from bot.groups.cards.news_requests import count_silent, offer_asking
 from bot.groups.cards.news_schedules import offer_schedule
 from bot.groups.commands.news_schedules import (
     describe_schedule,
+    describe_typed,
     end_schedule,
     propose_schedule,
     save_schedule,
@@ -78,7 +79,8 @@ def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """*Change* names only a rhythm, and gets the stored schedule."""
     if "group" not in ctx.values:
-        return build_form(ctx, ctx.command, values)
+        typed = split_schedule(values.get(QUESTION.name, ""), ctx.speech.vocabulary)
+        return build_form(ctx, ctx.command, {**values, **(describe_typed(ctx, typed) if typed else {})})
     ctx.check_preconditions()
     group = ctx.group()
     audience = find_audience(ctx.tx, group, ctx.member.id)

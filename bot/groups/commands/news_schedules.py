@@ -19,6 +19,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.rhythm_grammar import Repetition, names_end, read_repetition
+from bot.domain.rhythms import Rhythm
 from bot.facts.groups import list_member_ids
 from bot.facts.reports import is_silent
 from bot.groups.cards import news_schedules as cards
@@ -41,16 +42,30 @@ def describe_schedule(schedule: NewsSchedule) -> dict[str, str]:
     return {**rhythm, "hour": f"{schedule.begins:%H:%M}", "text": schedule.question}
 
 
+def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
+    """The form's values for a typed schedule. A rhythm that the form lacks becomes a weekly one."""
+    repetition = read_repetition(typed.rhythm, ctx.speech.vocabulary)
+    values = {"repeat": Rhythm.WEEKLY.value, "hour": typed.hour, "text": typed.question}
+    if repetition.rhythms:
+        today = to_local(ctx.now, ctx.member.zone).date()
+        values |= write_rhythm(repetition.rhythms[0], repetition.find_first_day(today))
+    return {name: value for name, value in values.items() if value}
+
+
 def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
-    """Shows how a typed line was read. If it leaves the day in doubt, its form opens."""
+    """Shows how a typed line was read. If it leaves the day or the hour in doubt, its form opens."""
     vocabulary = ctx.speech.vocabulary
     repetition = read_repetition(typed.rhythm, vocabulary)
-    if not repetition.rhythms or (typed.question[:1].islower() and names_end(typed.question, vocabulary)):
+    goes_on = typed.question[:1].islower()  # “every Friday afternoon”
+    if not repetition.rhythms or (goes_on and names_end(typed.question, vocabulary)):
+        offer = cards.offer_schedule(ctx.group(), ctx.speech, describe_typed(ctx, typed))
         raise Refusal(
             "I can ask every week, every two or four weeks, or every month, until you stop it."
-        ).offer("Ask regularly", "ask for news", *cards.offer_schedule(ctx.group(), ctx.speech).args)
-    schedule = _build_schedule(ctx, repetition, typed.hour, typed.question)
-    if repetition.weekday is None or not repetition.is_clear:
+        ).offer("Ask regularly", "ask for news", *offer.args)
+    before = ctx.tx.news_schedules.get(ctx.group().id)
+    question = typed.question or (before.question if before else "")
+    schedule = _build_schedule(ctx, repetition, typed.hour, question)
+    if repetition.weekday is None or not repetition.is_clear or (goes_on and not typed.hour):
         return Reply(open_form(ctx, {"group": ctx.group().slug, **describe_schedule(schedule)}))
     ctx.exact |= describe_schedule(schedule)
     ctx.confirm(

@@ -31,9 +31,10 @@ _NAMES = {
     "missing": marked("What the meeting still needs"),
     "review-due": marked("A review is due"),
     "role-vacant": marked("A role is vacant"),
+    "update": marked("A reminder to send the report"),
     "action-due": marked("An action is due"),
 }
-"""For the reminders that have no label, and no topic that suits this list."""
+"""For the reminders that have no label or topic that suits this list."""
 
 _Row = tuple[datetime, str, int]
 """When the first person gets it, its name, and how many people get it."""
@@ -55,7 +56,7 @@ def show_reminders(ctx: Context) -> Reply:
         rows = list(_list_reminders(ctx, reader, horizon))
         if len(rows) >= _FEW:
             break
-    rows = sorted([*rows, *_list_requests(ctx, reader)])[:_MOST]
+    rows = sorted([*rows, *_list_requests(ctx, reader)])
     buttons = (ctx.button("Fewer messages", "unsubscribe"), ctx.button("Settings", "settings"))
     if not rows:
         return ctx.show(speech.words("No reminders are planned"), *buttons)
@@ -63,7 +64,8 @@ def show_reminders(ctx: Context) -> Reply:
         speech.words("The next reminders for everybody")
         if is_secretary
         else speech.words("Your next reminders"),
-        *_render_days(ctx, rows, has_counts=is_secretary),
+        *_render_days(ctx, rows[:_MOST], has_counts=is_secretary),
+        ctx.muted("More follow after these.") if len(rows) > _MOST else None,
         ctx.muted("I leave out what is no longer needed by then."),
         *buttons,
     )
@@ -86,7 +88,7 @@ def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Ite
         is_named_alike = one.about in _NAMES or REMINDERS[one.about].label
         subject = one.deadline if is_named_alike else one.subject_id
         alike.setdefault((one.about, one.occasion, subject), []).append(one)
-    for prompts in list(alike.values())[:_MOST]:
+    for prompts in list(alike.values())[: _MOST + 1]:
         yield prompts[0].at, _name_reminder(ctx, prompts[0]), len({one.member.id for one in prompts})
 
 
@@ -101,8 +103,8 @@ def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
 def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:
     """The regular requests for news that leads have set."""
     times: dict[int, list[datetime]] = {}
-    for prompt in list_scheduled_requests(ctx.tx):
-        if prompt.due_at > ctx.now and reader in (None, prompt.member_id):
+    for prompt in list_scheduled_requests(ctx.tx, late_by=timedelta(0)):
+        if reader in (None, prompt.member_id):
             times.setdefault(prompt.subject_id, []).append(prompt.due_at)
     for group_id, due in times.items():
         yield min(due), ctx.speech.words("Any news for {group}?", group=ctx.tx.groups.get(group_id)), len(due)

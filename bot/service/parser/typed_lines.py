@@ -13,7 +13,7 @@ from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE, Attempt
 from bot.commands.registry import Registry
-from bot.groups.reading import read_under_notice
+from bot.groups.reading import read_schedule_line, read_under_notice
 from bot.home.reading.labels import read_label
 from bot.meetings.reading import read_new_date
 from bot.people.start_codes import START_LINE
@@ -59,6 +59,7 @@ def _read_slash_command(message: Message) -> Understood | None:
     return (
         read_noun_and_verb(line)  # “poll close 3”
         or read_poll_line(line)  # “poll "Lunch?" "Pizza" "Curry" anonymous”
+        or read_schedule_line(line)  # “ask for news every Friday 10:00”
         or read_unknown_flag(line)  # “update --group training …”
     )
 
