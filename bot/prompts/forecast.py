@@ -100,7 +100,11 @@ def _list_left(
 
 
 def find_next_invitation(tx: Transaction, *, mails: bool) -> datetime | None:
-    """When the next person is asked to sign up for a meeting."""
-    cases = (case for case in list_cases(tx) if case.kind is REGISTRATION)
-    prompts = (one for case in cases for one in _forecast_case(tx, case, case.deadline.at, None, mails=mails))
-    return min((prompt.at for prompt in prompts), default=None)
+    """When the next person is asked to sign up for a meeting for the first time."""
+    times: list[datetime] = []
+    for case in list_cases(tx):
+        if case.kind is REGISTRATION:
+            asked = find_history(tx, case)
+            prompts = _forecast_case(tx, case, case.deadline.at, None, mails=mails)
+            times += (prompt.at for prompt in prompts if not asked.get(prompt.member.id))
+    return min(times, default=None)

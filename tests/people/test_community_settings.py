@@ -286,3 +286,40 @@ def test_a_week_has_seven_days_in_every_language(tmp_path: Path, language: str) 
 
         assert preview(club, "meetings", rhythm="months:", weekday="6").is_question
         assert preview(club, "meetings", rhythm="months:", weekday="7").about == "weekday"
+
+
+@pytest.mark.parametrize(
+    ("quorum", "words"),
+    [("at least 1/2", "in the room can open if 2 members are there"), ("5", "no vote could pass yet")],
+)
+def test_the_preview_says_what_a_quorum_means(club: ChatClub, quorum: str, words: str) -> None:
+    assert words in read_view(preview(club, "votes", quorum=quorum).view)
+
+
+def test_the_settings_say_if_other_votes_have_another_quorum(club: ChatClub) -> None:
+    assert "another quorum" not in read_view(club.chats("Sam", "settings"))
+
+    restart(club, FILE + OWN_QUORUM)
+
+    assert "These have another quorum" in read_view(club.chats("Sam", "settings"))
+
+
+def test_a_new_day_says_that_it_skips_a_date_only_if_it_does(club: ChatClub) -> None:
+    assert "I skip" in read_view(preview(club, "meetings", weekday="0", week="1").view)
+    assert "I skip" not in read_view(preview(club, "meetings", weekday="0", week="4").view)
+
+
+def test_a_new_day_warns_of_a_short_notice_and_calls_no_reminder_an_invitation(club: ChatClub) -> None:
+    club.jump_to("09-27 18:00")
+
+    text = read_view(preview(club, "meetings", weekday="1", week="1").view)
+
+    assert "Thu, 8 Oct moves to Tue, 6 Oct" in text
+    assert "less than your usual notice of 11 days" in text
+    assert "The next invitation goes out on Fri, 23 Oct" in text
+
+
+def test_the_preview_says_if_the_meetings_are_too_close_for_the_days(club: ChatClub) -> None:
+    text = read_view(preview(club, "reminders", notice="60", reports="50", briefing="40").view)
+
+    assert "The meeting before it is too close" in text

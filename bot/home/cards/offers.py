@@ -46,6 +46,7 @@ _UPDATES = (
     Offer(marked("Read updates"), "updates"),
 )
 POST = Offer(marked("Post as update"), "preview-update", "{text}")
+_REGULAR_MEETINGS = Offer(marked("Regular meetings"), "set-meetings")
 _WRITE = Offer(marked("Write an update"), "update")
 _REPORT = Offer(marked("Report of {group}"), "report", "{group}")
 _CALLS = Offer(marked("See calls"), "calls")
@@ -231,9 +232,13 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "move meeting": (
         _MEETING,
         *_also(Offer(marked("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
-        *_also(Offer(marked("Regular meetings"), "set-meetings")),
+        *_also(_REGULAR_MEETINGS),
     ),
-    "change-meeting": (Offer(marked("Change the details"), "change-meeting", "{meeting}"), *_also(_MEETING)),
+    "change-meeting": (
+        Offer(marked("Change the details"), "change-meeting", "{meeting}"),
+        *_also(_REGULAR_MEETINGS),
+        *_also(_MEETING),
+    ),
     "cancel-meeting": (Offer(marked("Cancel the meeting"), "cancel-meeting", "{meeting}"), *_also(_MEETING)),
     "plan meeting": (Offer(marked("Plan a meeting"), "plan-meeting"),),
     "sign up": (_SIGN_UP,),

@@ -32,14 +32,14 @@ from bot.domain.settings import (
 from bot.domain.votes.quorum import count_needed
 from bot.facts.briefing import find_briefing_time
 from bot.facts.calendar import AHEAD
-from bot.facts.meetings import find_phases
+from bot.facts.meetings import find_phases, has_no_time_for_papers
 from bot.home.commands.settings import show_profile
 from bot.meetings.calendar import plan_calendar
 from bot.people.cards import community_settings as cards
 from bot.people.founding import change_settings
 from bot.prompts.forecast import find_next_invitation
 from bot.requests import Reply
-from bot.views import Form, Text, plain
+from bot.views import Form, Style, Text, plain
 from bot.votes.cards.rule_words import name_share
 
 router = Router()
@@ -233,6 +233,8 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
                 reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
                 briefing=name_day(ctx, find_next_decent(briefing, ctx.member.zone, ctx.member.hours)),
             )
+            if has_no_time_for_papers(ctx.tx, meeting):
+                yield ctx.muted("The meeting before it is too close for so many days.")
 
 
 def _name_quorum(ctx: Context, quorum: Quorum, voters: int) -> str:
@@ -259,6 +261,21 @@ def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
         *(profile.quorum for profile in ctx.tx.community.plenary_profiles[:1]),
     )
     return list({write_quorum(quorum): _name_quorum(ctx, quorum, voters) for quorum in quorums}.items())
+
+
+def _explain_quorum(ctx: Context) -> Text | None:
+    """What the usual quorum means in the room, or that the club is too small for it."""
+    voters = cards.count_voters(ctx.tx)
+    needed = count_needed(ctx.tx.community.plenary_profiles[0].quorum, voters)
+    if not (voters and needed):
+        return None
+    if needed > voters:
+        return ctx.speech.text("You have fewer members than that, so no vote could pass yet.", Style.NOTICE)
+    return ctx.speech.count_text(
+        "A vote in the room can open if {count} member is there.",
+        "A vote in the room can open if {count} members are there.",
+        needed,
+    )
 
 
 def _require_club_votes(ctx: Context) -> None:
@@ -311,6 +328,7 @@ def set_votes(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.speech.words("Change the rules for votes?"),
         ctx.speech.paragraph(*cards.say_votes(ctx.tx, ctx.speech)),
+        _explain_quorum(ctx),
         ctx.speech.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
         ctx.muted("Open votes keep their rules."),
         yes=ctx.speech.words("Change the rules"),

@@ -13,6 +13,7 @@ from bot.commands.registry import Router
 from bot.commands.rhythm_inputs import WEEKDAY
 from bot.domain.community import Setting
 from bot.domain.dates import read_hour
+from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.meeting_days import MeetingDays, read_meeting_days
 from bot.domain.meetings.meetings import Meeting
@@ -40,7 +41,7 @@ from bot.meetings.commands.meeting_details import read_details
 from bot.people.cards import community_settings as cards
 from bot.phrases import Cell, marked
 from bot.requests import Reply
-from bot.views import Element, Form, Link, Text, plain
+from bot.views import Element, Form, Link, Style, Text, plain
 
 router = Router()
 
@@ -175,10 +176,8 @@ def set_meetings(ctx: Context) -> Reply:
         title,
         *_render_details(ctx, changes),
         *_render_dates(ctx, before),
+        _explain_first_day(ctx) if changes.get(Setting.RULE) else None,
         render_next_invitation(ctx),
-        ctx.muted("I skip dates that are too soon for the invitation.")
-        if changes.get(Setting.RULE)
-        else None,
         yes=yes,
     )
     return show_overview(ctx, speech.words("Settings saved"))
@@ -221,6 +220,23 @@ def _find_earliest_day(ctx: Context) -> date:
     starts = (meeting.starts_at for meeting in ctx.tx.meetings.upcoming() if meeting.starts_at > ctx.now)
     earliest = min([ctx.now + notice, *(start - 6 * DAY for start in starts)])
     return to_local(max(earliest, ctx.now + DAY), ctx.tx.community.zone).date()
+
+
+def _explain_first_day(ctx: Context) -> Text | None:
+    """Says if a new rhythm leaves people less than the usual notice, or skips dates to give them that."""
+    community = ctx.tx.community
+    first = expect(community.calendar).first
+    notice = collect_periods(community).get(Setting.NOTICE, DAY)
+    today = to_local(ctx.now, community.zone).date()
+    if first < today + notice:
+        return ctx.speech.text(
+            "That gives members less than your usual notice of {time}.",
+            Style.NOTICE,
+            time=cards.name_period(notice, ctx.speech),
+        )
+    if expect(_find_days(ctx)).find_first(today + DAY) < first:
+        return ctx.muted("I skip earlier dates, because they are too soon for the invitation.")
+    return None
 
 
 def _render_details(ctx: Context, changes: Settings) -> Iterator[Element]:

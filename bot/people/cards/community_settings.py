@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from bot.domain.community import CalendarRule, Community, Setting
+from bot.domain.community import CalendarRule, Community, Setting, choose_name
 from bot.domain.meetings.meeting_days import read_meeting_days
 from bot.domain.profiles import Roll
 from bot.domain.rhythms import LAST, WEEKS
@@ -37,6 +37,7 @@ _PLACES = {
     4: marked("on the fourth {weekday}"),
     LAST: marked("on the last {weekday}"),
 }
+_MOST_NAMED = 3
 _RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS.items()}
 
 
@@ -105,11 +106,14 @@ def count_voters(tx: Transaction) -> int:
 
 
 def say_votes(tx: Transaction, speech: Speech) -> Spans:
-    """The rules of the plenary's usual vote."""
-    usual = tx.community.plenary_profiles[0]
+    """The rules of the plenary's usual vote, and the kinds of vote that have another quorum."""
+    usual, *others = tx.community.plenary_profiles
+    differing = [choose_name(one.names, speech.language) for one in others if one.quorum != usual.quorum]
+    names = speech.join_some(differing[:_MOST_NAMED], len(differing))
     return join_sentences(
         speech.say("A vote is open for {time}.", time=name_period(usual.window, speech)),
         speech.phrase(describe_quorum(usual.quorum, count_voters(tx))),
+        speech.say("These have another quorum: {names}.", names=names) if names else (),
     )
 
 
