@@ -17,7 +17,7 @@ from bot.facts.groups import list_outdated_groups
 from bot.people.cards.unreachable import WHY
 from bot.people.unreachable import select_unreached
 from bot.ports import Transaction
-from bot.ports.outgoing import Queue
+from bot.ports.outgoing import IN_DOUBT, Queue
 from bot.ports.votes import Seals
 from bot.votes.restoring import COPY_FOUND
 
@@ -122,7 +122,9 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
             "undeliverable",
             parked.what,
             f"{parked.what} cannot reach {parked.whom}: {parked.reason}.",
-            "Invite or install the bot there again, or end the connection with “unfollow”.",
+            "Nothing is broken. If the message matters, ask whether it has arrived."
+            if parked.reason == IN_DOUBT
+            else "Invite or install the bot there again, or end the connection with “unfollow”.",
         )
 
 
