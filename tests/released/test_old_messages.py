@@ -136,7 +136,7 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
         if not is_same_card(person, row, answer, reader):
             answer = agree(person, row["act"], answer)
         if not is_same_card(person, row, answer, reader):
-            wrong.append(f"{row}\n{heading(person)}\n{answer}")
+            wrong.append(f"{reader}: {row}\n{heading(person)}\n{answer}")
     assert not wrong, "\n\n".join(wrong)
 
 
