@@ -138,7 +138,9 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             "Start the bot. If it is running, look for “duty failed” and “timer failed” in its log.",
         )
     for queue in tx.senders.queues():
-        wait = tx.now - min(queue.since, queue.trouble_since or queue.since)
+        # A failure stays noted until the next success, also if nothing is sent for weeks.
+        failing_since = queue.trouble_since if _is_being_tried(queue, tx.now) else None
+        wait = tx.now - min(queue.since, failing_since or queue.since)
         if wait > LATE:
             name = join_key(queue.connection[0].value, queue.connection[1]) if queue.connection else "anybody"
             why, remedy = _explain_wait(queue, tx.now)
@@ -146,16 +148,23 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             yield Problem("late", name, f"{what}: {why}.", remedy)
 
 
+def _is_paused(queue: Queue, now: datetime) -> bool:
+    return queue.paused_until is not None and queue.paused_until > now
+
+
+def _is_being_tried(queue: Queue, now: datetime) -> bool:
+    return _is_paused(queue, now) or (queue.tried_at is not None and now - queue.tried_at <= LATE)
+
+
 def _explain_wait(queue: Queue, now: datetime) -> tuple[str, str]:
     """Why the messages of a connection wait, and what the operator can do."""
-    paused = queue.paused_until is not None and queue.paused_until > now
-    if not paused and (queue.tried_at is None or now - queue.tried_at > LATE):
+    if not _is_being_tried(queue, now):
         return (
             "nobody has tried to send them",
             "Start the bot. If it is running, look for “claiming failed” and “duty failed” in its log.",
         )
     if queue.trouble and queue.trouble_since:
-        until = f"; the bot tries again at {queue.paused_until:%H:%M} UTC" if paused else ""
+        until = f"; the bot tries again at {queue.paused_until:%H:%M} UTC" if _is_paused(queue, now) else ""
         since = f"{queue.trouble_since:%Y-%m-%d %H:%M} UTC"
         return (
             f"nothing has got through since {since} ({queue.trouble}){until}",
