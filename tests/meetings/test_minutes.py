@@ -11,6 +11,7 @@ import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
+from bot.commands.proposals import EDIT
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Erased, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
@@ -19,6 +20,7 @@ from bot.minutes.content import read_content
 from bot.minutes.texts import digest_text
 from bot.minutes.versions import ask_next_step, draft_minutes
 from bot.ports import Transaction
+from bot.requests import Args
 from bot.views import Button, Form, Paragraph
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, objected_and_moved, open_motion, read
@@ -262,6 +264,8 @@ def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: He
     assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 draft")
     assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 publish")
     assert "NFR 2026/1" in minuted.says("ana", "note")
+    edit = Button("Edit", "save-notes", Args.from_names({"item": "1", EDIT: "yes"}).to_button())
+    assert "notes can no longer change" in minuted.office.chats("clerk", edit).title
 
 
 def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objected(
