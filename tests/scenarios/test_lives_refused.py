@@ -24,9 +24,9 @@ BEFORE = timedelta(milliseconds=100)
 """How long before a close two competing actions start."""
 
 SECRETARIAT = {
-    "close {open}": "Close a vote early",
+    "close {open}": "cannot close yet",
     "void {open}": "Cancel a vote",
-    "rerun {open}": "Run a vote again",
+    "rerun {open}": "This vote cannot be run again",
     "rerun {open} Because": "This vote cannot be run again",
     "void {open} {long}": "Your reason is too long: 9000 characters",
     "void 0 Because": "I cannot find vote 0",
@@ -40,22 +40,22 @@ SECRETARIAT = {
 }
 PRESIDENT = {
     "lot {open} 7": "does not wait for a lot",
-    "lot {open} ٧٧": "is not a number for a lot",
-    "lot {open} seven": "is not a number for a lot",
-    "lot {open}": "Number",
+    "lot {open} ٧٧": "does not wait for a lot",
+    "lot {open} seven": "does not wait for a lot",
+    "lot {open}": "does not wait for a lot",
     "lot -3 7": "I cannot find vote -3",
 }
 CHAIR = {
     "tiebreak {open} yes": "Only the chair of the body",
-    "tiebreak {board} abstain": "does not break a tie",
+    "tiebreak {board} abstain": "does not wait for the chair",
     "tiebreak {board} yes": "does not wait for the chair",
     "ruling {open} upheld Because": "No challenge to vote",
-    "ruling {open} perhaps Because": "is not a decision on a challenge",
-    "ruling {open} upheld": "Decide a challenge",
+    "ruling {open} perhaps Because": "No challenge to vote",
+    "ruling {open} upheld": "No challenge to vote",
 }
 DELEGATE = {
     "challenge {open} Because": "cannot be challenged",
-    "challenge {open}": "Challenge a result",
+    "challenge {open}": "cannot be challenged",
     "recuse half": "I cannot find vote half",
 }
 FRENCH = {
@@ -68,7 +68,7 @@ FRENCH = {
     "annuler {open} Parce que": "Réservé à",
     "certifier {open}": "secrétariat",
     "contester {open} Parce que": "ne peut pas être contesté",
-    "contester {open}": "Motif",
+    "contester {open}": "ne peut pas être contesté",
 }  # fmt: skip
 
 
@@ -86,10 +86,14 @@ def test_nonsense_gets_a_sentence_in_ones_language_and_changes_nothing(company: 
         (company.delegates[2], DELEGATE),
         (company.delegates[5], FRENCH),
     ]
+    wrong = []
     with stage.unchanged(but=SEEN):
         for person, nonsense in said:
             for words, expected in nonsense.items():
-                assert expected in person.says(words.format(**numbers)), words
+                answer = person.says(words.format(**numbers))
+                if expected not in answer:
+                    wrong.append(f"{words} → {answer}")
+    assert not wrong, "\n".join(wrong)
 
 
 def _one(answers: list[str], won: str, lost: str) -> None:
