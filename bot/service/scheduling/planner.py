@@ -94,4 +94,7 @@ def _is_timer_due(tx: Transaction) -> bool:
 
 
 def _store_prompts(tx: Transaction, prompts: Sequence[Prompt]) -> None:
-    tx.deliveries.plan(prompts)
+    """Leaves out people who were merged into another member after the plan's snapshot."""
+    readers = tx.people.list_by_ids({prompt.member_id for prompt in prompts if prompt.member_id})
+    known = {None, *(reader.id for reader in readers)}
+    tx.deliveries.plan([prompt for prompt in prompts if prompt.member_id in known])
