@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
@@ -17,7 +17,7 @@ from adapters.web.render import Reader
 from adapters.web.session import Session
 from bot.commands.access import Asker, find_actor
 from bot.domain.expecting import expect
-from bot.domain.people.people import Member
+from bot.domain.people.people import Member, Platform
 from bot.phrases import Speech
 from bot.ports import Transaction
 from bot.requests import Args, Hints, Request
@@ -105,10 +105,9 @@ class Visit:
         """A request that the reader makes with a form. `key` identifies the form."""
         signed_in = expect(self.session)
         hints = Hints(locale=self.speech.language)
-        # The demo's people use the pages with their chat accounts.
-        return Request(
-            key, signed_in.identity, signed_in.conversation, command, args, hints=hints, in_chat=False
-        )
+        request = Request(key, signed_in.identity, signed_in.conversation, command, args, hints=hints)
+        has_chat_account = signed_in.identity.platform is not Platform.WEB  # only in the demo
+        return replace(request, in_chat=False) if has_chat_account and args.pressed else request
 
     def find_asker(self, tx: Transaction) -> Asker:
         """The reader with their present rights. Only for members."""
