@@ -22,7 +22,7 @@ from tests.scenarios.names import FAMILIES, MINISTRIES, ORGANISATIONS, PEOPLE
 from tests.scenarios.people import Person, await_result, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.waiting import list_consensus_deadlines, until_done
+from tests.scenarios.waiting import list_consensus_deadlines, list_timers, until_done
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
@@ -270,7 +270,9 @@ class Town:
             return find_in(page.read().decode(), rf"\n{LAST_ROUND} (.+)")
 
     def _tables(self) -> dict[str, str]:
-        return digests(self.server.database_url, {"codes"})  # this table contains answers for their readers
+        url = self.server.database_url
+        tables = digests(url, {"codes"})  # this table contains answers for their readers
+        return tables | {"timers": repr(list_timers(url))}
 
     def admit(self) -> None:
         """Lets people write from the other workspace and the tenant, and the secretary admit these."""
