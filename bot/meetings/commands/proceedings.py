@@ -70,16 +70,10 @@ def _build_item_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return build_form(ctx, ctx.command, {**values, "item": str(item.id)}, intro)
 
 
-def _refuse_published(ctx: Context, item: Item) -> None:
-    minutes = ctx.tx.minutes.get(item.meeting_id)
+def _refuse_published(ctx: Context) -> None:
+    minutes = ctx.tx.minutes.get(_find_item(ctx).meeting_id)
     if minutes and minutes.number is not None:
         raise Refusal("The minutes are published, so their notes can no longer change.")
-
-
-def _build_notes_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    if ctx.text("item"):
-        _refuse_published(ctx, _find_item(ctx))
-    return _build_item_form(ctx, values)
 
 
 @router.command(
@@ -90,7 +84,8 @@ def _build_notes_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Save the notes",
     example="save-notes 1 Costs differ.",
     params=(ITEM, NOTES, replace(NOTES, name="base", after="base", key=True)),
-    form=_build_notes_form,
+    form=_build_item_form,
+    requires=_refuse_published,
 )
 def save_notes(ctx: Context) -> Reply:
     """Saves a change of an item's notes. `base` is the text from which the writer began."""
@@ -105,7 +100,6 @@ def save_notes(ctx: Context) -> Reply:
 
 def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) -> None:
     """A page saves every few seconds, so only the first save and later corrections leave a trace."""
-    _refuse_published(ctx, item)
     is_over = not is_under_way(read_meeting(ctx.tx, item.meeting_id), ctx.now)
     has_paused = all(ctx.now - (entry.saved_at or entry.at) > PAUSE for entry in notes)
     write_notes(ctx.tx, item, text, ctx.member.id, is_correction=is_over and has_paused)
