@@ -15,6 +15,8 @@ from tests.simulation.timing import FOREVER, Matter, Reader, Sort
 
 LATE = timedelta(minutes=20)
 """Plenary waits ten minutes for corrections of a meeting, and does no duties during a burst of moves."""
+NOTICE_WAITS = timedelta(minutes=10)
+"""A notice of a change waits so long for corrections."""
 _SUBSTITUTES = {SIGN_UP: ("last-call",), BRIEFING: ("briefing-now", "briefing-again")}
 """Other kinds of messages that ask or say the same."""
 
@@ -111,7 +113,10 @@ def _name_fault(expected: _Expected, came: datetime) -> str:
 
 
 def _expect(owed: Owed, since: datetime, cause: str, sent: list[datetime]) -> _Expected:
-    return _Expected(since, cause, sent, _find_due(owed, since, sent), _find_due(owed, since + DAY, sent))
+    """After a change, a request waits for the notice of that change. Its reader's hours may end by then."""
+    after_notice = _find_due(owed, since + NOTICE_WAITS, sent) - NOTICE_WAITS
+    due = max(_find_due(owed, since, sent), after_notice)
+    return _Expected(since, cause, sent, due, _find_due(owed, since + DAY, sent))
 
 
 def _find_due(owed: Owed, since: datetime, sent: list[datetime]) -> datetime:
