@@ -169,6 +169,28 @@ def test_the_invitation_comes_with_the_new_notice(club: ChatClub) -> None:
     assert [text for text in list_messages(club, "Kim") if "coming" in text]
 
 
+def test_a_long_list_of_reminders_says_that_more_follow(club: ChatClub) -> None:
+    assert "More follow" not in read_view(club.chats("Kim", "reminders"))
+
+    change(club, "meetings", rhythm="weeks:1", weekday="0")
+
+    text = read_view(club.chats("Sam", "reminders"))
+    assert "A reminder to send the report" in text
+    assert "More follow after these." in text
+
+
+def test_a_wish_to_change_the_meeting_is_offered_the_regular_meetings(club: ChatClub) -> None:
+    assert "[Regular meetings]" in read_view(club.chats("Sam", "change the meeting details"))
+    assert "[Regular meetings]" not in read_view(club.chats("Kim", "change the meeting details"))
+
+
+def test_a_place_that_is_too_long_is_called_a_place(club: ChatClub) -> None:
+    reply = preview(club, "meetings", place="x" * 121)
+
+    assert (reply.refused, reply.about) == (True, "place")
+    assert "The place is too long: 121 characters of 120" in read_view(reply.view)
+
+
 @pytest.mark.parametrize("notice", ["14", "10"])
 def test_a_new_notice_does_not_repeat_an_invitation(club: ChatClub, notice: str) -> None:
     club.jump_to("09-27 18:00")

@@ -157,6 +157,12 @@ def check_session_title(text: str) -> str:
     return check_length(title, LONGEST_TITLE, phrase("The name is too long: {length} characters of {limit}."))
 
 
+def check_place(text: str) -> str:
+    """The place of a meeting, on one line. Refuses one that is too long."""
+    too_long = phrase("The place is too long: {length} characters of {limit}.")
+    return check_length(" ".join(text.split()), LONGEST_TITLE, too_long)
+
+
 def move_sitting(sitting: Sitting, zone: str, was: datetime, becomes: datetime) -> Sitting:
     """The session's time after its meeting, in the given zone, has moved from `was` to `becomes`."""
     starts_at = shift_instant(sitting.starts_at, zone, was, becomes)

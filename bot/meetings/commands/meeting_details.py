@@ -13,7 +13,7 @@ from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.links import check_link
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import check_session_title
+from bot.domain.meetings.sessions import check_place
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import name_parameter
@@ -40,7 +40,7 @@ DETAILS = (
     Param("chair", Takes.LINE, "Chaired by", optional=True, after="chair"),
 )
 _CHECKS: Mapping[str, Callable[[str], str]] = {
-    "place": check_session_title,
+    "place": check_place,
     "link": check_link,
     "chair": check_name,
 }
