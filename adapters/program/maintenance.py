@@ -9,6 +9,7 @@ from adapters import community
 from adapters.clock import Clock, list_occurrences
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program import highwater
+from adapters.program.counts import summarise_community
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
 from adapters.program.file_changes import describe_loading
@@ -49,7 +50,7 @@ class Maintenance:
             plan_calendar(tx, list_occurrences)
 
         run(run_in_store(settings, load))
-        summary = f"Loaded {label}: {len(loaded.groups)} groups, {len(loaded.profiles)} vote profiles."
+        summary = f"Loaded {label}: {summarise_community(loaded)}."
         if instead_of:
             summary += (
                 f"\nPLENARY_COMMUNITY still names {instead_of}. It is not loaded again until you change it."

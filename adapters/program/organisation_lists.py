@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from adapters.file_problems import place_problem, suggest_word
+from adapters.program.counts import write_count
 from adapters.text.catalogues import load_speeches
 from bot.domain.people.list_choices import (
     ALL_NEW,
@@ -179,12 +180,19 @@ def suggest_options(unclear: ListUnclear) -> str:
 def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: bool) -> Iterator[str]:
     verb = "Added" if is_done else "Would add"
     if listed.rows or not listed.has_people:
-        added = len(plan.organisations)
-        yield f"{verb} {added} organisations; {plan.known} were on the list before and stay as they are."
+        added = write_count(len(plan.organisations), "organisation", "organisations")
+        known = write_count(
+            plan.known,
+            "was on the list before and stays as it is",
+            "were on the list before and stay as they are",
+        )
+        yield f"{verb} {added}; {known}."
     if listed.has_people:
         new = len(plan.new_people)
-        yield f"{verb} {new} people; {len(plan.people) - new} were known before."
-        yield f"{verb} {len(plan.groups)} groups and {plan.count_places()} roles in groups."
+        known = write_count(len(plan.people) - new, "was", "were")
+        yield f"{verb} {write_count(new, 'person', 'people')}; {known} known before."
+        groups = write_count(len(plan.groups), "group", "groups")
+        yield f"{verb} {groups} and {write_count(plan.count_places(), 'role', 'roles')} in groups."
     for label, names in (
         ("New groups", list(plan.groups)),
         ("Confirmed by the list", [entry.label for entry in plan.people if entry.is_unconfirmed]),

@@ -17,13 +17,13 @@ def test_a_list_is_loaded_into_a_database_that_has_never_been_served(forker: For
     server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
     (tmp_path / "list.csv").write_text(LIST, "utf-8")
 
-    assert "Added 1 organisations" in server.cli("organisations", "load", "list.csv")
-    assert "Added 0 organisations; 1 were" in server.cli("organisations", "load", "list.csv")
+    assert "Added 1 organisation;" in server.cli("organisations", "load", "list.csv")
+    assert "Added 0 organisations; 1 was" in server.cli("organisations", "load", "list.csv")
 
     (tmp_path / "list.csv").write_bytes("sep=;\r\nNom;Catégorie;Tél\r\nÉtoile;ONG;01\r\n".encode("cp1252"))
     said = server.cli("organisations", "load", "list.csv")
 
-    assert "Added 1 organisations" in said
+    assert "Added 1 organisation;" in said
     assert "Columns left out: `Tél`" in said
     assert "read as Windows-1252" in said
 
@@ -42,7 +42,7 @@ def test_a_script_without_options_loads_a_nearly_known_name_with_a_warning(
 
     said = server.cli("organisations", "load", "list.csv")
 
-    assert "Added 1 organisations" in said
+    assert "Added 1 organisation;" in said
     assert "Warning: `Harbor Aid` is nearly `Harbour Aid`" in said
     assert "read as 1=organisation, 2=class" in said
     assert "`Total: 1` does not look like a name" in said
@@ -77,9 +77,9 @@ def test_options_say_how_a_list_of_people_is_meant(forker: Forker, tmp_path: Pat
 
     said = server.cli(*load, "--same", "Harbor Aid=Harbour Aid")
 
-    assert "Added 1 organisations" in said
+    assert "Added 1 organisation;" in said
     assert "Added 2 people" in said
-    assert "Added 1 groups and 2 roles" in said
+    assert "Added 1 group and 2 roles" in said
     assert "No delegate is named for: `Harbour Aid`" in said
 
 

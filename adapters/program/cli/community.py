@@ -21,11 +21,12 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         If there is a database, it also says what loading the file would change.
         """
         from adapters.community import find, list_warnings, read_community, require_spoken
+        from adapters.program.counts import summarise_community
 
         source, label = find(file)
         require_spoken(source, label)
         checked = read_community(source, label)
-        typer.echo(f"{file}: {len(checked.groups)} groups, {len(checked.profiles)} vote profiles, no errors.")
+        typer.echo(f"{file}: {summarise_community(checked)}, no errors.")
         for line in (*list_warnings(source, label), *program.compare_community(source, label)):
             typer.echo(line)
 
