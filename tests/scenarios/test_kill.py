@@ -78,6 +78,7 @@ def test_a_result_still_comes_and_comes_once_when_the_bot_dies_at_the_close(town
         return sum(text.startswith(question) and "Passed." in text for text in shown)
 
     until(results)  # may have to wait for the end of a lease of one minute
+    town.outlives_leases()
     town.lets_bot_look()
     assert results() == 1
 

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from store.rosters import LEASE as ROSTER_LEASE
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.digest import digests
 from tests.rigs.finding import code_in, find_in
@@ -101,6 +102,10 @@ class Town:
             self._goes_on((deadline - datetime.now(UTC)) / timedelta(days=1))
             until_done(self.server.database_url, lambda: self.now, is_drawn=False)
         self._goes_on(offset)
+
+    def outlives_leases(self) -> None:
+        """Moves the clock past every lease that a killed bot may have held. A roster's is the longest."""
+        self._goes_on(self.days + ROSTER_LEASE / timedelta(days=1))
 
     def awaits_consensus(self) -> None:
         """Moves the clock to the end of the open consensus calls."""
