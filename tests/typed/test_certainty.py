@@ -40,6 +40,8 @@ def test_a_certain_command_acts_at_once(stage: Stage, line: str) -> None:
         "update We met at 14:30",
         "update See https://example.org/report",
         "contact Who books the room?",
+        "contact Can I bring a colleague?",
+        "contact Please invite my colleague Max",
         "name Ana Ruiz",
         "comment 1 The costs are missing",
         "add me to procurement",

@@ -99,6 +99,8 @@ def _asks_for_something_else(message: Message, match: Attempt) -> bool:
         return True
     if not match.is_only_text or commands.has_marks(line, match) or line.is_separated(1):
         return False
+    if command.name == "contact" and commands.begins_with_command(line, match):
+        return False  # people write to the secretariat because they want something else done
     shortest = 3 if command.reads else 2  # “find pumps” is always a search
     could_be_request = shortest <= len(line.words) <= _LONGEST_REQUEST and "\n" not in line.text
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
