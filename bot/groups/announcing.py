@@ -14,7 +14,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import find_next_decent
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.audience import choose_audience, list_people_in, list_recipients
+from bot.facts.audience import Way, choose_audience, list_people_in, list_recipients
 from bot.facts.channels import list_outside_channels, show_in_channels
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import NEWS_FOR, tell
@@ -54,6 +54,8 @@ class Reach:
     last_at: datetime
     """when the last person's hours let them get it"""
     unreached: Sequence[Member]
+    has_newcomers: bool
+    """whether some of the unreached have no account"""
 
 
 def find_reach(tx: Transaction, group: Group, sender_id: int, *, mails: bool) -> Reach:
@@ -68,6 +70,7 @@ def find_reach(tx: Transaction, group: Group, sender_id: int, *, mails: bool) ->
         in_private=len(reached),
         last_at=max((find_next_decent(tx.now, zone, hours) for zone, hours in clocks), default=tx.now),
         unreached=[one.member for one, way in audience if not way.arrives],
+        has_newcomers=any(way is Way.NOT_HERE for _, way in audience),
     )
 
 

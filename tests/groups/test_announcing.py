@@ -43,6 +43,7 @@ def test_the_preview_says_who_gets_it_and_sends_nothing(club: ChatClub) -> None:
         "2 read it in a channel. 2 get a message, the last 2026-09-01 13:00 UTC. I cannot reach Ivy Chen."
         in preview
     )
+    assert "People must sign in before I can send them announcements." in preview
     assert list_readers(club) == []
 
 

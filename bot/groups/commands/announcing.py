@@ -156,3 +156,5 @@ def _describe_reach(ctx: Context, group: Group, reach: Reach) -> Iterator[Spans]
     if reach.unreached:
         named = [member.name for member in reach.unreached[:MOST_NAMED]]
         yield speech.say("I cannot reach {names}.", names=speech.join_some(named, len(reach.unreached)))
+    if reach.has_newcomers:
+        yield speech.say("People must sign in before I can send them announcements.")
