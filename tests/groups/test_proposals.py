@@ -13,8 +13,9 @@ from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
 from bot.ports import Transaction
 from bot.requests import Args, split_command
+from bot.views import write_words
 from tests.groups.steps import founding_again
-from tests.rigs.office import Office, find_group, read_untouched
+from tests.rigs.office import Office, as_form, find_group, read_untouched
 from tests.rigs.timely import Timely
 
 FORM = {
@@ -222,3 +223,11 @@ def test_a_secretary_who_is_no_delegate_proposes_a_group(tmp_path: Path) -> None
         office.fills("clerk", "propose", fields)
 
         assert "drones" in {group.slug for group in office.do(lambda tx: tx.groups.all())}
+
+
+def test_the_empty_form_says_what_a_working_group_needs(timely: Timely) -> None:
+    timely.member("Sam", "secretary")
+
+    form = as_form(timely.chats_form("Sam", "propose"))
+
+    assert "A working group also needs objectives, a purpose and an end." in write_words(form.intro)

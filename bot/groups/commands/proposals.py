@@ -42,7 +42,9 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if values.get("name") and kind is GroupKind.WORKING:
         needed |= {OBJECTIVES.name, PURPOSE.name, END.name}
     params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)
-    form = build_form(ctx, replace(ctx.command, params=params), {**values, KIND.name: kind.value})
+    remark = ctx.speech.text("A working group also needs objectives, a purpose and an end.")
+    intro = () if values.get("name") else (remark,)
+    form = build_form(ctx, replace(ctx.command, params=params), {**values, KIND.name: kind.value}, intro)
     translations = build_translations(ctx, "name", ctx.request.args.by_name)
     inputs = (form.inputs[0], *translations, *form.inputs[1:])
     return replace(form, inputs=inputs, others=offer_new_group(ctx))
