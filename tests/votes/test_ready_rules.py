@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
 from bot.domain.votes.votes import Result, VoteState
-from tests.rigs.office import HOME
+from tests.rigs.office import HOME, add_delegate
 from tests.rigs.timely import Timely
+from tests.votes.conftest import PLAIN
 from tests.votes.voters import get_vote
 
 
@@ -47,3 +49,33 @@ def test_an_answer_on_paper_counts_by_mail_and_not_in_the_hall(
     assembly.says("ana", f"ballot 1 “{HOME}” yes letter “mail of 3 May”")
 
     assert bool(assembly.do(lambda tx: tx.ballots.current_ballots(1))) is counts
+
+
+def test_a_vote_by_mail_warns_of_organisations_that_have_not_signed_up(assembly: Timely) -> None:
+    warning = "Only organisations that have signed up for the next meeting can vote: 1 of 2."
+    assert "Only organisations" not in assembly.reads("ana", "motion plenary “A new logo?” as by-mail")
+
+    assembly.do(lambda tx: add_delegate(tx, "bob", "Harbour Aid"))
+
+    assert warning in assembly.reads("ana", "motion plenary “A new name?” as by-mail")
+
+
+def test_the_secretary_reads_which_answer_on_paper_was_recorded(assembly: Timely) -> None:
+    assembly.open_motion("ana", "plenary “A new logo?” as by-mail")
+
+    recorded = assembly.reads("ana", f"ballot 1 “{HOME}” no letter “mail of 3 May”")
+
+    assert "Recorded choice: No" in recorded
+
+
+def test_a_file_can_ask_all_organisations_by_mail(tmp_path: Path) -> None:
+    file = tmp_path / "assembly.yaml"
+    file.write_text(f"{PLAIN}\nmore_profiles:\n  by-mail: {{roll: everybody}}\n")
+    with Timely(tmp_path, str(file)) as office:
+        office.member("ana", "secretary")
+        office.appoints("ana")
+        office.do(lambda tx: add_delegate(tx, "bob", "Harbour Aid"))
+
+        office.open_motion("ana", "plenary “A new logo?” as by-mail")
+
+        assert len(office.do(lambda tx: tx.rolls.of_vote(1))) == 2

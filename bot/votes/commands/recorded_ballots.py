@@ -18,7 +18,8 @@ from bot.domain.votes.receipts import create_nonce
 from bot.domain.votes.votes import NOBODY, Ballot, Unit, Vote, VoteState
 from bot.facts.votes import find_voting_unit, lock_vote
 from bot.requests import Reply
-from bot.views import Style
+from bot.views import Style, Text
+from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.votes import render_participation
 from bot.votes.casting import refuse_not_open, seal_ballot
 from bot.votes.choices import read_choice
@@ -91,9 +92,17 @@ def ballot(ctx: Context) -> Reply:
             number=vote.id,
             letter=reference,
         ),
+        _render_choice(ctx, vote, choice),
         ctx.speech.text("Its delegate can still change it until {at}.", Style.MUTED, at=vote.closes_at),
         *render_participation(ctx.tx, vote, ctx.speech),
     )
+
+
+def _render_choice(ctx: Context, vote: Vote, choice: str) -> Text | None:
+    """Replies are stored, so this one must not contain a secret choice."""
+    if vote.rule.secrecy is not Secrecy.OPEN:
+        return None
+    return ctx.speech.text("Recorded choice: {choice}", choice=name_choice(vote.rule, choice, ctx.speech))
 
 
 def _find_unit(ctx: Context, vote: Vote) -> Unit:
