@@ -32,6 +32,7 @@ def invite_delegates(office: Week, sol: WebPerson) -> list[WebPerson]:
     office.presses(sol, "Home")
     assert "Next for you" in sol.front.whole.text
     assert "Sol Secretary" in office.types(sol, "name Sol Secretary")
+    office.presses(sol, "Change my name")
     assert "You get mail at sol@example.org" in sol.says("mail")
     return _comes(office)
 

@@ -70,7 +70,7 @@ class Week:
 
     def types(self, person: WebPerson, command: str) -> str:
         self.done.add(f"`{command}`")
-        answer = person.says(command)
+        answer = person.writes(command)
         self.sees(person)
         return answer
 

@@ -15,7 +15,7 @@ from tests.scenarios.web_person import WebPerson
 
 ENDORSING = (ROOT / "docs" / "leads.md").read_text("utf-8").partition("## Get your work endorsed")[2]
 STEPS = tidy(
-    PAGE.partition("\n### Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\nUnder")[0]
+    PAGE.partition("\n### Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\n#")[0]
 )
 
 
