@@ -89,7 +89,7 @@ def test_every_old_link_leads_to_its_page(community: Opened, version: Path) -> N
     reader = community.people["Rosa"]
     assert isinstance(reader, Mailed)
     for row in rows(version, "links"):
-        assert shows(reader.opens(row["link"]).html, row["says"], f"{version.name} Rosa"), row
+        assert shows(reader.opens(row["link"]).html, row["says"], f"{version.name} Rosa link"), row
 
 
 def test_a_subscribed_calendar_keeps_its_events_and_their_instants(community: Opened, version: Path) -> None:
