@@ -57,6 +57,7 @@ class Reminders:
         for owed in self._list_owed():
             sent = self._list_sent(owed)
             expected = before.get(owed) or _expect(owed, world.now, cause, sent)
+            sent = sorted({*sent, *expected.sent})  # messages move away with an account that is unlinked
             came = min((at for at in sent if at not in expected.sent), default=world.now)
             if fault := _name_fault(expected, came):
                 yield f"reminder {fault}: {owed.kind}", self._describe(owed, expected, came)
