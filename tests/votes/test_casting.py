@@ -136,6 +136,8 @@ def test_an_organisation_that_stays_out_cannot_vote(office: Office) -> None:
     add_voters(office)
     start_vote(office)
     office.confirms("ana", "stay out 1")
+    assert "chose to stay out" in office.says("ana", "fill 1")
+    assert "No vote is waiting" in office.says("ana", "fill")
 
     assert "chose to stay out of this vote" in office.says("ana", "vote 1 yes")
     assert list_choices(office) == []

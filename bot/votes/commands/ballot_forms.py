@@ -18,7 +18,7 @@ from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
 from bot.domain.votes.stamps import FIELD
 from bot.domain.votes.votes import Unit, Vote, VoteState
-from bot.facts.votes import list_open_votes
+from bot.facts.votes import list_open_votes, stays_out
 from bot.ports.votes import CastingFacts
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Form, Style, Text, plain
@@ -26,7 +26,7 @@ from bot.votes import eligibility
 from bot.votes.cards import ballot_forms as cards
 from bot.votes.cards.questions import name_vote
 from bot.votes.cards.withdrawals import mark_withdrawn
-from bot.votes.casting import cast_ballot, check_choice, refuse_not_open
+from bot.votes.casting import build_staying_out_refusal, cast_ballot, check_choice, refuse_not_open
 from bot.votes.commands.ballots import confirm_ballot, render_cast_ballot
 from bot.votes.lookup import find_vote
 
@@ -67,9 +67,14 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     if vote.rule.kind is Kind.CONSENSUS:
         return None
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    if acting and ctx.text("vote"):
+    if acting is None:
+        return None
+    is_recused = stays_out(ctx.tx, vote, acting[0])
+    if ctx.text("vote"):
         refuse_not_open(vote, ctx.now)
-    return acting if vote.state is VoteState.OPEN else None
+        if is_recused:
+            raise build_staying_out_refusal(vote, acting[0])
+    return acting if vote.state is VoteState.OPEN and not is_recused else None
 
 
 @router.command(
