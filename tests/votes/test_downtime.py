@@ -12,6 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import read_vote
 from tests.rigs.makers import Makers
+from tests.votes.test_restoring import restored
 
 pytestmark = pytest.mark.slow
 
@@ -104,3 +105,17 @@ def test_an_election_that_has_missed_its_meeting_gets_its_full_window(club: Make
     (vote,) = club.votes(election)
     profile = expect(club.do(lambda tx: tx.community.profile(vote.rule.profile)))
     assert vote.closes_at - club.now == profile.window
+
+
+def test_an_objection_to_a_call_that_a_restore_has_paused_is_not_called_late(asked: Makers) -> None:
+    restored(asked)
+
+    assert "is paused" in asked.reads("Ana", "object 1 “The sum is wrong.”")
+
+
+def test_a_call_offers_no_objection_between_its_deadline_and_the_scheduler(asked: Makers) -> None:
+    assert "Object" in [button.label for button in asked.chats("Ana", "vote 1").buttons]
+
+    asked.now += timedelta(days=12)
+
+    assert "Object" not in [button.label for button in asked.chats("Ana", "vote 1").buttons]
