@@ -12,7 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import read_vote
 from tests.rigs.makers import Makers
-from tests.votes.test_restoring import restored
+from tests.votes.restores import restored
 
 pytestmark = pytest.mark.slow
 
