@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -79,3 +80,19 @@ def test_a_file_can_ask_all_organisations_by_mail(tmp_path: Path) -> None:
         office.open_motion("ana", "plenary “A new logo?” as by-mail")
 
         assert len(office.do(lambda tx: tx.rolls.of_vote(1))) == 2
+
+
+def test_a_secret_answer_on_paper_is_not_repeated(tmp_path: Path) -> None:
+    file = tmp_path / "assembly.yaml"
+    file.write_text(f"{PLAIN}\nmore_profiles:\n  by-mail: {{roll: everybody, secrecy: confidential}}\n")
+    with Timely(tmp_path, str(file)) as office:
+        office.member("ana", "secretary")
+        office.appoints("ana")
+        for name in ("bob", "cleo"):
+            office.do(partial(add_delegate, name=name, organisation=f"{name} Aid"))
+        office.open_motion("ana", "plenary “A new logo?” as by-mail")
+
+        recorded = office.reads("ana", f"ballot 1 “{HOME}” no letter “mail of 3 May”")
+
+    assert "Vote recorded" in recorded
+    assert "Recorded choice" not in recorded
