@@ -56,6 +56,28 @@ def test_unmarked_words_are_proposed_in_private_and_act_after_the_command_word(
     assert not reply.refused
 
 
+@pytest.mark.parametrize("command", ["update", "announce", "item", "poll"])
+@pytest.mark.parametrize("text", ["Can I bring a colleague?", "I cannot come to the meeting"])
+@pytest.mark.parametrize("is_addressed", [False, True])
+def test_no_guess_overrules_a_command_before_a_capital_letter(
+    stage: Stage, command: str, text: str, is_addressed: bool
+) -> None:
+    answer = stage.types("lead", f"{command} {text}", is_addressed=is_addressed)
+
+    assert not answer.reply.refused
+    assert text in answer.text + answer.written
+    assert "Not coming" not in answer.reply.view.title
+
+
+def test_an_update_that_sounds_like_a_request_asks_first_and_offers_the_request(stage: Stage) -> None:
+    answer = stage.types("lead", "update I cannot come to the meeting", is_addressed=True)
+    card = as_card(answer.reply.view)
+
+    assert not answer.changed
+    assert card.title == "Post this to Training?"
+    assert "Not coming to the global meeting" in [button.label for button in card.buttons]
+
+
 @pytest.mark.parametrize("line", ["update on the vote?", "update 12", "name of the next meeting"])
 def test_some_lines_are_no_text_even_after_the_command_word(stage: Stage, line: str) -> None:
     assert not stage.types("delegate", line, is_addressed=True).changed

@@ -37,8 +37,8 @@ def read_command_line(message: Message, match: Attempt) -> Understood | None:
         return introduced
 
     literal = Reading(match.command.name, match.args, is_certain=commands.is_marked(line, match))
-    if _asks_for_something_else(message, match):
-        return _read_as_other_request(message, match, literal)
+    if doubted := _weigh_guess(message, match, literal):
+        return doubted
     has_all_arguments = set(match.command.required) <= set(match.given)
     is_clear = literal.is_certain and (line.is_addressed or has_all_arguments)
     if is_clear or not match.args.tokens:
@@ -88,19 +88,34 @@ def _read_introduced_text(message: Message, match: Attempt) -> Reading | None:
     return None
 
 
-def _asks_for_something_else(message: Message, match: Attempt) -> bool:
-    """Whether the classifier knows the line as another request: “update my time zone”."""
+def _weigh_guess(message: Message, match: Attempt, literal: Reading) -> Understood | None:
+    """Returns None if the classifier gives no reason to doubt the command."""
+    if _is_contradicted(message, match):
+        return _read_as_other_request(message, match, literal)
+    if not _sounds_like_other_request(message, match):
+        return None
+    if match.command.reads or not commands.begins_with_command(message.line, match):
+        return _read_as_other_request(message, match, literal)
+    if literal.command in POSTING:  # “update My name is wrong” must not reach a group at once
+        return replace(literal, is_certain=False, others=message.guess.offer_instead_of(match.command))
+    return None
+
+
+def _is_contradicted(message: Message, match: Attempt) -> bool:
+    """Whether the command is unavailable or fits by chance, and the classifier knows another one."""
+    guess = message.guess
+    is_unavailable = not match.command.is_offered(message.ctx.tx)
+    is_doubtful = is_unavailable or (commands.is_loose(message.line, match) and guess.asks_for_command)
+    return is_doubtful and guess.contradicts(match.command.name)
+
+
+def _sounds_like_other_request(message: Message, match: Attempt) -> bool:
+    """Whether the classifier knows a command with a short text as another request: “update my time zone”."""
     line = message.line
     guess = message.guess
     command = match.command
-    is_unavailable = not command.is_offered(message.ctx.tx)
-    is_doubtful = is_unavailable or (commands.is_loose(line, match) and guess.asks_for_command)
-    if is_doubtful and guess.contradicts(command.name):
-        return True
     if not match.is_only_text or commands.has_marks(line, match) or line.is_separated(1):
         return False
-    if command.name == "contact" and commands.begins_with_command(line, match):
-        return False  # people write to the secretariat because they want something else done
     shortest = 3 if command.reads else 2  # “find pumps” is always a search
     could_be_request = shortest <= len(line.words) <= _LONGEST_REQUEST and "\n" not in line.text
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
