@@ -14,8 +14,9 @@ import shlex
 import sys
 import warnings
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from datetime import UTC, datetime, timedelta
-from functools import partial
+from functools import partial, partialmethod
 from html import unescape
 from pathlib import Path
 from typing import Any, TypeVar
@@ -46,6 +47,9 @@ Questions = Mapping[str, Iterable[str]]
 
 CHECKOUT = Path(root.__file__).parents[1]
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)
+FIXED_DAY = datetime(2027, 1, 2, 12, tzinfo=UTC)
+"""Some mandates of the shipped community have ended by then, so `doctor` has a note to give."""
+_OFFSET = FIXED_DAY - datetime.now(UTC)
 TYPED_AS_SHOWN = ("language", "group kind")
 """Contexts of names that people must type exactly as shown."""
 SECRETARY = "sol@example.org"
@@ -69,6 +73,14 @@ PLATFORMS = {
 def named(words: Iterable[object]) -> Tree:
     """Names without anything below them."""
     return {str(word): {} for word in words}
+
+
+@contextmanager
+def on_fixed_day() -> Iterator[None]:
+    """Sets every new clock to `FIXED_DAY`. Answers depend on the day: “1.3” may be yesterday's date."""
+    set_clock = partialmethod(startup.Clock.__init__, offset=_OFFSET)
+    with patch.object(startup.Clock, "__init__", set_clock):
+        yield
 
 
 def settled(community: str, data: Path) -> dict[str, str]:
@@ -174,6 +186,7 @@ def _programs(name: str, command: Any) -> Iterator[tuple[str, Tree]]:
     yield name, taken
 
 
+@on_fixed_day()
 def printed(line: str, environment: Mapping[str, str]) -> str:
     """The output of a shell line: `plenary` with arguments, perhaps after variables."""
     words = shlex.split(line)
@@ -226,6 +239,7 @@ def sources() -> Iterator[str]:
             yield file.read_text("utf-8")
 
 
+@on_fixed_day()
 def served(environment: Mapping[str, str], work: Callable[..., Awaitable[T]]) -> T:
     """Runs `work` with all parts of `plenary serve`, but without a socket.
 
