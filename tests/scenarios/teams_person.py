@@ -60,10 +60,9 @@ class TeamsPerson:
         return self.writes(f"/wg {text}", **how)
 
     def writes(self, text: str, **how: Unpack[How]) -> str:
-        """Waits for the answer, which arrives before the confirmation. A notice may come first."""
+        """Waits for the answer. It is late if Teams has throttled the bot, and a notice may come first."""
         typed = self._sent(lambda: self.client.message(self.user, text, **how)).activity["id"]
-        answers = [m for m in self.chat() if m.activity.get("replyToId") == typed]
-        assert answers, f"no answer to {text!r}"
+        answers = until(lambda: [m for m in self.chat() if m.activity.get("replyToId") == typed])
         self._turn_to(answers[-1])
         return self._text(answers[-1])
 
