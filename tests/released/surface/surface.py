@@ -46,10 +46,12 @@ Questions = Mapping[str, Iterable[str]]
 """By subject. The stored answers of a version are the questions to all later ones."""
 
 CHECKOUT = Path(root.__file__).parents[1]
-NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)
+TYPED_AT = datetime(2026, 9, 1, 9, tzinfo=UTC)
+"""The instant from which the stored answers in `times.json` count."""
 FIXED_DAY = datetime(2027, 1, 2, 12, tzinfo=UTC)
-"""Some mandates of the shipped community have ended by then, so `doctor` has a note to give."""
-_OFFSET = FIXED_DAY - datetime.now(UTC)
+"""The day on which the bot runs. Some mandates have ended by then, so `doctor` has a note to give."""
+_CLOCK_OFFSET = FIXED_DAY - datetime.now(UTC)
+"""Calculated once, so that the time does not jump back between two commands."""
 TYPED_AS_SHOWN = ("language", "group kind")
 """Contexts of names that people must type exactly as shown."""
 SECRETARY = "sol@example.org"
@@ -78,7 +80,7 @@ def named(words: Iterable[object]) -> Tree:
 @contextmanager
 def on_fixed_day() -> Iterator[None]:
     """Sets every new clock to `FIXED_DAY`. Answers depend on the day: “1.3” may be yesterday's date."""
-    set_clock = partialmethod(startup.Clock.__init__, offset=_OFFSET)
+    set_clock = partialmethod(startup.Clock.__init__, offset=_CLOCK_OFFSET)
     with patch.object(startup.Clock, "__init__", set_clock):
         yield
 
@@ -133,8 +135,8 @@ def _words() -> Tree:
 
 
 def _time(words: str) -> str:
-    """The instant for a text typed in Paris at `NOW`."""
-    return read_instant(words, NOW, "Europe/Paris").isoformat()
+    """The instant for a text typed in Paris at `TYPED_AT`."""
+    return read_instant(words, TYPED_AT, "Europe/Paris").isoformat()
 
 
 def _settings(line: str) -> Tree:
