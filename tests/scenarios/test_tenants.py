@@ -56,10 +56,11 @@ def test_a_limit_that_microsoft_sets_in_one_tenant_holds_back_no_other(stage: To
     until(lambda: _reads(first, "Count the tents") and _reads(second, "Count the tents"))
 
 
-def test_an_answer_that_meets_the_limit_of_a_tenant_comes_later(stage: Town) -> None:
+def test_a_throttled_answer_is_sent_again(stage: Town) -> None:
     (person,) = _partners(stage, 1)
     stage.rests()
     chat = stage.teams.directory.personal(stage.teams.app, person.user)
     stage.teams.fail(429, "send", conversation=chat.id, retry_after=1)
 
     assert "Welcome to Training" in person.says("join training")
+    assert "status 429" in stage.server.log_text()
