@@ -107,10 +107,10 @@ COMPILE := export PYTHONDONTWRITEBYTECODE=; $(BIN)/python -c "import adapters.pr
 	@touch $@
 
 .venv/.runtime: .venv/.made requirements/runtime.txt pyproject.toml
-	$(INSTALL) --require-hashes -r requirements/runtime.txt
+	$(INSTALL) --require-hashes --no-deps -r requirements/runtime.txt
 	$(COMPILE) $(INSTALL) --no-deps --no-build-isolation -e . && wait
 	@touch $@
 
 .venv/.development: .venv/.runtime requirements/development.txt
-	$(INSTALL) --require-hashes -r requirements/development.txt
+	$(INSTALL) --require-hashes --no-deps -r requirements/development.txt
 	@touch $@

@@ -4,13 +4,14 @@ FROM python:3.12-slim AS build
 WORKDIR /src
 COPY requirements requirements
 RUN python -m venv /opt/plenary \
-    && /opt/plenary/bin/pip install --no-cache-dir --require-hashes -r requirements/runtime.txt
+    && /opt/plenary/bin/pip install --no-cache-dir --require-hashes --no-deps -r requirements/runtime.txt
 COPY pyproject.toml README.md LICENSE ./
 COPY adapters adapters
 COPY bot bot
 COPY manifest manifest
 COPY store store
-RUN /opt/plenary/bin/pip install --no-cache-dir --no-deps --no-build-isolation .
+RUN /opt/plenary/bin/pip install --no-cache-dir --no-deps --no-build-isolation . \
+    && /opt/plenary/bin/pip check
 
 FROM python:3.12-slim
 # For PDFs: most alphabets; Chinese, Japanese and Korean; emoji.

@@ -63,6 +63,16 @@ def test_a_lock_names_no_host_and_no_path(name: str) -> None:
     assert re.findall(r"\S*(?:://|file:)\S*|^-\S+|(?:^|\s)/\S+", lock(name), re.MULTILINE) == []
 
 
+@pytest.mark.parametrize("installer", ["Makefile", "manifest/deploy/Dockerfile", "requirements/venv"])
+def test_a_lock_is_installed_without_resolving_it_again(installer: str) -> None:
+    """Otherwise a new release of a locked package can break the installation."""
+    lines = (ROOT / installer).read_text().splitlines()
+    commands = [line for line in lines if "--require-hashes" in line]
+
+    assert commands
+    assert [command for command in commands if "--no-deps" not in command] == []
+
+
 def test_every_runtime_dependency_has_its_reason_written_down() -> None:
     reasons = (ROOT / "docs" / "decisions" / "0001-runtime-dependencies.md").read_text()
     first_column = " ".join(re.findall(r"^\| ([^|]+) \|", reasons, re.MULTILINE))
