@@ -97,7 +97,7 @@ class Settings(BaseModel):
     @classmethod
     def _check_url(cls, value: str) -> str:
         if value and not re.fullmatch(r"https?://[^\s/]+(/[^\s]*)?", value):
-            raise ValueError("write the whole address members use, for example https://plenary.example.org")
+            raise ValueError("write the whole URL that members use, for example https://plenary.example.org")
         return value.rstrip("/")
 
     @field_validator("webhook_hosts")
@@ -145,7 +145,7 @@ class Settings(BaseModel):
     def address(self) -> str:
         """The address that members use; raises SettingsErrors if it is not set."""
         if not self.url:
-            raise SettingsErrors(["PLENARY_URL: is missing; the platforms need to know the address"])
+            raise SettingsErrors(["PLENARY_URL: is missing; the platforms need to know the URL"])
         return self.url
 
     @property

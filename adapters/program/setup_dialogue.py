@@ -58,7 +58,7 @@ class Dialogue:
         if "teams" in chats:
             self._connect_teams()
         if not (chats or self.answers.get("PLENARY_SECRETARIES")):
-            self._ask_setting("PLENARY_SECRETARIES", "Mail address of the secretary", None)
+            self._ask_setting("PLENARY_SECRETARIES", "Email address of the secretary", None)
         if not chats or self.answers.get("PLENARY_SMTP_URL"):
             self._connect_mail()
 
@@ -122,7 +122,7 @@ class Dialogue:
     def _ask_address(self, chats: tuple[str, ...]) -> None:
         def read(typed: str) -> str:
             if "teams" in chats and not typed.startswith("https://"):
-                raise WrongAnswer("Teams needs a public https address, such as https://plenary.example.org")
+                raise WrongAnswer("Teams needs a public https URL, such as https://plenary.example.org")
             if typed and not _ADDRESS.fullmatch(typed):
                 raise WrongAnswer(
                     "Write it like https://plenary.example.org, or press Enter if you have none."
@@ -130,13 +130,13 @@ class Dialogue:
             return self._read_setting("PLENARY_URL", typed).rstrip("/")
 
         if "PLENARY_URL" not in self.answers:
-            self.answers["PLENARY_URL"] = ask("Public https address, if you have one", read, "")
+            self.answers["PLENARY_URL"] = ask("Public https URL, if you have one", read, "")
         elif "teams" in chats and not self.answers["PLENARY_URL"].startswith("https://"):
-            self.answers["PLENARY_URL"] = ask("Public https address, which Teams needs", read)
+            self.answers["PLENARY_URL"] = ask("Public https URL, which Teams needs", read)
         needs_pages = not chats or has_any(self.answers, ("PLENARY_SMTP_URL", "PLENARY_SECRETARIES"))
         if needs_pages and not self.answers["PLENARY_URL"]:
             self.answers["PLENARY_URL"] = TRIAL
-            self.notes.append("Without a public address, links to Plenary’s pages work only on this machine.")
+            self.notes.append("Without a public URL, links to Plenary’s pages work only on this machine.")
 
     def _connect_slack(self) -> None:
         url = self.answers["PLENARY_URL"] or TRIAL

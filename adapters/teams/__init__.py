@@ -55,9 +55,7 @@ class TeamsConnection:
             raise ValueError("A single-tenant Teams bot needs MICROSOFT_APP_TENANT_ID")
         for url in (self.openid_url, self.login_url):
             if not _is_private(url):
-                raise ValueError(
-                    "MICROSOFT_OPENID_METADATA_URL and MICROSOFT_LOGIN_URL must be https addresses"
-                )
+                raise ValueError("MICROSOFT_OPENID_METADATA_URL and MICROSOFT_LOGIN_URL must be https URLs")
 
     @property
     def place(self) -> Cloud:

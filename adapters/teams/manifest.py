@@ -91,7 +91,7 @@ def describe_permissions(package: bytes) -> str:
 def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[str, Any]:
     address = urlsplit(url)
     if address.scheme != "https" or not address.hostname:
-        raise ValueError("Teams needs an https address: set PLENARY_URL to where members reach the board")
+        raise ValueError("Teams needs an https URL: set PLENARY_URL to where members reach Plenary")
     try:
         app = str(UUID(app_id))
     except ValueError as error:

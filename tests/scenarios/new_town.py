@@ -91,13 +91,13 @@ def describe_club(operator: Terminal, chat: str) -> None:
 
 
 def _connect_slack(operator: Terminal) -> None:
-    operator.answers("Public https address", "")
+    operator.answers("Public https URL", "")
     operator.answers("Bot token", CANARIES["SLACK_BOT_TOKEN"])
     operator.answers("App token", CANARIES["SLACK_APP_TOKEN"])
 
 
 def _connect_teams(operator: Terminal, teams: FakeTeams, url: str) -> None:
-    operator.answers("Public https address", url)
+    operator.answers("Public https URL", url)
     operator.answers("Microsoft App ID", teams.app.id)
     operator.answers("App Tenant ID", teams.tenant)
     operator.answers("Client secret (", teams.app.password)

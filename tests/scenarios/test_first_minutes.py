@@ -27,7 +27,7 @@ On which day of the month [second Thursday]:
 At what hour [18:00]:
 Time zone [Europe/Dublin]:
 Where do you talk: [slack], teams, both, or only mail? slack
-Public https address, if you have one:
+Public https URL, if you have one:
 
 1. Open this link, choose your workspace and press Create:
    https://api.slack.com/apps?new_app=1&manifest_json=…

@@ -1,4 +1,4 @@
-"""A meeting from its plan to its published minutes in Slack's Socket Mode, without a public address."""
+"""A meeting from its plan to its published minutes in Slack's Socket Mode, without a public URL."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ def test_a_meeting_needs_no_page(laptop: Town) -> None:
     clerk = over_socket(laptop, laptop.secretary)
     ana = over_socket(laptop, laptop.newcomer("slack"))
     clerk.says("follow meeting in en", channel=CHANNEL)
-    assert "needs a public address" in ana.says("web")
+    assert "needs a public URL" in ana.says("web")
     plan_meeting(clerk, ana)
     send_briefing(clerk, ana)
 

@@ -125,7 +125,7 @@ def test_a_deleted_answer_is_not_posted_again_and_not_reported(stage: Town, auth
 
     stage.lets_bot_look()
     assert not any("No longer posted" in text for text in author.reads())
-    with pytest.raises(AssertionError, match="there is no https address") as diagnosis:
+    with pytest.raises(AssertionError, match="there is no https URL") as diagnosis:
         stage.server.cli("doctor")
     assert "deleted" not in str(diagnosis.value)
 

@@ -72,7 +72,7 @@ def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_not
     assert code == 2
     for line in (
         "--community: is missing, and --yes takes logistics.",
-        "--url: write the whole address members use",
+        "--url: write the whole URL that members use",
         "--slack-bot-token: is missing.",
         "--teams-password: is missing.",
     ):
@@ -93,7 +93,7 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
         operator.answers("Where do you talk", "phone")
         assert "Write one of these" in operator.sees("Where do you talk")
         operator.answers("Where do you talk", "Mail")
-        operator.answers("Public https address", "")
+        operator.answers("Public https URL", "")
         operator.answers("of the secretary:", "Sol")
         assert "'Sol' is not a mail address" in operator.sees("of the secretary:")
         operator.answers("of the secretary:", "sol@example.org")
@@ -126,7 +126,7 @@ def test_for_a_trial_it_names_the_port_and_offers_no_sender_that_mail_refuses(
 def test_stopped_half_way_it_leaves_nothing(tmp_path: Path) -> None:
     with terminal(tmp_path) as operator:
         describe_club(operator, "slack")
-        operator.sees("address")
+        operator.sees("Public https URL")
         while (
             operator.process.poll() is None
         ):  # repeated, because the program misses a signal that comes before it reads
@@ -197,9 +197,9 @@ def test_it_tries_each_secret_as_it_is_pasted_and_asks_again(tmp_path: Path, clo
             tmp_path, variables={"SLACK_API_URL": slack.api_url, **locate_teams(teams)}
         ) as operator:
             describe_club(operator, "both")
-            operator.answers("Public https address", "")
-            assert "Teams needs a public https address" in operator.sees("Public https address, if")
-            operator.answers("Public https address, if", url)
+            operator.answers("Public https URL", "")
+            assert "Teams needs a public https URL" in operator.sees("Public https URL, if")
+            operator.answers("Public https URL, if", url)
             manifest = json.loads(unquote(find_in(operator.sees("Bot token"), r"manifest_json=(\S+)")))
             for wrong, why in (
                 ("xapp-1", "begins with xoxb-"),
@@ -243,7 +243,7 @@ def test_it_overwrites_a_community_file_only_if_told_to_and_tries_the_mail_serve
         operator.answers("Time zone", "Atlantis")
         operator.answers("Time zone", "nairobi")
         operator.answers("Where do you talk", "only mail")
-        operator.answers("Public https address", "")
+        operator.answers("Public https URL", "")
         operator.answers("Mail server (", f"smtp://127.0.0.1:{closed_port}")
         operator.answers("Sender", "bot@example.org")
         assert "✗ The mail server cannot be used" in operator.sees("Mail server (")
