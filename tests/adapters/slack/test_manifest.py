@@ -9,6 +9,7 @@ import yaml
 
 from adapters.slack.manifest import write_manifest
 from adapters.slack.payloads import POST_AS_UPDATE, PUT_TO_VOTE
+from tests.rigs.server import ROOT
 
 SCOPES = {
     "app_mentions:read",
@@ -54,6 +55,12 @@ def test_it_asks_for_these_scopes_and_no_others() -> None:
     app = read_manifest()
     assert list(app["oauth_config"]["scopes"]) == ["bot"]
     assert sorted(app["oauth_config"]["scopes"]["bot"]) == sorted(SCOPES)
+
+
+def test_the_manual_names_every_scope() -> None:
+    manual = ROOT.joinpath("docs/slack.md").read_text(encoding="utf-8")
+
+    assert {scope for scope in SCOPES if f"`{scope}`" not in manual} == set()
 
 
 def test_it_hears_of_these_events_and_of_no_others() -> None:
