@@ -5,8 +5,17 @@ from __future__ import annotations
 import pytest
 
 from bot.requests import Args
+from tests.crowd.screens import read_view
 from tests.rigs.office import as_card
 from tests.typed.stage import Stage
+
+TITLES = {
+    "announce": "Send this to the",
+    "contact": "Send this to the secretariat?",
+    "item": "Propose this for",
+    "poll": ("Draft", "Ask quickly"),
+}
+"""How the title of each command's preview or form begins."""
 
 
 @pytest.mark.parametrize(
@@ -67,6 +76,63 @@ def test_no_guess_overrules_a_command_before_a_capital_letter(
     assert not answer.reply.refused
     assert text in answer.text + answer.written
     assert "Not coming" not in answer.reply.view.title
+
+
+@pytest.mark.parametrize("command", TITLES)
+@pytest.mark.parametrize(
+    "text",
+    [
+        "can I bring a colleague?",
+        "should we move the meeting to Friday?",
+        "for whom do we buy tents?",
+        "please delete my data",
+        "remind everybody to send their reports",
+    ],
+)
+def test_after_the_slash_a_request_to_people_is_not_taken_for_one_to_plenary(
+    stage: Stage, command: str, text: str
+) -> None:
+    answer = stage.types("lead", f"{command} {text}", is_addressed=True)
+
+    assert not answer.reply.refused
+    assert answer.reply.view.title.startswith(TITLES[command])
+    assert text in answer.text
+    assert f"{command} {text}" not in read_view(answer.reply.view)
+
+
+def test_a_poll_is_a_poll_in_private_too(stage: Stage) -> None:
+    answer = stage.types("lead", "poll can I bring a colleague?")
+
+    assert answer.reply.view.title.startswith(TITLES["poll"])
+
+
+def test_a_message_that_sounds_like_a_request_asks_first_and_offers_the_request(stage: Stage) -> None:
+    answer = stage.types("lead", "contact please delete my data", is_addressed=True)
+    labels = [button.label for button in as_card(answer.reply.view).buttons]
+
+    assert answer.reply.is_question
+    assert labels[0] == "Send the message"
+    assert "Forget me" in labels
+
+
+@pytest.mark.parametrize(
+    ("line", "title"),
+    [
+        ("contact list", "4 people of 1 organisation"),
+        ("contact details of Blue Ridge Relief", "Blue Ridge Relief"),
+        ("contact for Training?", "Training"),
+    ],
+)
+def test_the_word_of_a_command_can_begin_a_request_to_plenary(stage: Stage, line: str, title: str) -> None:
+    assert stage.types("lead", line, is_addressed=True).reply.view.title == title
+
+
+@pytest.mark.parametrize("text", ["the meeting is moved to Friday", "please sign up for the meeting"])
+def test_an_announcement_in_lower_case_does_not_begin_with_the_command(stage: Stage, text: str) -> None:
+    answer = stage.types("secretary", f"announce {text}")
+
+    assert answer.reply.is_question
+    assert text in read_view(answer.reply.view).splitlines()
 
 
 def test_an_update_that_sounds_like_a_request_asks_first_and_offers_the_request(stage: Stage) -> None:

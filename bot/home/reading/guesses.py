@@ -161,6 +161,11 @@ class Guess:
             return True
         return not fits and any(offer.args for offer in self._choose_offers(command))
 
+    @property
+    def explains_first_word(self) -> bool:
+        """Whether people begin the guessed request with the line's first word: “contact details of …”."""
+        return self._line.fitter.registry.examples.has_opening(self.sure, self._sentence.pattern)
+
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""
         offers = list_offers(self.certain, self._ctx.commands)

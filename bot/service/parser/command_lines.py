@@ -24,13 +24,17 @@ from bot.service.parser.short_answers import read_text_answer
 
 _LONGEST_REQUEST = 9
 """In words. A longer line is the command's text, and not a request for something else."""
+_FOR_PEOPLE = ("announce", "contact", "item", "poll")
+"""Their texts ask people for something, and therefore often sound like a request to Plenary."""
 
 
 def read_command_line(message: Message, match: Attempt) -> Understood | None:
     """Returns None if the line is rather a sentence, such as a question to the bot."""
     line = message.line
-    if _may_be_question_to_bot(line, match) or _fits_by_chance(line, match):
+    if _fits_by_chance(line, match):
         return None
+    if _may_be_question_to_bot(line, match):
+        return _propose_command(message, match) if _is_for_people(message, match) else None
     if find_marked_note(message.text, line) and (note := read_in_conversation(message.text, line)):
         return note
     if introduced := _read_introduced_text(message, match):
@@ -74,6 +78,20 @@ def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
     return match.args.tokens[0].islower()  # a number or a capital letter begins an argument
 
 
+def _is_for_people(message: Message, match: Attempt) -> bool:
+    """Whether the command comes before any guess: “/wg item remind everybody of the fees”."""
+    command = match.command
+    if command.name not in _FOR_PEOPLE or not command.is_offered(message.ctx.tx):
+        return False
+    is_marked = message.line.is_addressed or command.takes_question
+    return is_marked and not message.guess.explains_first_word
+
+
+def _propose_command(message: Message, match: Attempt) -> Reading:
+    """Asks before it runs the command, and offers the guess next to it."""
+    return Reading(match.command.name, match.args, others=message.guess.offer_instead_of(match.command))
+
+
 def _read_introduced_text(message: Message, match: Attempt) -> Reading | None:
     """Reads a text that follows a few opening words: “poll in Training: Where do we meet?”."""
     line = message.line
@@ -94,11 +112,12 @@ def _weigh_guess(message: Message, match: Attempt, literal: Reading) -> Understo
         return _read_as_other_request(message, match, literal)
     if not _sounds_like_other_request(message, match):
         return None
-    if match.command.reads or not commands.begins_with_command(message.line, match):
-        return _read_as_other_request(message, match, literal)
-    if literal.command in POSTING:  # “update My name is wrong” must not reach a group at once
-        return replace(literal, is_certain=False, others=message.guess.offer_instead_of(match.command))
-    return None
+    if not match.command.reads and commands.begins_with_command(message.line, match):
+        # “update My name is wrong” must not reach a group at once
+        return _propose_command(message, match) if literal.command in POSTING else None
+    if _is_for_people(message, match):
+        return _propose_command(message, match)
+    return _read_as_other_request(message, match, literal)
 
 
 def _is_contradicted(message: Message, match: Attempt) -> bool:
