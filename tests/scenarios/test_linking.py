@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
-from tests.scenarios.people import counted, told
-from tests.scenarios.town import Town
+from tests.scenarios.people import confirm, counted, open_motion, sure, told
+from tests.scenarios.town import CHANNEL, Town
 
 DATABASES = ("sqlite", "postgres")
 
@@ -54,3 +54,29 @@ def test_a_claim_is_confirmed_by_the_delegate_and_its_person_is_told(stage: Town
         lambda: any(f"{organisation} is confirmed as your organisation" in text for text in newcomer.reads())
     )
     assert "You represent" in newcomer.says("join training")
+
+
+def test_a_community_keeps_its_history_and_roles_when_it_leaves_slack(own_town: Town) -> None:
+    """The steps of docs/teams.md."""
+    slack, teams = own_town.delegate("slack"), own_town.newcomer("teams")
+    slack.says("join training")
+    own_town.makes_lead(slack, "training")
+    slack.says("follow training", channel=CHANNEL)
+    slack.says("update training: We met in Goma")
+    own_town.await_in_channel("We met in Goma")
+
+    teams.says(f"link {code_in(slack.says('link'))}")
+    teams.presses("Yes, that is me")
+    told(slack, "Was that you?")
+    slack.says("link pending")
+    slack.presses("Yes, that is me")
+    sure(slack, slack.says("unfollow training", channel=CHANNEL))
+    assert "on its own now" in confirm(slack, "unlink")
+    own_town.rests()
+    (own_town.server.folder / "plenary.toml").write_text("")
+    own_town.server.restart()
+
+    assert "We met in Goma" in teams.says("updates training")
+    number = open_motion(teams, "training “Meet in Teams?”")
+    assert counted(teams.says(f"vote {number} yes"), "Yes")
+    own_town.server.cli("doctor")  # raises if it finds a problem
