@@ -65,9 +65,8 @@ def begins_with_command(line: Line, attempt: Attempt) -> bool:
 def is_one_sentence(line: Line, attempt: Attempt) -> bool:
     """Whether the command's word belongs to its only text."""
     is_text = attempt.is_only_text and attempt.given[0].takes is Takes.TEXT and not attempt.command.reads
-    is_instruction = attempt.command.name == "announce" or _may_begin_with_group(line, attempt)
-    is_command = (is_instruction and line.text[:1].islower()) or begins_with_command(line, attempt)
-    return is_text and not (line.is_addressed or is_command)
+    is_before_group = line.text[:1].islower() and _may_begin_with_group(line, attempt)
+    return is_text and not (line.is_addressed or is_before_group or begins_with_command(line, attempt))
 
 
 def is_loose(line: Line, attempt: Attempt) -> bool:

@@ -178,7 +178,10 @@ def _read_as_news(message: Message) -> Reading | None:
 
 def _keep_first_word(message: Message, match: Attempt, literal: Reading) -> Reading:
     """“Update on the course” keeps its first word. If that is in lower case, a button can drop it."""
+    is_lower_case = message.line.text[:1].islower()
+    if is_lower_case and literal.command == "announce":  # no announcement begins with this verb
+        return literal
     args = Args.from_names({match.given[0].name: message.text})
-    may_be_command = literal.command in POSTING and message.line.text[:1].islower()
+    may_be_command = literal.command in POSTING and is_lower_case
     others = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
     return replace(literal, args=args, others=others)
