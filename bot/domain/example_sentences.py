@@ -53,13 +53,13 @@ class Examples:
         self._negating = negating
         self._uses: dict[str, Counter[str]] = defaultdict(Counter)
         self._taught: dict[str, str] = {}
-        self._openings: set[tuple[str, str]] = set()
+        self._first_words: set[tuple[str, str]] = set()
         sizes = Counter[str]()
         for intention, lines in sorted(examples):
             for words in map(self._split, lines.splitlines()):
                 self._uses[intention].update(_list_features(words))
                 self._taught[" ".join(words)] = intention
-                self._openings.update((intention, word) for word in words[:1])
+                self._first_words.update((intention, word) for word in words[:1])
                 sizes[intention] += len(words)
         self._shares = {intention: size / sizes.total() for intention, size in sizes.items()}
 
@@ -73,9 +73,9 @@ class Examples:
                 words[at], left = f"!{word}" if word.isalpha() else word, left - 1
         return words
 
-    def has_opening(self, intention: str, sentence: str) -> bool:
+    def has_first_word(self, intention: str, sentence: str) -> bool:
         """Whether one of the intention's examples has the same first word as the sentence."""
-        return any((intention, word) in self._openings for word in self._split(sentence)[:1])
+        return any((intention, word) in self._first_words for word in self._split(sentence)[:1])
 
     def rank(self, sentence: str) -> list[tuple[str, float]]:
         """Intentions with their probability, the most likely first. An example has at least 90 %."""

@@ -162,9 +162,9 @@ class Guess:
         return not fits and any(offer.args for offer in self._choose_offers(command))
 
     @property
-    def explains_first_word(self) -> bool:
-        """Whether people begin the guessed request with the line's first word: “contact details of …”."""
-        return self._line.fitter.registry.examples.has_opening(self.sure, self._sentence.pattern)
+    def has_usual_first_word(self) -> bool:
+        """Whether an example of the guessed request begins with the line's first word: “contact details of …”."""
+        return self._line.fitter.registry.examples.has_first_word(self.sure, self._sentence.pattern)
 
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""

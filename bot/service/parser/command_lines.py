@@ -24,8 +24,8 @@ from bot.service.parser.short_answers import read_text_answer
 
 _LONGEST_REQUEST = 9
 """In words. A longer line is the command's text, and not a request for something else."""
-_FOR_PEOPLE = ("announce", "contact", "item", "poll")
-"""Their texts ask people for something, and therefore often sound like a request to Plenary."""
+_MESSAGE_COMMANDS = ("announce", "contact", "item", "poll")
+"""Their texts are messages to people, which often sound like a request to Plenary."""
 
 
 def read_command_line(message: Message, match: Attempt) -> Understood | None:
@@ -34,7 +34,7 @@ def read_command_line(message: Message, match: Attempt) -> Understood | None:
     if _fits_by_chance(line, match):
         return None
     if _may_be_question_to_bot(line, match):
-        return _propose_command(message, match) if _is_for_people(message, match) else None
+        return _propose_command(message, match) if _takes_precedence(message, match) else None
     if find_marked_note(message.text, line) and (note := read_in_conversation(message.text, line)):
         return note
     if introduced := _read_introduced_text(message, match):
@@ -78,13 +78,13 @@ def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
     return match.args.tokens[0].islower()  # a number or a capital letter begins an argument
 
 
-def _is_for_people(message: Message, match: Attempt) -> bool:
+def _takes_precedence(message: Message, match: Attempt) -> bool:
     """Whether the command comes before any guess: “/wg item remind everybody of the fees”."""
     command = match.command
-    if command.name not in _FOR_PEOPLE or not command.is_offered(message.ctx.tx):
+    if command.name not in _MESSAGE_COMMANDS or not command.is_offered(message.ctx.tx):
         return False
-    is_marked = message.line.is_addressed or command.takes_question
-    return is_marked and not message.guess.explains_first_word
+    is_explicit = message.line.is_addressed or command.takes_question
+    return is_explicit and not message.guess.has_usual_first_word
 
 
 def _propose_command(message: Message, match: Attempt) -> Reading:
@@ -115,7 +115,7 @@ def _weigh_guess(message: Message, match: Attempt, literal: Reading) -> Understo
     if not match.command.reads and commands.begins_with_command(message.line, match):
         # “update My name is wrong” must not reach a group at once
         return _propose_command(message, match) if literal.command in POSTING else None
-    if _is_for_people(message, match):
+    if _takes_precedence(message, match):
         return _propose_command(message, match)
     return _read_as_other_request(message, match, literal)
 
