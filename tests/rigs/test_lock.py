@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 import tomllib
+from importlib.metadata import distributions
 from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
 
 ROOT = Path(__file__).parents[2]
 LOCKS = ("uv", "runtime", "development")
@@ -45,6 +47,20 @@ def test_every_runtime_dependency_has_an_upper_bound() -> None:
     }
 
     assert unbounded == {"cryptography", "tzdata"}  # their fixes come as major versions
+
+
+def test_the_lock_satisfies_the_dependencies_of_its_packages() -> None:
+    """The installation does not check this, because it uses `--no-deps`."""
+    locked = pins("development")
+    packages = [package for package in distributions() if canonicalize_name(package.name) in locked]
+    declared = [Requirement(line) for package in packages for line in package.requires or ()]
+    needed = [one for one in declared if one.marker is None or one.marker.evaluate({"extra": ""})]
+
+    assert needed
+    for requirement in needed:
+        version = locked.get(canonicalize_name(requirement.name))
+        assert version is not None, f"{requirement} is not locked"
+        assert version in requirement.specifier, f"{requirement} is locked at {version}"
 
 
 def test_both_locks_agree() -> None:
