@@ -10,7 +10,7 @@ from tests.rigs.office import as_card
 from tests.typed.stage import Stage
 
 TITLES = {
-    "announce": "Send this to the",
+    "announce": "Send this to the 2 people in Training?",
     "contact": "Send this to the secretariat?",
     "item": "Propose this for",
     "poll": ("Draft", "Ask quickly"),
