@@ -85,6 +85,7 @@ def test_no_guess_overrules_a_command_before_a_capital_letter(
         "can I bring a colleague?",
         "should we move the meeting to Friday?",
         "for whom do we buy tents?",
+        "what is procurement doing?",
         "please delete my data",
         "remind everybody to send their reports",
     ],

@@ -164,7 +164,7 @@ class Guess:
     @property
     def has_usual_first_word(self) -> bool:
         """Whether an example of the guessed request has the same first word: “contact details of …”."""
-        return self._line.fitter.registry.examples.has_first_word(self.sure, self._sentence.pattern)
+        return self._line.fitter.registry.examples.has_first_word(self.certain, self._sentence.pattern)
 
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""
