@@ -11,6 +11,7 @@ from adapters import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.meetings import Attendance
+from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import find_timetable, list_agenda_items
 from bot.facts.meetings import read_meeting
@@ -19,6 +20,7 @@ from bot.minutes.cards.steps import find_next_step
 from bot.minutes.prompts import MINUTES_STEP
 from bot.people.founding import load_community
 from bot.ports import Transaction
+from bot.prompts.kinds import render_afterwards
 from bot.prompts.upcoming import forecast_steps
 from bot.views import Button, write_words
 from tests.meetings.noting import DELEGATES, HeldMeeting
@@ -284,6 +286,20 @@ def test_a_kept_result_becomes_a_task_and_a_secretary_makes_it_final(closed: Hel
     assert read_state(closed) is VoteState.CERTIFIED
     assert "1 result to make final" not in read_tasks(closed)
     assert "Nothing is left to do" in closed.says("clerk", "hold-step final 1")
+
+
+def test_an_old_notice_offers_no_result_of_a_cancelled_vote(closed: HeldMeeting) -> None:
+    def list_offered_commands(tx: Transaction) -> list[str]:
+        (clerk,) = tx.people.find_by_name("clerk")
+        notice = Prompt("notice", "routine-final", 1, tx.now, tx.now, member_id=clerk.id)
+        card = render_afterwards(tx, notice, clerk, WORDS("en"), "")
+        return [button.command for button in card.buttons] if card else []
+
+    assert closed.office.do(list_offered_commands) == ["result"]
+
+    closed.office.does("clerk", "void 1 The question was wrong.")
+
+    assert closed.office.do(list_offered_commands) == []
 
 
 def test_one_notice_names_several_results_and_a_challenge_stops_only_its_own(running: HeldMeeting) -> None:

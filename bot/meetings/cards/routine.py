@@ -6,7 +6,7 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import is_final
-from bot.domain.votes.votes import Result, Vote
+from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import is_announced
 from bot.facts.votes import read_vote
@@ -61,7 +61,9 @@ def render_final_notice(
 def render_results_over(
     tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
 ) -> Card | None:
-    votes = _list_votes(tx, prompt)
+    votes = [vote for vote in _list_votes(tx, prompt) if vote.state in COUNTED_STATES]
+    if not votes:
+        return None
     settled = speech.say("Nothing is left to do.")
     left = speech.say("The secretariat makes the result final.")
     lines = (render_vote_line(vote, settled if is_final(vote) else left, speech) for vote in votes)
