@@ -104,6 +104,7 @@ SETTINGS_LOST = PromptKind("settings-lost", _render_lost, is_moment=True, right=
 def follow_new_rules(tx: Transaction, before: Community) -> None:
     _update_drafts(tx, before)
     _keep_near_deadlines(tx, before)
+    _take_back_reminders(tx, before)
     facts = _collect_facts(tx.community)
     known = _collect_facts(before)
     heard = {name: known.get(name, value) for name, value in facts.items()}  # a new profile changes no rule
@@ -128,6 +129,12 @@ def _keep_near_deadlines(tx: Transaction, before: Community) -> None:
         if any(new[phase] <= tx.now < old[phase] for phase in (Phase.PAPERS, Phase.FREEZE)):
             tx.phases.set(meeting.id, Phase.PAPERS, old[Phase.PAPERS])
             tx.phases.set(meeting.id, Phase.FREEZE, old[Phase.FREEZE])
+
+
+def _take_back_reminders(tx: Transaction, before: Community) -> None:
+    """Reminders enter the outbox an hour early. The next planning adds again those that still apply."""
+    for rule in before.prompts:
+        tx.deliveries.take_back_coming(rule.about, key_start=join_key(rule.slug, ""))
 
 
 def tell_lost_settings(tx: Transaction, lost: Settings) -> None:

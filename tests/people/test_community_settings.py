@@ -201,6 +201,22 @@ def test_a_new_notice_does_not_repeat_an_invitation(club: ChatClub, notice: str)
     assert len([text for text in list_messages(club, "Kim") if "coming" in text]) == 1
 
 
+@pytest.mark.parametrize(
+    ("touched", "days"), [({"notice": "7"}, ["10-01"]), ({"notice": "11", "briefing": "2"}, ["09-27"])]
+)
+def test_a_change_shortly_before_a_reminder_applies_to_it(
+    club: ChatClub, touched: dict[str, str], days: list[str]
+) -> None:
+    club.jump_to("09-27 17:30")  # the invitation of 18:00 is already in the outbox
+
+    change(club, "reminders", **touched)
+    for day in ("09-27", "10-01"):
+        club.jump_to(f"{day} 18:00")
+
+    invitations = [one for one in club.find_sent("coming") if one.user == "Kim"]
+    assert [f"{one.at:%m-%d}" for one in invitations] == days
+
+
 def test_no_deadline_moves_into_the_past(club: ChatClub) -> None:
     club.jump_to("10-02 12:00")
 

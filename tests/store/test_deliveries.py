@@ -53,6 +53,19 @@ def test_a_dropped_prompt_can_be_planned_again(database: Database) -> None:
     assert [d.attempts for d in claim_prompts(database)] == [1]
 
 
+def test_only_coming_prompts_with_the_key_are_taken_back(database: Database) -> None:
+    database.run(lambda tx: tx.deliveries.plan([prompt("a_b:postponed")]))
+    (delivery,) = claim_prompts(database)
+    database.run(lambda tx: tx.deliveries.postpone(delivery, START + SECOND))
+    others = [prompt("a_b:due"), prompt("a_b:coming", due=SECOND), prompt("a-b:coming", due=SECOND)]
+    database.run(lambda tx: tx.deliveries.plan(others))
+
+    database.run(lambda tx: tx.deliveries.take_back_coming("vote", key_start="a_b:"))
+
+    database.now = START + SECOND
+    assert {d.prompt.key for d in claim_prompts(database)} == {"a_b:postponed", "a_b:due", "a-b:coming"}
+
+
 def test_a_lost_sender_leaves_a_second_attempt(database: Database) -> None:
     database.run(lambda tx: tx.deliveries.plan([prompt()]))
     assert [d.attempts for d in claim_prompts(database)] == [1]
