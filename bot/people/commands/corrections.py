@@ -35,7 +35,7 @@ def _read_entry(ctx: Context) -> Saved:
 @router.command(
     "person",
     Action.ADMINISTER,
-    summary="Correct somebody’s name, mail address or time zone",
+    summary="Correct somebody’s name, email address or time zone",
     example="person ana@example.org name “Ana Reyes”",
     params=(
         replace(PERSON, key=True),

@@ -29,7 +29,7 @@ router = Router()
 @router.command(
     "invitations",
     Action.ADMINISTER,
-    summary="Invite them all by mail, and see who has come",
+    summary="Invite them all by email, and see who has come",
     example="invitations",
     params=(replace(I_AM_SURE, after="send"),),
     title="Invite them all",
