@@ -38,6 +38,16 @@ def list_anchors(page: Path) -> set[str]:
     return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
+def list_english_texts() -> list[str]:
+    """The product's texts, and their wordings for a club."""
+    locales = ROOT / "bot" / "locales"
+    with (locales / "fr.po").open("rb") as file:
+        usual = [str(message.id) for message in read_po(file)]
+    with (locales / "people" / "en.po").open("rb") as file:
+        for_clubs = [str(message.string) for message in read_po(file)]
+    return usual + for_clubs
+
+
 def test_every_link_leads_to_a_file_and_a_heading() -> None:
     broken = []
     for page in PAGES:
@@ -51,8 +61,7 @@ def test_every_link_leads_to_a_file_and_a_heading() -> None:
 
 @pytest.mark.parametrize("guide", GUIDES)
 def test_every_button_in_a_guide_is_a_text_of_the_product(guide: str) -> None:
-    with (ROOT / "bot" / "locales" / "fr.po").open("rb") as file:
-        texts = {str(message.id).replace("’", "'").casefold() for message in read_po(file)}
+    texts = {text.replace("’", "'").casefold() for text in list_english_texts()}
     prose = " ".join(re.sub(r"`[^`]*`|\*\*", "", read_guide(guide)).split())
 
     assert {label.casefold() for label in re.findall(r"\*([^*]+)\*", prose)} - texts <= {"like this"}
