@@ -21,6 +21,7 @@ HALF_YEAR = (
     (11, "5 · Vote", "slack", "has not voted"),
     (14, "6 · Hear what was decided", "teams", "meeting decided"),
 )
+REMOVE = "all => all.forEach(one => one.remove())"
 GATHER = """panels => {
   document.body.innerHTML = `<main>${panels.join("")}</main>`;
   const style = (query, css) => document.querySelectorAll(query).forEach(one => one.style.cssText = css);
@@ -53,18 +54,19 @@ def press(page: Page, button: Locator) -> None:
 
 def save(page: Page, name: str) -> None:
     """Takes the page, without the demonstration's bar."""
-    page.locator(".demo").evaluate_all("all => all.forEach(one => one.remove())")
+    page.locator(".demo").evaluate_all(REMOVE)
     box = page.locator("main").bounding_box()
     assert box, f"{name}: nothing to see at {page.url}"  # noqa: S101
     box["height"] = min(box["height"], MOST)
     page.screenshot(path=FOLDER / f"{name}.png", clip=box, full_page=True, animations="disabled")
 
 
-def copy_panel(page: Page, caption: str, program: str, words: str) -> str:
-    """The messages with these words, in a window of their own."""
-    messages = "".join(
-        f"<li>{one.inner_html()}</li>" for one in page.locator(f"#{program} li", has_text=words).all()
-    )
+def copy_panel(page: Page, caption: str, program: str, words: str, *, is_cut: bool = False) -> str:
+    """The messages with these words, in a window of their own. A cut message ends at its first divider."""
+    found = page.locator(f"#{program} li", has_text=words)
+    if is_cut:
+        found.locator("hr, hr ~ *").evaluate_all(REMOVE)
+    messages = "".join(f"<li>{one.inner_html()}</li>" for one in found.all())
     return (
         f'<section class="phone {program}"><h2>{caption} <small>{program.capitalize()}</small></h2>'
         f'<div class="feed"><ol>{messages}</ol></div></section>'
@@ -77,7 +79,7 @@ def take_pages(page: Page, role: str, **paths: str) -> None:
     for name, path in paths.items():
         page.goto(path)
         if path.startswith("demo"):
-            page.evaluate(GATHER, [copy_panel(page, "Vote", name, VOTE)])
+            page.evaluate(GATHER, [copy_panel(page, "Vote", name, VOTE, is_cut=True)])
         save(page, name)
 
 
