@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import time
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -107,6 +106,11 @@ def test_ballot_received_at_the_closing_instant(stage: Town) -> None:
     assert "3 for, 0 against, 0 abstained" in await_result(voters[0], number, "voted.")
 
 
+def _half_a_minute_ago(stage: Town) -> datetime:
+    """A click counts by the platform's clock or by the bot's, whichever is behind."""
+    return min(datetime.now(UTC), stage.now) - MINUTE / 2
+
+
 def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_slack(stage: Town) -> None:
     """The newer ballot is valid."""
     voter = stage.delegate("slack")
@@ -120,7 +124,7 @@ def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_slack(stage: 
     assert counted(voter.presses("No", question), "No")
 
     voter.presses("Change", question)
-    late = voter.presses("Abstain", question, action_ts=f"{time.time() - 30:.6f}")
+    late = voter.presses("Abstain", question, action_ts=f"{_half_a_minute_ago(stage).timestamp():.6f}")
     assert "The newer vote counts" in late
     assert counted(late, "No")
     assert voter.client.resend(first).ok
@@ -140,7 +144,7 @@ def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_teams(stage: 
     assert counted(voter.presses("No", question), "No")
 
     voter.presses("Change", question)
-    late = voter.presses("Abstain", question, timestamp=datetime.now(UTC) - MINUTE / 2)
+    late = voter.presses("Abstain", question, timestamp=_half_a_minute_ago(stage))
     assert "The newer vote counts" in late
     assert counted(late, "No")
     assert voter.client.resend(first, new_id=False).accepted
