@@ -58,7 +58,7 @@ def parse_server(url: str, sender: str) -> MailServer:
     if parts.scheme == "smtp" and parts.username:
         raise ValueError("a password is not sent in the clear: write smtp+starttls:// or smtps://")
     if not is_address(parseaddr(sender)[1]):
-        raise ValueError("write a mail address, for example Plenary <plenary@example.org>")
+        raise ValueError("write an email address, for example Plenary <plenary@example.org>")
     return MailServer(
         parts.scheme,
         parts.hostname,

@@ -82,7 +82,7 @@ class Settings(BaseModel):
         keys = tuple(f"web:{value}" if "@" in value and ":" not in value else value for value in values)
         for key in keys:
             if not _SECRETARY.fullmatch(key):
-                raise ValueError(f"{key!r} is not a mail address, slack:TEAM/USER or teams:TENANT/OBJECTID")
+                raise ValueError(f"{key!r} is not an email address, slack:TEAM/USER or teams:TENANT/OBJECTID")
         return keys
 
     @field_validator("metrics")
@@ -116,7 +116,7 @@ class Settings(BaseModel):
         if value.get_secret_value():
             parse_server(value.get_secret_value(), "Plenary <plenary@example.org>")
             if not known.data.get("url", "unknown"):
-                raise ValueError("needs PLENARY_URL too, where the links in mails lead")
+                raise ValueError("needs PLENARY_URL too, where the links in emails lead")
         return value
 
     @field_validator("mail_from")

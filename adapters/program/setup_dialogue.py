@@ -28,7 +28,7 @@ from manifest import list_communities
 PACKAGE = "plenary-teams.zip"
 _PATH = re.compile(r"[./~].*/.*|/.*|.*\.ya?ml", re.IGNORECASE)
 _ADDRESS = re.compile(r"https?://[A-Za-z0-9._:/\[\]-]+")
-_CHATS = {"slack": ("slack",), "teams": ("teams",), "both": ("slack", "teams"), "only mail": ()}
+_CHATS = {"slack": ("slack",), "teams": ("teams",), "both": ("slack", "teams"), "only email": ()}
 
 
 @dataclass
@@ -117,7 +117,7 @@ class Dialogue:
         variables = {"slack": (*SLACK, "SLACK_BOT_TOKEN"), "teams": TEAMS}
         if given := tuple(chat for chat in variables if has_any(self.answers, variables[chat])):
             return given
-        return _CHATS[choose("Where do you talk: [slack], teams, both, or only mail?", (*_CHATS,), "slack")]
+        return _CHATS[choose("Where do you talk: [slack], teams, both, or only email?", (*_CHATS,), "slack")]
 
     def _ask_address(self, chats: tuple[str, ...]) -> None:
         def read(typed: str) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
@@ -37,8 +38,9 @@ def choose(question: str, choices: Sequence[str], default: str) -> str:
 
 
 def read_choice(typed: str, choices: Sequence[str], default: str) -> str:
-    """Returns the choice that the answer begins, or one word of which it begins: “org”, “mail”."""
+    """Returns the choice that the answer begins, or one word of which it begins: “org”, “email”."""
     words = typed.casefold().replace("organiz", "organis").strip("[]. ") or default
+    words = re.sub(r"\b(e-)?mail", "email", words)
     meant = [choice for choice in choices if choice.startswith(words)]
     meant = meant or [choice for choice in choices if words in choice.split()]
     if len(meant) != 1:

@@ -162,7 +162,7 @@ def test_the_way_there_and_back_is_proven_in_slack_in_teams_and_by_mail(
 
     assert code == 0, said
     assert f"✓ {bot.url} reaches this Plenary." in said
-    for way in ("in Slack", "in Teams", "by mail"):
+    for way in ("in Slack", "in Teams", "by email"):
         assert f"✓ I sent Sol a message {way}. The press of its button arrived." in said
     assert "– Slack: 1 request came today, but it was signed with another secret." in said
 

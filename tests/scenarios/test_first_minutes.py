@@ -26,7 +26,7 @@ How often do you all meet: monthly, [quarterly], twice a year, or not regularly?
 On which day of the month [second Thursday]:
 At what hour [18:00]:
 Time zone [Europe/Dublin]:
-Where do you talk: [slack], teams, both, or only mail? slack
+Where do you talk: [slack], teams, both, or only email? slack
 Public https URL, if you have one:
 
 1. Open this link, choose your workspace and press Create:

@@ -80,7 +80,7 @@ def test_a_secretary_signs_in_by_mail_through_the_proxy_and_the_doctor_proves_bo
             assert doctor.result().splitlines()[:3] == [
                 f"✓ The mail server accepts the sender {ACCOUNT}.",
                 f"✓ {url} reaches this Plenary.",
-                f"✓ I sent {MAILBOX} a message by mail. The press of its button arrived.",
+                f"✓ I sent {MAILBOX} a message by email. The press of its button arrived.",
             ]
 
         with pytest.raises(AssertionError, match=r"answers, but not as Plenary\. Its status is 502"):

@@ -16,6 +16,7 @@ from urllib.parse import unquote
 import pytest
 
 from adapters.program.settings import read_settings
+from adapters.program.setup_terminal import read_choice
 from tests.rigs.finding import find_in
 from tests.rigs.forker import Forker
 from tests.rigs.server import free_port
@@ -83,6 +84,11 @@ def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_not
     assert not [*tmp_path.iterdir()]
 
 
+@pytest.mark.parametrize("typed", ["only email", "Email", "e-mail", "only mail", "mail"])
+def test_every_spelling_of_email_is_the_same_choice(typed: str) -> None:
+    assert read_choice(typed, ("slack", "only email"), default="slack") == "only email"
+
+
 def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path: Path) -> None:
     with terminal(tmp_path) as operator:
         operator.answers("Name of your community", "logistic")
@@ -95,7 +101,7 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
         operator.answers("Where do you talk", "Mail")
         operator.answers("Public https URL", "")
         operator.answers("of the secretary:", "Sol")
-        assert "'Sol' is not a mail address" in operator.sees("of the secretary:")
+        assert "'Sol' is not an email address" in operator.sees("of the secretary:")
         operator.answers("of the secretary:", "sol@example.org")
         operator.answers("Mail server", "")
         operator.sees("sign-in?code=")
