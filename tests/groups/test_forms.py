@@ -141,6 +141,16 @@ def test_a_guess_that_adds_a_link_names_the_group(led: Timely) -> None:
     assert proposal.view.title == "Add to the links of Training?"
 
 
+def test_typed_links_are_offered_only_to_the_groups_of_the_lead(led: Timely) -> None:
+    form = as_form(guess(led, "lead", "links", links="Plan https://x.test/b").view)
+
+    assert list_labels(form) == ["Training"]
+
+
+def test_somebody_who_leads_no_group_gets_no_form_for_typed_links(led: Timely) -> None:
+    assert guess(led, "member", "links", links="Plan https://x.test/b").refused
+
+
 def test_the_form_for_an_output_asks_before_it_makes_a_new_version(led: Timely) -> None:
     led.says("lead", "output training The first 72 hours https://x.test/a")
 

@@ -39,6 +39,11 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return form if "links" in values else replace(form, submit=ctx.speech.words("Show the links"))
 
 
+def _require_right_to_add(ctx: Context) -> None:
+    if ctx.words.get("links", "").strip():
+        ctx.authorise(Action.RUN_GROUP, Target(group_id=ctx.group().id))
+
+
 @router.command(
     "links",
     Action.SEE,
@@ -49,6 +54,7 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Links of a group",
     submit="Add the links",
     form=_build_adding_form,
+    requires=_require_right_to_add,
 )
 def show_or_add_links(ctx: Context) -> Reply:
     group = ctx.group()
