@@ -71,6 +71,10 @@ class Changes:
         except Exception as error:  # noqa: BLE001 - the person has their answer all the same
             log_failure(log, "an answer was not stored", error)
 
+    async def claim(self, key: str, claimant: str) -> str:
+        """Returns the first `claimant` of a key, in any process. It is remembered for a day."""
+        return await self.store.run(lambda tx: tx.requests.claim(key, claimant))
+
     async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
         """Records that somebody has removed our app from a conversation."""
         await self.store.run(lambda tx: workspaces.leave_conversation(tx, by, here))

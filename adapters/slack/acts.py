@@ -59,16 +59,14 @@ class HomeOpened:
 
 @dataclass(frozen=True, slots=True)
 class Mention:
-    """Somebody mentioned the bot in a channel. `thread` is the first message of the thread, if there is one.
-
-    `people` are the ids of others who are mentioned. The event does not contain their names.
-    """
+    """Somebody wrote a message that concerns the bot. `thread` is the first message of its thread, if any."""
 
     request: Request
     thread: str
-    people: tuple[str, ...] = ()
     is_offer: bool = False
     """whether it is only a table or a forwarded message, which we propose as an update"""
+    version: str = ""
+    """identifies this version of a message that mentions the bot, because Slack may send two events for it"""
 
 
 Act = Press | Command | Submission | HomeOpened | Mention

@@ -6,14 +6,15 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from adapters.chat.addressing import US, begins_with_mention, drop_slash_command
-from adapters.chat.fields import value_at
+from adapters.chat.fields import optional_text_at, value_at
 from adapters.slack import SlackConnection
 from adapters.slack.acts import HomeOpened, Mention
 from adapters.slack.fields import identifier_at, object_at, text_at, token_at
-from adapters.slack.message_text import read_written, write_pasted
+from adapters.slack.message_text import list_removed_files, read_written, write_pasted
 from adapters.slack.payloads import Payload, name_conversation, name_origin, name_user
-from adapters.slack.typed_text import decode_text, find_first_mentioned, list_unnamed, mark_mentions
+from adapters.slack.typed_text import decode_text, find_first_mentioned, mark_mentions
 from bot.domain.people.people import Platform
+from bot.groups.commands.message_files import DETACH
 from bot.requests import Args, ConversationKey, Request, split_command
 
 EVERYTHING = Args.from_button("everything")
@@ -32,18 +33,24 @@ def read_home_opened(payload: Payload, ours: SlackConnection) -> HomeOpened | No
 
 
 def read_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """An `app_mention` event."""
+    return _read_mention(payload, object_at(payload, "event"), ours)
+
+
+def _read_mention(payload: Payload, message: Payload, ours: SlackConnection) -> Mention | None:
     """A person mentions us in a channel. We never answer other bots."""
-    event = object_at(payload, "event")
-    if event.get("bot_id") is not None:
+    if message.get("bot_id") is not None:
         return None
-    text = text_at(event, "text")
-    here = name_conversation(identifier_at(event, "channel"), ours)
-    request = _build_message_request(payload, event, ours, here, text)
-    if event.get("thread_ts") is None:
-        return _build_mention(payload, request, "", event, text)
-    thread, message = token_at(event, "thread_ts"), token_at(event, "ts")
-    request = replace(request, answers=f"{here.id}:{thread}", message=f"{here.id}:{message}")
-    return _build_mention(payload, request, thread, event, text)
+    text = text_at(message, "text")
+    here = name_conversation(identifier_at(payload, "event", "channel"), ours)
+    reference = f"{here.id}:{token_at(message, 'ts')}"
+    request = _build_message_request(payload, message, ours, here, text)
+    thread = "" if message.get("thread_ts") is None else token_at(message, "thread_ts")
+    if thread:
+        request = replace(request, answers=f"{here.id}:{thread}", message=reference)
+    edited_at = optional_text_at(message, "edited", "ts")
+    mention = _build_mention(payload, request, thread, message, text)
+    return replace(mention, version=f"{reference}:{edited_at}")
 
 
 def read_invitation(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -64,25 +71,56 @@ def read_message(payload: Payload, ours: SlackConnection) -> Mention | None:
         or value_at(event, "message", "subtype") == "tombstone"
     ):
         return _read_deletion(payload, ours)
-    return _read_private_message(payload, ours) or _read_thread_reply(payload, ours)
+    return (
+        _read_private_message(payload, ours)
+        or _read_mentioning_message(payload, ours)
+        or _read_thread_reply(payload, ours)
+    )
+
+
+def read_file_removal(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """Which files a person's message has lost. It may have been an update or a comment."""
+    event = value_at(payload, "event")
+    if value_at(event, "subtype") != "message_changed":
+        return None
+    message = value_at(event, "message")
+    removed = list_removed_files(message, value_at(event, "previous_message"))
+    request = _build_report(payload, message, ours) if removed else None
+    if request is None:
+        return None
+    return Mention(replace(request, command=DETACH, args=Args.from_button(*removed)), "")
 
 
 def _read_deletion(payload: Payload, ours: SlackConnection) -> Mention | None:
     """Which message a person has deleted, without its text. It may have been an update or a comment."""
-    message = value_at(payload, "event", "previous_message")
+    request = _build_report(payload, value_at(payload, "event", "previous_message"), ours)
+    return Mention(replace(request, is_deleted=True), "") if request else None
+
+
+def _build_report(payload: Payload, message: object, ours: SlackConnection) -> Request | None:
+    """A request that only names a person's message, and gets no answer."""
     if not isinstance(message, dict) or message.get("bot_id") or message.get("subtype") not in _NEW_MESSAGE:
         return None
     if message.get("user") in (None, _find_our_user(payload)):
         return None
     here = name_conversation(identifier_at(payload, "event", "channel"), ours)
-    request = replace(
+    return replace(
         _build_event_request(payload, message, ours, here, ""),
         message=f"{here.id}:{token_at(message, 'ts')}",
         origin=name_origin(here, message),
         unasked=True,
-        is_deleted=True,
     )
-    return Mention(request, "")
+
+
+def _read_mentioning_message(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """Slack does not always send `app_mention` too, for example if the message shares a file."""
+    event = value_at(payload, "event")
+    bot = _find_our_user(payload)
+    message = _find_message(event, value_at(event, "subtype"))
+    if message is None or not isinstance(bot, str) or message.get("user") in (None, bot):
+        return None
+    mentions_us = US in mark_mentions(optional_text_at(message, "text"), bot)
+    return _read_mention(payload, message, ours) if mentions_us else None
 
 
 def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -107,10 +145,7 @@ def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | 
 
 
 def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """A reply to one of our messages in its current version.
-
-    A reply that mentions us also arrives as a mention.
-    """
+    """A reply to one of our messages in its current version."""
     event, bot = value_at(payload, "event"), _find_our_user(payload)
     kind = value_at(event, "subtype")
     message = _find_message(event, kind)
@@ -119,8 +154,7 @@ def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | Non
     text = message.get("text")
     if not isinstance(text, str):
         return None
-    names_us = isinstance(bot, str) and f"<@{bot}" in text
-    if kind in _NEW_MESSAGE and (names_us or _is_empty(message, text)):
+    if kind in _NEW_MESSAGE and _is_empty(message, text):
         return None
     channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
     here = ConversationKey(Platform.SLACK, ours.team, channel, personal=False)
@@ -155,7 +189,7 @@ def _build_mention(payload: Payload, request: Request, thread: str, message: Pay
     words = mark_mentions(text, _identify_bot(payload, text)).replace(US, "")
     pasted = write_pasted(message)
     is_offer = bool(pasted) and not (words.strip() or thread or request.is_edit)
-    return Mention(request, thread, list_unnamed(f"{words} {pasted}"), is_offer)
+    return Mention(request, thread, is_offer)
 
 
 def _is_ours(message: Mapping[str, object], bot: object) -> bool:

@@ -22,6 +22,7 @@ from adapters.slack.fields import DEEPEST, epoch_at, identifier_at
 from adapters.slack.folding import UNFOLD, unfold_modal
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
+from adapters.slack.people import SLACK_ITSELF
 from adapters.slack.workspace import Workspace
 from bot.ports import Overloaded
 
@@ -109,6 +110,8 @@ class Listeners:
     # Bolt acknowledges an event when its listener returns. After an error, Slack sends the event again.
 
     async def _on_message(self, call: Call) -> None:
+        if removal := await call.read(events.read_file_removal):
+            await self._handlers.answer_mention(call.workspace, removal)
         if mention := await call.read(events.read_message):
             await self._handlers.answer_mention(call.workspace, mention)
 
@@ -193,7 +196,7 @@ class Call:
         self.has_listener = True
         ours = self.workspace.connection
         act = read_act(self.payload, ours)
-        if act is None:
+        if act is None or act.request.identity.user in SLACK_ITSELF:
             return None
         self.admit((act.request.identity.tenant, act.request.identity.user))
         if not self.is_press and await self.workspace.channels.add_names(self.payload):

@@ -9,7 +9,7 @@ from dataclasses import replace
 from adapters.chat.addressing import US, begins_with_mention, replace_mentions
 from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
-from adapters.slack.typed_text import decode_text, insert_names, mark_mentions
+from adapters.slack.typed_text import decode_text, mark_mentions
 from adapters.text.prose import is_followable, name_file
 from bot.domain.prose import LONGEST_SHAPE, ProseLine, Run, join_lines
 from bot.requests import Written
@@ -42,15 +42,22 @@ def write_pasted(message: object) -> str:
     """The plain words of a message's tables, and of the messages that it forwards."""
     tables = (block for block in list_at(message, "blocks") if value_at(block, "type") in TABLES)
     lines = join_lines([*read_blocks(tables, _find_named(message)), *_read_attachments(message)])
-    return "\n".join(line.words for line in lines).replace("|…>", ">")
+    return "\n".join(line.words for line in lines)
 
 
-def add_names(written: Written, names: Mapping[str, str]) -> Written:
-    def name_people(run: Run) -> Run:
-        return replace(run, text=insert_names(run.text.replace("|…>", ">"), names))
+def list_removed_files(message: object, before: object) -> list[str]:
+    """The URL of each file that a message has lost since its version `before`.
 
-    lines = tuple(replace(line, runs=tuple(map(name_people, line.runs))) for line in written.lines)
-    return replace(written, line=insert_names(written.line, names), lines=lines)
+    Slack may already show the file as deleted in that version too. Then only its id is known.
+    """
+    kept = {optional_text_at(file, "id") for file in _list_attached(message)}
+    lost = (file for file in list_at(before, "files") if optional_text_at(file, "id") not in kept)
+    return [optional_text_at(file, "permalink") or optional_text_at(file, "id") for file in lost]
+
+
+def _list_attached(message: object) -> list[object]:
+    """A deleted file leaves a tombstone in its message."""
+    return [file for file in list_at(message, "files") if value_at(file, "mode") != "tombstone"]
 
 
 def _find_named(message: object) -> dict[str, str]:
@@ -114,7 +121,7 @@ def _name_source(forwarded: object) -> list[ProseLine]:
 
 def _list_files(message: object) -> Iterator[Run]:
     """The files, and the names of everything else that has no text to keep."""
-    for file in list_at(message, "files"):
+    for file in _list_attached(message):
         yield name_file(optional_text_at(file, "name"), optional_text_at(file, "permalink"))
     yield from list_unread(_list_blocks(message))
     for attachment in _list_attachments(message):

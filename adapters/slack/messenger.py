@@ -113,9 +113,9 @@ class SlackMessenger:
             raise Gone("not_in_channel")
         link = write_channel_link(self._connection.team, channel)
         name = "" if value_at(about, "is_mpim") is True else optional_text_at(about, "name")
-        return Entrance(
-            link, is_open=value_at(about, "is_private") is False, name=f"#{name}" if name else None
-        )
+        is_private = value_at(about, "is_private")
+        written = f"#{name}" if name else None
+        return Entrance(link, is_open=is_private is False, name=written, is_private=is_private is True)
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         """In a shared channel, this includes the people of other workspaces."""
@@ -129,7 +129,8 @@ class SlackMessenger:
     async def read_profile(self, user: str) -> Hints:
         answer = await call_slack(self._client.users_info(user=user, include_locale=True))
         profile = parse_profile(user, value_at(answer.data, "user"))
-        return profile.hints if profile.is_person_of(self._connection.team) else NO_PROFILE
+        is_colleague = profile.is_person_of(self._connection.team) and not profile.is_invited
+        return profile.hints if is_colleague else NO_PROFILE
 
     async def is_closed(self, address: Address) -> bool:
         return await self.is_deactivated(expect(address.person).user)

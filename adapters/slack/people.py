@@ -13,14 +13,16 @@ from slack_sdk.web.async_client import AsyncWebClient
 from adapters.chat.answer_cache import AnswerCache
 from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.api import call_slack
+from adapters.slack.mentioned_people import insert_names, list_mentioned
 from bot.ports import Uncertain, Undelivered
 from bot.requests import NO_PROFILE, Hints, Request
 
 MOST_EXCHANGED = 400
 """Number of people whose new ids Slack returns in one call."""
-MOST_NAMED = 10
+MOST_NAMED = 50
 """Number of people whose names are looked up for one message."""
-_SLACKBOT = "USLACKBOT"
+SLACK_ITSELF = frozenset({"USLACK", "USLACKBOT"})
+"""The users under which Slack sends its own notices and reminders. It does not mark them as bots."""
 _GUEST_FLAGS = ("is_restricted", "is_ultra_restricted", "is_stranger")
 
 
@@ -32,6 +34,8 @@ class Profile:
     homes: tuple[str, ...] = ()
     is_person: bool = False
     """whether it is neither an app nor a closed account"""
+    is_invited: bool = False
+    """whether they were invited to the workspace, and have never signed in"""
 
     def is_person_of(self, team: str) -> bool:
         return self.is_person and team in self.homes
@@ -54,10 +58,13 @@ class People:
         profile = await self.get_profile(request.identity.user)
         return replace(request, hints=profile.hints, homes=profile.homes)
 
-    async def get_names(self, users: Sequence[str]) -> Mapping[str, str]:
-        """The names of people, as far as Slack returns them in time."""
-        profiles = await self._get_profiles(users[:MOST_NAMED])
-        return {user: profile.hints.name for user, profile in profiles.items() if profile.hints.name}
+    async def add_names(self, request: Request) -> Request:
+        """Writes the names of mentioned people into a request, as far as Slack returns them in time."""
+        mentioned = list_mentioned(request)
+        if not mentioned:
+            return request
+        profiles = await self._get_profiles(mentioned[:MOST_NAMED])
+        return insert_names(request, {user: profile.hints.name for user, profile in profiles.items()})
 
     async def get_colleagues(self, users: Sequence[str]) -> Mapping[str, Hints]:
         """The profiles of those users who are people of this workspace, and not apps or former members."""
@@ -104,7 +111,7 @@ class People:
 
 def parse_profile(user: str, person: object, workspace: str = "") -> Profile:
     """Reads the `user` object of `users.info`."""
-    is_nobody = user == _SLACKBOT or any(value_at(person, flag) is True for flag in ("is_bot", "deleted"))
+    is_nobody = user in SLACK_ITSELF or any(value_at(person, flag) is True for flag in ("is_bot", "deleted"))
     # An unconfirmed mail address may belong to somebody else.
     confirmed = value_at(person, "is_email_confirmed") is not False
     hints = Hints(
@@ -115,7 +122,8 @@ def parse_profile(user: str, person: object, workspace: str = "") -> Profile:
         workspace=workspace,
         may_be_guest=any(value_at(person, flag) is True for flag in _GUEST_FLAGS),
     )
-    return Profile(hints, _list_homes(person), is_person=not is_nobody)
+    is_invited = value_at(person, "is_invited_user") is True
+    return Profile(hints, _list_homes(person), is_person=not is_nobody, is_invited=is_invited)
 
 
 def _list_homes(person: object) -> tuple[str, ...]:

@@ -14,7 +14,7 @@ from typing import Any
 from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.shortening import MOST_SECTIONS
 from adapters.slack.spans import QUOTE, write_runs
-from adapters.slack.typed_text import decode_text, insert_names, list_unnamed
+from adapters.slack.typed_text import decode_text
 from adapters.text.blocks import draw_lines
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import is_followable
@@ -133,7 +133,7 @@ def _read_mrkdwn(text: str, look: Run) -> Iterator[Run]:
 def _read_tag(tag: str, look: Run) -> Run:
     """A link, or the words for a person or a channel."""
     if tag[1] in "@#!":
-        return replace(look, text=decode_text(insert_names(tag, dict.fromkeys(list_unnamed(tag), "…"))))
+        return replace(look, text=decode_text(tag))
     url, _, words = tag[1:-1].partition("|")
     return _make_link(decode_text(words), url.replace("&amp;", "&"), look)
 

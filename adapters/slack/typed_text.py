@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 
 from adapters.chat.addressing import US
-from adapters.chat.fields import join_name
 from adapters.text.emoji_names import replace_emoji_names
 
 _LINK = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
@@ -15,8 +13,9 @@ _UNNAMED = re.compile(r"<@(\w+)>")
 
 
 def decode_text(text: str) -> str:
-    """Returns links, channels and emoji as people see them, and people as <@U123|name> for the core."""
-    bare = replace_emoji_names(_CALLED.sub(_name_mention, _LINK.sub(r"\1", text)))
+    """Returns links, channels and emoji as people see them, and people as <@U123|…> for `insert_names`."""
+    labelled = _UNNAMED.sub(r"<@\1|…>", text)
+    bare = replace_emoji_names(_CALLED.sub(_name_mention, _LINK.sub(r"\1", labelled)))
     return bare.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
 
 
@@ -26,18 +25,6 @@ def _name_mention(match: re.Match[str]) -> str:
     if is_channel:
         return f"#{channel or '…'}"
     return f"@{group or ('…' if everybody == 'subteam' else everybody)}"
-
-
-def list_unnamed(text: str) -> tuple[str, ...]:
-    """The ids of people who are mentioned without their names."""
-    return tuple(dict.fromkeys(_UNNAMED.findall(text)))
-
-
-def insert_names(text: str, names: Mapping[str, str]) -> str:
-    """Adds the names of mentioned people, each as one word: <@U123|Ana_Reyes>."""
-    for user, name in names.items():
-        text = text.replace(f"<@{user}>", f"<@{user}|{join_name(name)}>")
-    return text
 
 
 def mark_mentions(text: str, bot: str) -> str:

@@ -106,7 +106,7 @@ def _find_untyped(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
     params = [param for param, _ in ctx.command.positional]
     if text := next((param for param in params if param.shaped and param.name not in raw), None):
         added = write_markdown(list_additions(written, align(written)))
-        return {text.name: _add_files(added, written.files)} if added else {}
+        return {text.name: add_files(added, written.files)} if added else {}
     if {"title", "link"} <= {param.name for param in params}:
         links = [*find_links(raw["link"])] if "link" in raw else [file for file in written.files if file.url]
         return {"title": links[0].text, "link": links[0].url} if len(links) == 1 else {}
@@ -116,7 +116,7 @@ def _find_untyped(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
 def shape_words(ctx: Context, words: str) -> str:
     """The Markdown for words of a chat message, with its tables and files. Other words are Markdown."""
     if written := ctx.request.written:
-        words = _add_files(_find_shape(written, words), written.files)
+        words = add_files(_find_shape(written, words), written.files)
     linked = TITLED_LINK.sub(lambda word: write_markdown((ProseLine((read_link(word),)),)), words)
     named = _UNNAMED.sub(lambda mention: f"@{replace_mentions(ctx, f'<@{mention[1]}|…>')}", linked)
     return replace_ids(mend_paste(named)).strip()
@@ -133,14 +133,15 @@ def _find_shape(written: Written, words: str) -> str:
     return write_markdown((*lines, *added)) if lines else f"{words}\n\n{write_markdown(added)}"
 
 
-def _add_files(markdown: str, files: tuple[Run, ...]) -> str:
+def add_files(markdown: str, files: tuple[Run, ...]) -> str:
+    """Appends a line with a link for each file that the text does not link to yet."""
     links = (ProseLine((file,)) for file in files if file.url and file.url not in markdown)
     return f"{markdown}\n\n{write_markdown(tuple(links))}".strip()
 
 
 def offer_as_update(request: Request, written: Written) -> Request:
     """The request to preview any message as an update."""
-    text = _add_files(write_markdown(written.lines) or written.line, written.files)
+    text = add_files(write_markdown(written.lines) or written.line, written.files)
     files_only = Written("", (), written.files)
     return replace(request, command="preview-update", args=Args.from_form({"text": text}), written=files_only)
 

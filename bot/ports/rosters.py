@@ -28,6 +28,8 @@ class Entrance:
     """the id of the team whose members it may share"""
     name: str | None = None
     """as people write it, such as “#general”"""
+    is_private: bool = False
+    """whether the platform says that only invited people can read it"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +58,10 @@ class ProfileReader(Protocol):
     """A messenger whose platform lists only the ids of a channel's members."""
 
     async def read_profile(self, user: str) -> Hints:
-        """Bots, closed accounts and people of other workspaces count as guests. May raise `Undelivered`."""
+        """Bots, closed accounts, open invitations and people of other workspaces count as guests.
+
+        May raise `Undelivered`.
+        """
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,7 @@ from bot.groups.commands import (
     links,
     mandate_drafts,
     mandates,
+    message_files,
     new_update,
     news_requests,
     news_schedules,
@@ -145,7 +146,7 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         call_series, update_previews, news_schedules, announcing,
         channel_people,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
-        chosen_messages, undeletion,
+        chosen_messages, undeletion, message_files,
         routine,
         agenda_form, item_form,
     )  # fmt: skip

@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from unittest.mock import patch
+from zlib import crc32
 from zoneinfo import ZoneInfo
 
 from aiohttp import ClientSession
@@ -26,12 +27,14 @@ from tests.crowd.world import World
 from tests.rigs.office import WORDS
 from tests.rigs.request_limits import allow_all
 from tests.rigs.waiting import PATIENCE
-from tests.standins.slack import Client, Delivery, FakeSlack, Message, View, payloads, text_of
+from tests.standins.slack import Client, Delivery, FakeSlack, Message, View, text_of
 from tests.standins.slack.blocks import interactive
+from tests.standins.slack.client import BOTH_EVENTS
 from tests.standins.slack.filling import Impossible, state_of
 from tests.standins.slack.shapes import Json
 
-FILE = {"name": "plan.pdf", "permalink": "https://files.example.org/plan.pdf"}
+FILE = {"id": "F0PLAN", "name": "plan.pdf", "permalink": "https://files.example.org/F0PLAN/plan.pdf"}
+_MENTION_EVENTS = (BOTH_EVENTS, BOTH_EVENTS[::-1], ("message",), ("app_mention",))
 _STYLES = {"primary": Style.PRIMARY, "danger": Style.DANGER, "overflow": Style.MUTED}
 _KINDS: dict[str, Kind] = {
     "rich_text_input": "text", "users_select": "person", "datepicker": "day", "timepicker": "hour",
@@ -53,7 +56,8 @@ class SlackChat:
         for team in (TENANTS["slack"], OTHER_WORKSPACE):
             fake.add_workspace(team, f"xoxb-{team}")
             for channel in CHANNELS:
-                fake.add_channel(team, _name_channel(team, channel), channel, ())
+                is_private = channel == CHANNELS[-1]
+                fake.add_channel(team, _name_channel(team, channel), channel, (), private=is_private)
             ours = SlackConnection(team, fake.app.id, fake.signing_secret, f"xoxb-{team}")
             connections.append(replace(ours, api_url=fake.api_url))
         changes = Changes(world.store, self.platform)
@@ -88,19 +92,21 @@ class SlackChat:
         )
 
     def _talk(self, person: Person, channel: str, thread: Message | None, line: str) -> Screen:
-        """Some answers in threads have a file."""
-        world, workspace = self._fake.world, self._fake.world.workspaces[person.tenant]
-        file = {"subtype": "file_share", "files": [FILE]} if thread and len(line) % 4 == 0 else {}
+        """Some messages have a file. Of a mention's two events, Slack may drop either."""
+        chance = crc32(line.encode())
+        has_file = len(line) % 4 == 0 and (thread or line.startswith(("update ", "@Plenary update ")))
+        events = _choose_events(line) if "@Plenary" in line and channel.startswith("C") else BOTH_EVENTS
+
+        def drop_files(payload: Json) -> None:
+            if payload["event"]["type"] == "app_mention" and len(events) == 2 and chance % 3 == 0:
+                payload["event"].pop("files", None)
 
         def talk(client: Client) -> Delivery:
-            message, delivery = client.talk(
+            self._written[person], delivery = client.talk(
                 person.user, channel, self._escape(person, line), thread=thread,
-                alter=lambda payload: payload["event"].update(file),
+                files=[FILE] if has_file else [], events=events, alter=drop_files,
             )  # fmt: skip
-            self._written[person] = message
-            if "@Plenary" not in line:
-                return delivery
-            return client.event(payloads.mentioned(world, workspace, workspace.users[person.user], message))
+            return delivery
 
         return self._act(person, talk)
 
@@ -120,7 +126,9 @@ class SlackChat:
         if line is None:
             return self._act(person, lambda client: client.erase(message))
         text = self._escape(person, f"@Plenary {line}" if "<@" in message.text else line)
-        return self._act(person, lambda client: client.rewrite(message, text))
+        is_mention = "<@" in text and message.channel.startswith("C")
+        events = _choose_events(line) if is_mention else BOTH_EVENTS
+        return self._act(person, lambda client: client.rewrite(message, text, events=events))
 
     def _act(self, person: Person, send: Callable[[Client], Delivery], modal: View | None = None) -> Screen:
         """Closes the modals in front of this one, acts, and reads the newest answer."""
@@ -178,7 +186,8 @@ class SlackChat:
 
     def list_shared(self, person: Person, channels: Sequence[str]) -> Sequence[Look]:
         places = (self._fake.messages(person.tenant, _name_channel(person.tenant, one)) for one in channels)
-        ours = (message for messages in places for message in messages if message.blocks)
+        bot = self._fake.world.workspaces[person.tenant].bot_user
+        ours = (message for messages in places for message in messages if message.author == bot)
         return [partial(self._read, person, one) for one in sorted(ours, key=lambda one: one.ts)]
 
     def _read(self, person: Person, shown: Message | View) -> Screen:
@@ -217,6 +226,10 @@ class SlackChat:
                     yield Offer(one["text"]["text"], take, command, tuple(args), style)
         for link in _list_links([block for block in shown.blocks if block["type"] != "input"]):
             yield self._browser.offer_link(person, link.get("text", link["url"]), link["url"])
+
+
+def _choose_events(line: str) -> Sequence[str]:
+    return _MENTION_EVENTS[crc32(line.encode()) // 8 % len(_MENTION_EVENTS)]
 
 
 def _name_channel(team: str, channel: str) -> str:

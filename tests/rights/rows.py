@@ -340,6 +340,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "replies": {"-": Row((str(world.update),), SEEING)},
         "share-message": {"-": Row(("Well done.",), EVERYONE)},  # the thread decides
         "restore-message": {"-": Row((), EVERYONE)},  # the message decides
+        "attach-files": {"-": Row((), EVERYONE)},
+        "detach-files": {"-": Row((), EVERYONE)},
         "reword": {"own": Row((str(world.remark), "Who pays for it?"), frozenset({"person"}))},
         "unsay": {"own": Row((str(world.remark),), frozenset({"person"}))},
         "hide": {

@@ -38,7 +38,9 @@ def start(town: NewTown, sol: Person, *others: Person) -> str:
         town.slack.add_user(TEAM, "U0GONE", "Gil Gone").deleted = True
         town.slack.add_user(TEAM, "U0FAR", "Fay Far", home_team="T0FAR")
         town.slack.add_user(TEAM, "USLACKBOT", "Slackbot")
-        town.slack.add_channel(TEAM, CHANNEL, "general", [*users, "U0GUEST", "U0GONE", "U0FAR", "USLACKBOT"])
+        town.slack.add_user(TEAM, "U0INVITED", "kq1987", "kq1987@example.org").is_invited = True
+        left_out = ["U0GUEST", "U0GONE", "U0FAR", "USLACKBOT", "U0INVITED"]
+        town.slack.add_channel(TEAM, CHANNEL, "general", [*users, *left_out])
         assert "Add the people in #general" in sol.says(f"start {town.code}", channel=CHANNEL)
         return "#general"
     teams = town.teams

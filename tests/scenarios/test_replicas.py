@@ -6,6 +6,7 @@ import urllib.request
 from contextlib import closing
 from datetime import timedelta
 from functools import partial
+from typing import Any
 
 import psycopg
 import pytest
@@ -14,10 +15,10 @@ from adapters.community import find
 from tests.rigs.databases import libpq_url
 from tests.rigs.finding import code_in
 from tests.rigs.server import Server
-from tests.rigs.waiting import PATIENCE
+from tests.rigs.waiting import PATIENCE, until
 from tests.scenarios.people import do
 from tests.scenarios.slack_person import SlackPerson
-from tests.scenarios.town import TEAM, Town
+from tests.scenarios.town import CHANNEL, TEAM, Town
 from tests.scenarios.waiting import at_once
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack.delivery import post
@@ -46,6 +47,29 @@ def test_codes_and_sessions_of_one_process_hold_in_the_other(replicas: tuple[Tow
 
     assert organisation in person.says("me")
     assert organisation in browser(person, town.server).says("me")
+
+
+def test_a_mention_whose_events_reach_both_processes_is_answered_once(replicas: tuple[Town, Server]) -> None:
+    town, other = replicas
+    ana = town.delegate("slack")
+    ana.says("join training")
+    seen = len(ana.private())
+    file = {"id": "F0PRICES", "name": "prices.pdf", "permalink": "https://example.org/F0PRICES/prices.pdf"}
+    events: list[dict[str, Any]] = []
+
+    def hold_back(payload: dict[str, Any]) -> dict[str, Any]:
+        events.append(payload["event"])
+        return payload | {"event": {"type": "pin_added"}}
+
+    ana.client.mention(ana.user, CHANNEL, "update training: New prices.", files=[file], alter=hold_back)
+    message, mention = events
+    del mention["files"]
+    at_once(partial(ana.client.event, mention), partial(elsewhere(town, ana, other).client.event, message))
+    town.rests()
+
+    assert len(until(lambda: ana.private()[seen:])) == 1
+    listed = ana.says("updates training")
+    assert (listed.count("New prices."), listed.count("prices.pdf")) == (1, 1)
 
 
 def test_a_page_open_on_one_hears_of_a_ballot_on_the_other(replicas: tuple[Town, Server]) -> None:

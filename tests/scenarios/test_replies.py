@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
@@ -112,10 +111,20 @@ def test_a_reply_keeps_its_words_around_a_mention(stage: Town, circle: Circle) -
     circle.web.says(f"update {GROUP}: {NEWS}")
     await_update(circle)
     bot = stage.slack.world.workspaces[TEAM].bot_user
+    text = f"The deadline is 3 May. <@{bot}> has the details"
 
-    def write(payload: dict[str, Any]) -> None:
-        payload["event"]["text"] = f"The deadline is 3 May. <@{bot}> has the details"
-
-    circle.slack.client.mention(circle.slack.user, CHANNEL, "", thread=circle.in_slack(NEWS), alter=write)
+    circle.slack.client.talk(circle.slack.user, CHANNEL, text, thread=circle.in_slack(NEWS))
 
     assert until(lambda: circle.in_teams("The deadline is 3 May. Plenary has the details"))
+
+
+def test_a_reply_follows_an_edit_that_adds_a_mention(stage: Town, circle: Circle) -> None:
+    circle.web.says(f"update {GROUP}: {NEWS}")
+    await_update(circle)
+    ana = circle.slack
+    bot = stage.slack.world.workspaces[TEAM].bot_user
+    reply, _ = ana.client.talk(ana.user, CHANNEL, "The deadline is 3 May.", thread=circle.in_slack(NEWS))
+
+    ana.client.rewrite(reply, f"The deadline is 4 May. <@{bot}> has the details")
+
+    assert until(lambda: circle.in_teams("The deadline is 4 May. Plenary has the details"))

@@ -43,11 +43,11 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Reading:
             reading = Reading("preview-update", Args.from_names({"text": typed}))
         return replace(reading, is_certain=True, others=())
     place = find_place(ctx)
-    is_comment = (
-        reading.command in ("comment", "unclear", REPLY) and place and ctx.tx.remarks.find_by_message(place)
-    )
-    if reading.command == "vote" or is_comment:
+    has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
+    if reading.command == "vote" or (has_remark and reading.command in ("comment", "unclear", REPLY)):
         return replace(reading, is_certain=True, others=())
+    if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
+        return _share(typed)
     raise refuse_edit()
 
 

@@ -311,7 +311,7 @@ def _record_payloads(here: Scene) -> list[tuple[dict[str, Any], bool]]:
     until(lambda: here.slack.modals("T1", "UANN"))
     picked = {"person.picked": "UBOB", "closes.picked": 1810306800, "hours.picked": "19:00"}
     here.people.submit("UANN", values=picked, alter=keep(True))
-    assert len(kept) == 5
+    assert len(kept) == 6
     here.core.replies.clear()
     return kept
 

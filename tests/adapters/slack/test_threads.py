@@ -52,6 +52,25 @@ def test_a_reply_that_names_us_is_heard_once(here: Scene) -> None:
     assert request.answers == f"C1:{notice.ts}"
 
 
+def test_a_mention_of_somebody_whose_id_begins_like_ours_is_an_ordinary_reply(here: Scene) -> None:
+    bot = here.slack.world.workspaces["T1"].bot_user
+    here.people.talk("UANN", "C1", f"<@{bot}X> {WORDS}", thread=_post_notice(here))
+
+    (request,) = here.core.requests
+    assert request.unasked
+
+
+@pytest.mark.parametrize("user", ["USLACK", "USLACKBOT"])
+def test_slack_s_own_notices_are_not_answered(here: Scene, user: str) -> None:
+    here.slack.add_user("T1", user, "Slack")
+    here.slack.world.workspaces["T1"].channels["C1"].members.add(user)
+
+    assert here.people.say(user, "<@UANN> archived the channel <#C1>").ok
+    assert here.people.mention(user, "C1", "Reminder: join training").ok
+    assert here.people.talk(user, "C1", WORDS, thread=_post_notice(here))[1].ok
+    assert not here.core.requests
+
+
 def test_what_people_say_elsewhere_is_dropped_before_anybody_is_counted(here: Scene) -> None:
     first, told = here.people.talk("UANN", "C1", WORDS)
     for _ in range(50):

@@ -7,12 +7,15 @@ from contextlib import suppress
 from typing import Any, Protocol, TypedDict, Unpack
 
 from . import chat, payloads, views
+from .composer import compose
 from .delivery import FORM, JSON, Delivery, Forgery, Signed, form, post, signed
 from .filling import Impossible, chosen, find, must_be_complete, state_of
 from .shapes import Json
 from .world import Channel, Message, Refused, User, View, World
 
 COMMAND, INTERACTIVE, EVENT = "slash_commands", "interactive", "events_api"
+BOTH_EVENTS = ("message", "app_mention")
+"""What Slack sends about a mention in a channel. Their order varies, and sometimes one is missing."""
 
 
 class How(TypedDict, total=False):
@@ -160,20 +163,26 @@ class Client:
         *,
         thread: Message | None = None,
         attachments: Sequence[Json] = (),
+        files: Sequence[Json] = (),
+        events: Sequence[str] = BOTH_EVENTS,
         **how: Unpack[How],
     ) -> Delivery:
-        """Posts a message that mentions the bot. In a thread the product gets two events."""
-        message = self._post(
-            user, self._in(channel, user), f"<@{self._workspace.bot_user}> {text}", thread, attachments
-        )
-        if thread:
-            self._told(user, message, "message", how)
-        return self._told(user, message, "app_mention", how)
+        """Posts a message that begins with a mention of the bot."""
+        content = _write_content(f"<@{self._workspace.bot_user}> {text}", attachments, files)
+        return self._send_new(self._post(user, self._in(channel, user), content, thread), events, how)
 
-    def say(self, user: str, text: str, *, attachments: Sequence[Json] = (), **how: Unpack[How]) -> Delivery:
+    def say(
+        self,
+        user: str,
+        text: str,
+        *,
+        attachments: Sequence[Json] = (),
+        files: Sequence[Json] = (),
+        **how: Unpack[How],
+    ) -> Delivery:
         """Writes to the bot in the private conversation."""
-        message = self._post(user, self._in(None, user), text, None, attachments)
-        return self._told(user, message, "message", how)
+        message = self._post(user, self._in(None, user), _write_content(text, attachments, files), None)
+        return self._send_new(message, BOTH_EVENTS, how)
 
     def talk(
         self,
@@ -183,11 +192,13 @@ class Client:
         *,
         thread: Message | None = None,
         attachments: Sequence[Json] = (),
+        files: Sequence[Json] = (),
+        events: Sequence[str] = BOTH_EVENTS,
         **how: Unpack[How],
     ) -> tuple[Message, Delivery]:
-        """Writes to others in a channel or thread."""
-        message = self._post(user, self._in(channel, user), text, thread, attachments)
-        return message, self._told(user, message, "message", how)
+        """Writes in a channel or thread. Slack sends those of the `events` that apply."""
+        message = self._post(user, self._in(channel, user), _write_content(text, attachments, files), thread)
+        return message, self._send_new(message, events, how)
 
     def invite_bot(self, user: str, channel: str, **how: Unpack[How]) -> Delivery:
         """Types /invite in a channel without the bot."""
@@ -240,21 +251,24 @@ class Client:
         return self.event({"type": "grid_migration_finished", "enterprise_id": enterprise}, **how)
 
     def rewrite(
-        self, message: Message, text: str, *, attachments: Sequence[Json] = (), **how: Unpack[How]
+        self,
+        message: Message,
+        text: str,
+        *,
+        attachments: Sequence[Json] = (),
+        events: Sequence[str] = BOTH_EVENTS,
+        **how: Unpack[How],
     ) -> Delivery:
         """Edits their own message. If it mentions the bot in a channel, that event comes again too."""
-        before = self._event_of(message)
-        with self._world.lock:
-            self._world.edit(message, message.content | _write_content(text, attachments))
         edited = {"edited": {"user": message.author, "ts": self._world.new_ts()}}
-        both = {"message": self._event_of(message) | edited, "previous_message": before}
-        changed = self._changed(message, "message_changed", both, how)
-        if (
-            f"<@{self._workspace.bot_user}>" not in text
-            or self._workspace.channels[message.channel].kind == "im"
-        ):
-            return changed
-        return self.event(both["message"] | {"type": "app_mention", "channel": message.channel}, **how)
+        change = self._edit(message, {"blocks": []} | _write_content(text, attachments, ()) | edited)
+        return self._send_events(message, change, events, how)
+
+    def remove_file(self, message: Message, file_id: str, **how: Unpack[How]) -> Delivery:
+        """Deletes a file of their own message. A tombstone takes its place, and the text stays."""
+        tombstone = {"id": file_id, "mode": "tombstone"}
+        files = [tombstone if file["id"] == file_id else file for file in message.content["files"]]
+        return self._send_events(message, self._edit(message, {"files": files}), ("message",), how)
 
     def erase(self, message: Message, **how: Unpack[How]) -> Delivery:
         """Deletes their own message."""
@@ -262,7 +276,7 @@ class Client:
         with self._world.lock:
             self._world.delete(message)
         gone = {"deleted_ts": message.ts, "previous_message": before}
-        return self._changed(message, "message_deleted", gone, how)
+        return self._send_events(message, self._build_change("message_deleted", gone), ("message",), how)
 
     def event(
         self, event: Json, event_id: str | None = None, retry_num: int | None = None, **how: Unpack[How]
@@ -331,29 +345,41 @@ class Client:
             text = text.replace(typed, token)
         return text
 
-    def _post(
-        self, user: str, channel: Channel, text: str, thread: Message | None, attachments: Sequence[Json]
-    ) -> Message:
-        content = _write_content(text, attachments) | ({"thread_ts": thread.ts} if thread else {})
+    def _post(self, user: str, channel: Channel, content: Json, thread: Message | None) -> Message:
+        content = content | ({"thread_ts": thread.ts} if thread else {})
         with self._world.lock:
             message = Message(self._workspace.id, channel.id, self._world.new_ts(), user, content)
             return self._world.post(message)
+
+    def _edit(self, message: Message, content: Json) -> Json:
+        """Changes a message, and returns the event about that."""
+        before = self._event_of(message)
+        with self._world.lock:
+            self._world.edit(message, message.content | content)
+        versions = {"message": self._event_of(message), "previous_message": before}
+        return self._build_change("message_changed", versions)
 
     def _event_of(self, message: Message) -> Json:
         with self._world.lock:
             return payloads.said(self._world, self._workspace, self._person(message.author), message)
 
-    def _told(self, user: str, message: Message, kind: str, how: How) -> Delivery:
-        """Sends the event for a new message."""
-        if kind == "app_mention":
-            at = self._world, self._workspace, self._person(user)
-            return self.event(payloads.mentioned(*at, message), **how)
-        event = self._event_of(message)
-        return self.event(payloads.placed(self._workspace.channels[message.channel], event), **how)
+    def _build_change(self, subtype: str, what: Json) -> Json:
+        return {"type": "message", "subtype": subtype, "hidden": True, "ts": self._world.new_ts(), **what}
 
-    def _changed(self, message: Message, subtype: str, what: Json, how: How) -> Delivery:
-        event = {"type": "message", "subtype": subtype, "hidden": True, "ts": self._world.new_ts(), **what}
-        return self.event(payloads.placed(self._workspace.channels[message.channel], event), **how)
+    def _send_new(self, message: Message, events: Sequence[str], how: How) -> Delivery:
+        return self._send_events(message, self._event_of(message), events, how)
+
+    def _send_events(self, message: Message, event: Json, kinds: Sequence[str], how: How) -> Delivery:
+        """Sends the `message` event and the mention, if there is one. A failure is returned first."""
+        channel = self._workspace.channels[message.channel]
+        events = {"message": payloads.placed(channel, event)}
+        if channel.kind != "im" and f"<@{self._workspace.bot_user}>" in message.text:
+            author = self._person(message.author)
+            events["app_mention"] = payloads.mentioned(self._world, self._workspace, author, message)
+            if not payloads.is_granted(self._world, self._workspace, channel.history_scope):
+                del events["message"]
+        deliveries = [self.event(events[kind], **how) for kind in kinds if kind in events]
+        return next((delivery for delivery in deliveries if not delivery.ok), deliveries[-1])
 
     def _show_answer(self, delivery: Delivery, url: str) -> None:
         """Shows the HTTP answer to a command. If Slack refuses it, that is a violation."""
@@ -362,8 +388,9 @@ class Client:
             chat.answer(self._world, self._world.response_urls[url], body, "command response")
 
 
-def _write_content(text: str, attachments: Sequence[Json]) -> Json:
-    return {"text": text} | ({"attachments": list(attachments)} if attachments else {})
+def _write_content(text: str, attachments: Sequence[Json], files: Sequence[Json]) -> Json:
+    attached = {"attachments": list(attachments), "files": list(files)}
+    return compose(text) | {name: parts for name, parts in attached.items() if parts}
 
 
 def _genuine(how: How) -> bool:

@@ -109,8 +109,11 @@ def said(world: World, workspace: Workspace, user: User, message: Message) -> Js
     """A person's message as in events. A reply also has the author of the first message in its thread."""
     event: Json = {"type": "message", "user": user.id, "text": message.text, "ts": message.ts}
     event["team"] = user.team
-    if attachments := message.content.get("attachments"):
-        event["attachments"] = copy.deepcopy(attachments)
+    for name in ("blocks", "attachments", "files", "edited"):
+        if part := message.content.get(name):
+            event[name] = copy.deepcopy(part)
+    if "files" in event:
+        event["subtype"] = "file_share"
     if thread := message.content.get("thread_ts"):
         first = world.find_message(workspace.id, message.channel, thread)
         event |= {"thread_ts": thread} | ({"parent_user_id": first.author} if first else {})
@@ -120,6 +123,7 @@ def said(world: World, workspace: Workspace, user: User, message: Message) -> Js
 def mentioned(world: World, workspace: Workspace, user: User, message: Message) -> Json:
     """A message that mentions the bot. Its `team` is not the author's, who may only have an enterprise."""
     event = said(world, workspace, user, message)
+    event.pop("subtype", None)
     event |= {"type": "app_mention", "channel": message.channel, "team": workspace.id}
     if user.team == workspace.id:
         return event
@@ -144,12 +148,15 @@ _JOINED = {"C": "channels:read", "G": "groups:read"}
 _NEEDED = {"app_mention": "app_mentions:read"}
 
 
+def is_granted(world: World, workspace: Workspace, scope: str) -> bool:
+    return any(scope in token.scopes for token in world.tokens.values() if token.team == workspace.id)
+
+
 def event(world: World, workspace: Workspace, inner: Json, event_id: str | None) -> Json:
     """Wraps an event. Slack only sends events for which the app has a scope."""
     kind, place = str(inner.get("type")), str(inner.get("channel_type"))
     needed = _NEEDED.get(kind) or (_JOINED if kind.startswith("member_") else _HISTORY).get(place)
-    granted = [token.scopes for token in world.tokens.values() if token.team == workspace.id]
-    if needed and not any(needed in scopes for scopes in granted):
+    if needed and not is_granted(world, workspace, needed):
         raise Impossible(f"{workspace.id} has not granted {needed}: Slack would not send this event")
     now = world.clock()
     seen_by: Any = {

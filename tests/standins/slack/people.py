@@ -38,6 +38,8 @@ def _user(request: Request, user: User) -> Json:
         "is_restricted": user.is_restricted,
         "is_app_user": False,
     }
+    if user.is_invited:
+        known["is_invited_user"] = True
     profile = {"real_name": user.name, "display_name": user.name, "team": user.team}
     if user.email and not is_external and "users:read.email" in request.token.scopes:
         profile["email"] = user.email

@@ -52,6 +52,8 @@ class User:
     enterprise: str = ""
     """the Enterprise Grid of somebody from another company"""
     is_restricted: bool = False
+    is_invited: bool = False
+    """whether they were invited to the workspace, and have never signed in"""
 
 
 @dataclass

@@ -1,0 +1,51 @@
+"""Finds the people whom a request mentions, and writes their names into it.
+
+Slack sends only the id of a mentioned person, or a user name such as “kq1987” after a slash command. The core
+gets <@U123|Ana_Reyes>, so that it can store a name even if that person has never used Plenary.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+
+from adapters.chat.fields import join_name
+from bot.domain.expecting import expect
+from bot.domain.prose import ProseLine
+from bot.requests import Args, Request, split_command
+
+_MENTION = re.compile(r"<@(?P<user>\w+)(?P<pipe>\\?\|)(?P<label>[^<>]*)>")
+"""In a Markdown table, the pipe is escaped. The value of a picker has none, and is left alone."""
+
+
+def list_mentioned(request: Request) -> list[str]:
+    """The ids of the mentioned people, each once."""
+    texts = list(request.args.fields.values())
+    if request.written:
+        texts += [request.written.line, *(line.words for line in request.written.lines)]
+    return list(dict.fromkeys(mention["user"] for text in texts for mention in _MENTION.finditer(text)))
+
+
+def insert_names(request: Request, names: Mapping[str, str]) -> Request:
+    """A mention keeps its label if `names` has no name for it."""
+    if request.args.fields:
+        fields = {name: _name_people(text, names) for name, text in request.args.fields.items()}
+        return replace(request, args=Args.from_form(fields))
+    written = expect(request.written)
+    line = _name_people(written.line, names)
+    lines = tuple(_name_people_in_runs(one, names) for one in written.lines)
+    command, args = split_command(line)
+    return replace(request, command=command, args=args, written=replace(written, line=line, lines=lines))
+
+
+def _name_people_in_runs(line: ProseLine, names: Mapping[str, str]) -> ProseLine:
+    return replace(line, runs=tuple(replace(run, text=_name_people(run.text, names)) for run in line.runs))
+
+
+def _name_people(text: str, names: Mapping[str, str]) -> str:
+    def write_mention(mention: re.Match[str]) -> str:
+        label = join_name(names.get(mention["user"], "")) or mention["label"]
+        return f"<@{mention['user']}{mention['pipe']}{label}>"
+
+    return _MENTION.sub(write_mention, text)

@@ -1,0 +1,120 @@
+"""Commands that keep the file links in an update, preview or comment the same as in its chat message.
+
+They change nothing else, because the text may have been edited in Plenary since it was sent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.commands.rich_text import add_files
+from bot.domain.groups.updates import Update
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import Refusal
+from bot.domain.text_limits import check_text
+from bot.domain.votes.remarks import LONGEST, Remark
+from bot.groups import publishing
+from bot.requests import Reply
+from bot.votes import remarks
+
+router = Router()
+
+ATTACH = "attach-files"
+DETACH = "detach-files"
+_ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
+
+
+@router.command(
+    ATTACH,
+    *_ACTIONS,
+    hidden=True,
+    effect=Effect.REPEATS,
+    summary="Add the files that arrived after their message",
+    example="attach-files",
+    never_asks=True,
+)
+def attach_files(ctx: Context) -> Reply:
+    """The refusal names the files, like every answer to a message whose files are not kept."""
+    files = ctx.request.written.files if ctx.request.written else ()
+    has_text = _change_text(ctx, lambda markdown: add_files(markdown, files))
+    if not (has_text and all(file.url for file in files)):
+        raise Refusal(
+            "Your message reached me without its attachments.",
+            remedy="To share a file, put its link in the text.",
+        )
+    return ctx.show(ctx.speech.words("Done"))
+
+
+@router.command(
+    DETACH,
+    *_ACTIONS,
+    hidden=True,
+    effect=Effect.REPEATS,
+    summary="Remove the links to files that were deleted from their message",
+    example="detach-files",
+    params=(Param("files", Takes.LINE, "Files", optional=True, typed_only=True),),
+    never_asks=True,
+)
+def detach_files(ctx: Context) -> Reply:
+    """Each file is given by its URL, or by an id that is a segment of that URL."""
+    removed = set(ctx.text("files").split())
+
+    def is_removed(line: str) -> bool:
+        url = _find_sole_link(ctx, line)
+        return bool(url) and not removed.isdisjoint((url, *url.split("/")))
+
+    def drop_links(markdown: str) -> str:
+        return "\n".join(line for line in markdown.split("\n") if not is_removed(line)).strip()
+
+    if not _change_text(ctx, drop_links):
+        raise Refusal("I no longer have this text.")
+    return ctx.show(ctx.speech.words("Done"))
+
+
+def _find_sole_link(ctx: Context, line: str) -> str:
+    """The URL of a line of Markdown that is nothing but one link, as a file's line is; otherwise ""."""
+    runs = [run for parsed in ctx.speech.prose(line).lines for run in parsed.runs]
+    return runs[0].url if len(runs) == 1 else ""
+
+
+def _change_text(ctx: Context, change: Callable[[str], str]) -> bool:
+    """Changes the Markdown that the request's message has become. Returns False if there is none."""
+    ctx.authorise(Action.BASICS)
+    origin = ctx.request.origin
+    if not origin:
+        return False
+    update = ctx.tx.updates.find_by_origin(ctx.member.id, origin)
+    draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, origin)
+    place = remarks.find_place(ctx)
+    remark = ctx.tx.remarks.find_by_message(place) if place else None
+    has_changed = False
+    if update and update.withdrawn_at is None and not update.is_report:
+        _change_update(ctx, update, change(update.markdown))
+        has_changed = True
+    if draft and draft.text:
+        ctx.tx.update_drafts.reword(draft.id, change(draft.text))
+        has_changed = True
+    if remark and remark.stands:
+        _change_remark(ctx, remark, change(remark.markdown))
+        has_changed = True
+    return has_changed
+
+
+def _change_update(ctx: Context, update: Update, markdown: str) -> None:
+    """An update without a text would mean “nothing to report”, so it is withdrawn."""
+    ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
+    if markdown:
+        publishing.edit_update(ctx, update, check_text(markdown), update.objective)
+    elif update.markdown:
+        publishing.withdraw_update(ctx, update)
+
+
+def _change_remark(ctx: Context, remark: Remark, markdown: str) -> None:
+    ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
+    if markdown:
+        remarks.reword_remark(ctx.tx, remark, check_text(markdown, LONGEST[remark.kind]))
+    else:
+        remarks.withdraw_remark(ctx.tx, remark)
