@@ -56,6 +56,10 @@ class Rosters(Subject):
         listed = {row.hash for row in rows}
         return {member_id for digest, member_id in owners if digest in listed}
 
+    def is_private(self, conversation_id: int) -> bool:
+        """Whether a channel was private when its roster was last read."""
+        return any(row.is_private for row in self._sql.rows_by(rosters.c.conversation_id, conversation_id))
+
     @remembered
     def is_catching_up(self) -> bool:
         """Whether somebody is making the first attempt to read a missing or outdated list."""

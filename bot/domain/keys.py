@@ -37,6 +37,8 @@ class Key(StrEnum):
     MEETING = "meeting"
     MEMBER = "member"
     MINUTES = "note"
+    NOT_PRIVATE = "not-private"
+    """the warning in a private channel that its group is open to all members"""
     OPENED = "opened"
     """an update that somebody has asked to read"""
     ORGANISATION = "organisation"

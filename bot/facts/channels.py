@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from bot.domain.keys import Key
 from bot.ports import Transaction
 from bot.ports.rosters import KnownChannel
 
@@ -17,6 +18,12 @@ def show_in_channels(tx: Transaction, key: str, group_id: int) -> None:
 def show_to_community(tx: Transaction, key: str) -> None:
     """Shows a message in all conversations that follow the global meeting."""
     show_in_channels(tx, key, tx.groups.plenary.id)
+
+
+def warn_if_private(tx: Transaction, conversation_id: int, group_id: int) -> None:
+    """Tells a private channel that all members can read what its people post to the group."""
+    if tx.rosters.is_private(conversation_id):
+        tx.slots.show(Key.NOT_PRIVATE.of(group_id), conversation_id)
 
 
 def list_outside_channels(tx: Transaction, group_id: int, members: Collection[int]) -> set[int]:

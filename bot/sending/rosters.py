@@ -17,6 +17,7 @@ from typing import TypeVar
 from bot import ports
 from bot.domain.people.people import IdentityKey
 from bot.facts.channel_people import can_add_from, is_decided, save_profiles
+from bot.facts.channels import warn_if_private
 from bot.facts.prompts import replan_prompts
 from bot.ports.messenger import Connection
 from bot.ports.rosters import (
@@ -174,7 +175,11 @@ def _is_outdated(tx: ports.Transaction, lease: RosterLease) -> bool:
 
 def _save(tx: ports.Transaction, lease: RosterLease, entrance: Entrance, users: Users) -> list[IdentityKey]:
     """Stores a roster, and returns the accounts to look up."""
+    was_private = tx.rosters.is_private(lease.conversation_id)
     tx.rosters.save(lease, entrance, users)
+    channel = tx.conversations.get_by_id(lease.conversation_id)
+    if channel and channel.follows is not None and not was_private:
+        warn_if_private(tx, channel.id, channel.follows)
     if _is_outdated(tx, lease):
         replan_prompts(tx)  # reminders may have waited for this list, even if it has not changed
     return _plan_lookups(tx, lease, users) if can_add_from(tx, lease.address.conversation) else []

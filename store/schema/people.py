@@ -130,6 +130,7 @@ rosters = table(
     words("parent"),
     Column("name", Text),
     Column("lacks_profiles", Flag),
+    Column("is_private", Flag, nullable=False, server_default="0"),
 )
 """When we have read the members of a channel, and when we ask again."""
 

@@ -57,6 +57,43 @@ def test_a_group_is_created_and_joined_in_a_channel_of_slack(club: Town) -> None
     assert "Ben Okoro" in sam.says("show book-club everything")
     ana.says("update book-club: We begin with Ulysses.")
     club.await_in_channel("Ulysses", CHANNEL)
+    assert not any("private" in text for text in club.read_channel(CHANNEL))
+
+
+def create_in_channel(club: Town, name: str) -> None:
+    sam = club.secretary
+    sam.says("new group", channel=CHANNEL)
+    sam.client.submit(sam.user, values={"name": name, "purpose": "Keeps order", "lead.picked": sam.user})
+
+
+def test_a_private_channel_learns_once_that_each_of_its_groups_is_not_private(club: Town) -> None:
+    sam = club.secretary
+    club.slack.add_channel(TEAM, CHANNEL, "committee", [sam.user], private=True)
+
+    create_in_channel(club, "Committee")
+    warning = club.await_in_channel("This channel is private, but Committee is not", CHANNEL)
+    create_in_channel(club, "Finance")
+    club.await_in_channel("This channel is private, but Finance is not", CHANNEL)
+    do(sam, "new group “Choir” purpose “Sings” with " + sam.name)
+    sam.says("follow choir", channel=CHANNEL)
+    club.await_in_channel("This channel is private, but Choir is not", CHANNEL)
+    club.later(hours=7)
+    club.rests()
+
+    assert "All members can read its updates and votes" in warning
+    assert sum("is private" in text for text in club.read_channel(CHANNEL)) == 3
+
+
+def test_a_channel_that_becomes_private_is_warned_too(club: Town) -> None:
+    club.slack.add_channel(TEAM, CHANNEL, "committee", [club.secretary.user])
+    create_in_channel(club, "Committee")
+    club.await_in_channel("Committee is a new working group", CHANNEL)
+    club.rests()
+
+    club.slack.world.workspaces[TEAM].channels[CHANNEL].kind = "private"
+    club.later(hours=7)
+
+    assert club.await_in_channel("This channel is private, but Committee is not", CHANNEL)
 
 
 def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None:

@@ -1,4 +1,4 @@
-"""The message that tells a channel of a new group."""
+"""The messages that tell a channel about its group: that it is new, and that it is not private."""
 
 from __future__ import annotations
 
@@ -32,4 +32,11 @@ def render_announcement(tx: Transaction, group: Group, speech: Speech) -> Card:
         speech.count_text("{count} person has joined", "{count} people have joined", joined, Style.MUTED)
         if joined
         else speech.text("Nobody is in it", Style.MUTED),
+    )
+
+
+def render_not_private(group: Group, speech: Speech) -> Card:
+    return speech.card(
+        speech.words("This channel is private, but {group} is not", group=group),
+        speech.text("All members can read its updates and votes, even if they are not in this channel."),
     )

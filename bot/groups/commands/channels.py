@@ -17,6 +17,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text, read_number
+from bot.facts.channels import warn_if_private
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import list_secretary_ids, tell
 from bot.groups import channel_requests
@@ -110,6 +111,7 @@ def _show_group(ctx: Context, channel_id: int, languages: tuple[str, ...]) -> No
     group = ctx.group()
     ctx.tx.conversations.follow(channel_id, group.id, languages)
     ctx.log("followed", Key.GROUP.of(group.id), conversation=channel_id)
+    warn_if_private(ctx.tx, channel_id, group.id)
 
 
 def _choose_languages(ctx: Context, channel: Conversation) -> tuple[str, ...]:
