@@ -44,9 +44,10 @@ oauth_config:
       - users:read.email # to propose, never to make, the link of two accounts of one person
       # To look for a message of its own by its metadata, after Slack left unanswered whether it was
       # posted; otherwise a reminder might come twice and a vote's message be lost. And for the replies under
-      # a vote's message, which reach the other platforms; nothing else that people write is read. Without
-      # these three it works too: such a message may be repeated, marked as a repeat, and only a reply that
-      # mentions the bot is a comment.
+      # a vote's message, which reach the other platforms; and for mentions that Slack reports only as
+      # messages. With them Slack sends every message of the bot's channels; the others are discarded unread.
+      # Without these three it works too: such a message may be repeated, marked as a repeat, and only a reply
+      # that mentions the bot is a comment.
       - channels:history
       - groups:history
       - im:history
