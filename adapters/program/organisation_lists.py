@@ -22,7 +22,7 @@ from bot.domain.people.list_choices import (
 )
 from bot.domain.people.list_lines import find_kind
 from bot.domain.people.list_plans import Plan
-from bot.domain.people.organisation_columns import Column, list_meanings
+from bot.domain.people.organisation_columns import NAME_PARTS, Column, list_meanings
 from bot.domain.people.organisation_import import ListUnclear, OrganisationList
 from bot.domain.spelling import fold_text, quote_text
 from bot.people.list_planning import plan_loading
@@ -83,7 +83,7 @@ def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[Organis
     flags = ((ALL_NEW, options.are_all_new), (SKIP, options.skips_problems))
     chosen: Chosen = (*((a.choice, a.meaning) for a in answers), *((name, "yes") for name, on in flags if on))
     try:
-        listed = read_organisations(tx, text, load_speeches(), chosen)
+        listed = read_organisations(tx, text, load_speeches(), chosen, infers_names=True)
     except ListUnclear as unclear:
         _check_columns(answers, unclear.columns)
         raise
@@ -177,6 +177,14 @@ def suggest_options(unclear: ListUnclear) -> str:
     return f"Nothing was changed. These options may help: {', '.join(options)}. The headings: {headings}."
 
 
+def _describe_inferred(columns: Sequence[Column]) -> Iterator[str]:
+    for content, meanings in (("names", NAME_PARTS), ("addresses", ("mail",))):
+        labels = [quote_text(one.label) for one in columns if one.is_inferred and one.meaning in meanings]
+        if labels:
+            noun = "column" if len(labels) == 1 else "columns"
+            yield f"The {content} are from the {noun} {' and '.join(labels)}."
+
+
 def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: bool) -> Iterator[str]:
     verb = "Added" if is_done else "Would add"
     if listed.rows or not listed.has_people:
@@ -205,9 +213,7 @@ def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: b
     if not any(column.heading for column in listed.columns):
         read = (f"{one.number}={_name_meaning(one.meaning)}" for one in listed.columns if one.meaning)
         yield f"The list has no headings. Its columns are read as {', '.join(read)}."
-    for column in listed.columns:
-        if column.is_inferred:
-            yield f"The addresses are from the column {quote_text(column.label)}."
+    yield from _describe_inferred(listed.columns)
     if listed.unread:
         yield f"Columns left out: {', '.join(map(quote_text, listed.unread))}."
     yield from (str(place_problem(file, note)) for note in plan.notes.collect())

@@ -34,12 +34,12 @@ from bot.ports import Transaction
 
 
 def read_organisations(
-    tx: Transaction, text: str, speeches: Speeches, chosen: Chosen = ()
+    tx: Transaction, text: str, speeches: Speeches, chosen: Chosen = (), *, infers_names: bool = False
 ) -> OrganisationList:
     """Reads a list. Its columns and roles may be named in English and in any language of the community.
 
     `chosen` says how the list is meant; classes are remembered from earlier lists. Raises ListRefused with
-    all problems.
+    all problems. `infers_names` applies only to a club: a coalition's “Member” may be an organisation.
     """
     community = tx.community
     spoken = tuple(map(speeches, dict.fromkeys((*community.languages, "en"))))
@@ -69,6 +69,7 @@ def read_organisations(
         roles=list_role_names(spoken, is_of_people=community.is_of_people),
         former=tuple(index_organisations(tx)),
         is_of_people=community.is_of_people,
+        infers_names=infers_names and community.is_of_people,
     )
 
 

@@ -60,6 +60,8 @@ class Words:
     chosen: Mapping[str, str]
     is_of_people: bool
     """whether the members of the community are people"""
+    infers_names: bool = False
+    """whether to look for names under unknown headings, because nobody can be asked"""
     used: dict[tuple[str, str], tuple[str, str]] = field(default_factory=dict)
     """the classes and roles in the list, by column and folded word: the word and its meaning"""
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 from bot.domain import tables
 from bot.domain.people.list_choices import COLUMN, HEADINGS, get_line_choice, name_choice
 from bot.domain.people.list_lines import Words, read_cell
+from bot.domain.people.list_names import are_like_headings
 from bot.domain.people.organisation_columns import (
     EMPLOYER,
     NAME_PARTS,
@@ -104,6 +105,8 @@ def _is_unlike_entries(rows: Sequence[Row], called: Mapping[str, str], words: Wo
     (_, first), *others = rows
     if not others or any("@" in cell for cell in first):
         return False
+    if words.infers_names and are_like_headings(first, [cells for _, cells in others[:_ABOVE]]):
+        return True
     table = Table((), None, (), rows)
     for column in find_columns(table, called, words):
         at = column.number - 1

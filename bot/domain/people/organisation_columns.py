@@ -9,7 +9,8 @@ from itertools import islice
 
 from bot.domain import tables
 from bot.domain.people.list_choices import COLUMN, FIELD, LEFT_OUT, join_cells, name_choice
-from bot.domain.people.list_lines import Words, find_kind, fold_role, read_cell
+from bot.domain.people.list_lines import LONGEST_CELL, Words, find_kind, fold_role, read_cell
+from bot.domain.people.list_names import Texts, are_no_names, find_names
 from bot.domain.people.mail import read_address, split_address
 from bot.domain.refusal import phrase
 from bot.domain.spelling import fold_text, quote_text
@@ -42,7 +43,7 @@ class Column:
     """empty if it is left out"""
     is_chosen: bool = False
     is_inferred: bool = False
-    """True if it is read as the addresses, although its heading is unknown"""
+    """True if it is read as the addresses or the names, although its heading is unknown"""
 
     @property
     def label(self) -> str:
@@ -161,6 +162,8 @@ def _propose_columns(table: Table, called: Mapping[str, str], words: Words) -> t
         columns[inferred] = replace(columns[inferred], is_inferred=bool(table.header))
     if not table.header and {"name", *NAME_PARTS}.isdisjoint(guesses):
         _read_bare_list(guesses, table, words)
+    if words.infers_names and {"name", *NAME_PARTS}.isdisjoint(guesses):
+        _infer_names(guesses, columns, table, words)
     meanings: list[str] = []
     for answer, guess in zip(answers, guesses, strict=True):
         may_repeat = guess in ORGANISATION_COLUMNS or guess == "last-name"
@@ -215,6 +218,12 @@ def _read_tag(tag: str) -> str:
     if subject == "#contact" and "email" in attributes:
         return "mail"
     return "person" if subject == "#contact" and "name" in attributes else ""
+
+
+def _read_at(row: tables.Row, *places: int) -> str:
+    """The text of a row in these columns, no longer than a cell may be."""
+    _, cells = row
+    return " ".join(read_cell(cells[at]) for at in places if at < len(cells)).strip()[:LONGEST_CELL]
 
 
 def _settle_names(
@@ -300,9 +309,8 @@ def _read_bare_list(guesses: list[str], table: Table, words: Words) -> None:
     texts: dict[int, list[str]] = {}
     for at, guess in enumerate(guesses):
         cells = [] if guess else list(islice(_list_cells(table, at), _LOOKED_AT))
-        needs_class = not words.is_of_people and "class" not in guesses
-        if needs_class and _are_most([fits_column("class", cell, words) for cell in cells]):
-            guesses[at] = "class"
+        if not words.is_of_people and _are_most([fits_column("class", cell, words) for cell in cells]):
+            guesses[at] = "" if "class" in guesses else "class"
         elif _are_most([has_letters(cell) for cell in cells]):
             texts[at] = cells
     if len(texts) != 1:
@@ -310,9 +318,45 @@ def _read_bare_list(guesses: list[str], table: Table, words: Words) -> None:
     at, cells = texts.popitem()
     has_addresses = "mail" in guesses or "@" in cells[0]
     may_be_groups = has_addresses and 2 * len(set(cells)) <= len(cells)
-    if not may_be_groups:
-        is_person = words.is_of_people or (has_addresses and "class" not in guesses)
+    is_person = words.is_of_people or (has_addresses and "class" not in guesses)
+    is_doubted = words.infers_names and are_no_names(_read_texts(at, "", guesses, table), _find_mail(guesses))
+    if not (may_be_groups or is_doubted):
         guesses[at] = "person" if is_person else "name"
+
+
+def _infer_names(guesses: list[str], columns: list[Column], table: Table, words: Words) -> None:
+    """Reads the names from the columns that evidently have them. Scripts for 0.2.0 need this."""
+    unread = (at for at, column in enumerate(columns) if not guesses[at] and column.sample)
+    texts = [_read_texts(at, columns[at].heading, guesses, table) for at in unread]
+    texts = [one for one in texts if _are_most([has_letters(cell) for cell, _ in one.rows])]
+    found = find_names(texts, _find_mail(guesses))
+    for at, meaning in found.items():
+        guesses[at] = meaning
+        columns[at] = replace(columns[at], is_inferred=bool(table.header))
+    if found:
+        _drop_offices(guesses, table, words)
+
+
+def _drop_offices(guesses: list[str], table: Table, words: Words) -> None:
+    """Leaves out a column “Role” with words such as “Treasurer”, as 0.2.0 did next to inferred names."""
+    for at in (at for at, guess in enumerate(guesses) if guess == "role"):
+        cells = islice(_list_cells(table, at), _LOOKED_AT)
+        meant = [words.chosen.get(name_choice("role", cell), cell) for cell in cells]
+        if not _are_most([fits_column("role", cell, words) for cell in meant]):
+            guesses[at] = ""
+
+
+def _find_mail(guesses: Sequence[str]) -> int | None:
+    return guesses.index("mail") if "mail" in guesses else None
+
+
+def _read_texts(at: int, heading: str, guesses: Sequence[str], table: Table) -> Texts:
+    """The first cells of a column, each with the address on its line."""
+    mail_at = guesses.index("mail") if "mail" in guesses else at
+    filled = islice((row for row in table.body if at < len(row[1]) and _read_at(row, at)), _LOOKED_AT)
+    return Texts(
+        at, heading, [(_read_at(row, at), split_address(_read_at(row, mail_at))[1]) for row in filled]
+    )
 
 
 def _are_most(truths: Sequence[bool]) -> bool:

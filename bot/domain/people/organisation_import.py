@@ -92,6 +92,7 @@ def read_list(
     roles: Names = (),
     former: tuple[str, ...] = (),
     is_of_people: bool = False,
+    infers_names: bool = False,
 ) -> OrganisationList:
     """The organisations and people of a list, in order. Raises ListRefused with all problems.
 
@@ -101,7 +102,7 @@ def read_list(
     """
     header = f"`{write_people_header(is_of_people=True) if is_of_people else ORGANISATIONS_HEADER}`"
     called = dict(names)
-    words = Words(kinds, dict(truths), languages, dict(roles), dict(chosen), is_of_people)
+    words = Words(kinds, dict(truths), languages, dict(roles), dict(chosen), is_of_people, infers_names)
     table = read_table(text, header, called, words)
     columns = find_columns(table, called, words)
     verdicts = list(judge_rows(table, columns, words))
@@ -141,7 +142,7 @@ class _Reading:
     def __post_init__(self) -> None:
         self._read = [(column.number - 1, column.meaning) for column in self.columns if column.meaning]
         self._has_people = has_people(self.columns)
-        self._is_mail_inferred = any(column.is_inferred for column in self.columns)
+        self._is_mail_inferred = any(one.is_inferred and one.meaning == "mail" for one in self.columns)
         is_classed = any(column.meaning == "class" for column in self.columns)
         self._only_kind = self.words.kinds[0] if len(self.words.kinds) == 1 and not is_classed else None
 

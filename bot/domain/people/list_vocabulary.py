@@ -1,0 +1,143 @@
+"""Words that show whether a column of a list has people's names.
+
+They are folded, and mostly English, French, Spanish and German, whatever languages a community speaks.
+"""
+
+from __future__ import annotations
+
+
+def _collect(words: str) -> frozenset[str]:
+    return frozenset(words.split())
+
+
+MEMBER_HEADINGS = _collect("member membre miembro mitglied")
+"""They also head names next to a word for a group, as in “Team member”."""
+PERSON_HEADINGS = MEMBER_HEADINGS | _collect(
+    """
+    applicant athlete attendee child chorister display full fullname musician name participant people
+    person player pupil resident rider rower runner singer student swimmer volunteer who
+    adherent adherente benevole choriste complet eleve enfant identite joueur joueuse licencie
+    musicien nom participante personne qui
+    alumna alumno asociado completo integrante jugador jugadora nombre persona quien socia socio
+    voluntario
+    kind mitglieder namen sanger schuler spieler teilnehmer wer
+    lid membro naam nome имя участник фио 会员 名前 姓名 成员 氏名 이름 الاسم
+    """
+)
+FIRST_NAME_HEADINGS = _collect("first firstname fname forename given prenom rufname voornaam vorname")
+LAST_NAME_HEADINGS = _collect(
+    """
+    achternaam apelido apellido cognome familienname famille family last lastname lname nachname sobrenome
+    surname фамилия
+    """
+)
+BARE_NAME_HEADINGS = _collect("name nom nombre nome naam имя")
+"""Next to a heading for one part of a name, these mean the other part."""
+GROUP_HEADINGS = _collect("board club committee group team bureau comite equipe groupe equipo grupo junta")
+FILLERS = _collect("and d de del der des du et l la of primer s segundo su the tu und votre y your")
+
+TOPIC_HEADINGS = _collect(
+    """
+    address age boat branch by category city class comment committee company country county date department
+    district emergency employer fee function group horse id instrument job level location login membership no
+    note number occupation org organisation organization part pet phone place plan position profession region
+    role school section since skill sport state status street team tel telephone title town type username
+    venue village voice
+    adresse bateau categorie commune cotisation entreprise equipe etat fonction groupe lieu metier niveau pays
+    pupitre quartier remarque statut urgence ville voix
+    barco barrio cargo categoria ciudad cuerda cuota direccion emergencia empresa equipo estado grupo
+    instrumento localidad nivel pais provincia puesto rol telefono tipo usuario voz
+    abteilung amt beruf boot firma funktion gruppe mannschaft notfallkontakt ort rolle stadt stimme stimmlage
+    telefon verein wohnort
+    город группа статус 城市 状态
+    """
+)
+"""Headings of columns about a person."""
+RELATIVES = _collect(
+    """
+    coach father guardian kin mentor mother parent partner payer referee sponsor spouse teacher trainer
+    conjoint entraineur mere parrain payeur pere responsable tuteur
+    entrenador madre padre tutor
+    eltern mutter vater
+    """
+)
+"""Headings of columns that name somebody else than the member."""
+
+ORGANISATION_WORDS = _collect(
+    """
+    agency aid alliance association bank centre center church club coalition college consulting council
+    federation foundation fund gmbh inc institute international llc logistics ltd ministry network relief
+    services society trust union university
+    agence aide conseil fondation reseau sarl secours societe
+    asociacion ayuda consejo fundacion sociedad
+    hilfe stiftung verband
+    """
+)
+COMMON_WORDS = (
+    PERSON_HEADINGS
+    | TOPIC_HEADINGS
+    | RELATIVES
+    | ORGANISATION_WORDS
+    | _collect(
+        # statuses
+        """
+        active adult advanced annual approved associate awaiting basic beginner bronze cancelled confirmed
+        current due expired false female former gold honorary inactive intermediate invited junior lapsed left
+        life male monthly not novice overdue paid pending premium regular resigned retired senior silver
+        standard subscribed suspended trial true unpaid unsubscribed veteran waiting yes
+        actif adulte ancien attente debutant expire honneur impaye inactif non oui paye
+        activa activo adulto baja honorario inactiva inactivo pagado pendiente si
+        aktiv ausgetreten bezahlt ehrenmitglied inaktiv ja nein offen passiv
+        """
+        # roles
+        """
+        admin alternate assistant board captain chair conductor coordinator delegate director editor guest
+        info lead leader manager observer office officer owner president secretary staff treasurer vice
+        webmaster
+        bureau contact invite presidente secretaire tresorier tresoriere
+        invitado junta secretaria secretario tesorera tesorero vocal
+        gast kassenwart kassierer schriftfuhrer vorsitz vorsitzende vorsitzender vorstand
+        """
+        # groups
+        """
+        band catering choir communication crew cycling drone event finance football fundraising garden
+        gardening hiking kitchen maintenance marketing media men outreach racing rowing running safety sailing
+        social squad swimming tennis training women working youth
+        aviron chorale commission cuisine fete formation jardin jeune jeunesse voile
+        cocina comision coro evento fiesta finanzas formacion huerto jovenes juvenil remo
+        boote chor damen finanzen garten herren jugend rudern senioren
+        blue green orange red yellow monday tuesday wednesday thursday friday saturday sunday
+        """
+        # voices and instruments
+        """
+        alto baritone bass bassoon cello clarinet double drum flute french guitar horn mezzo oboe organ
+        percussion piano saxophone soprano tenor trombone trumpet tuba viola violin
+        baryton basse batterie clarinette guitare hautbois trompette violon violoncelle
+        bajo baritono clarinete contralto flauta guitarra trompeta
+        alt bariton bratsche flote geige gitarre klarinette klavier posaune sopran trompete violine
+        """
+        # places
+        """
+        avenue central east island new north port road saint south united upper valley west
+        est nord ouest rue sud calle este norte oeste sur ost strasse
+        aires amsterdam angeles athens barcelona berlin bilbao birmingham bogota bonn bordeaux boston bremen
+        bristol brussels bruxelles cairo cambridge cardiff chicago cork dakar delhi dresden dublin edinburgh
+        frankfurt geneva geneve glasgow granada hamburg koln lagos leeds leipzig lille lima lisbon liverpool
+        london lyon madrid malaga manchester marseille melbourne montreal munchen munich nairobi nantes nice
+        oslo oxford paris rennes rome san seattle sevilla stockholm strasbourg stuttgart sydney tokyo toronto
+        toulouse valencia vienna wien york zaragoza zurich
+        australia austria belgium brazil canada china deutschland england espana france germany ghana india
+        ireland italy japan kenya mexico nigeria norway peru poland portugal scotland senegal spain sweden
+        switzerland uk usa wales
+        """
+    )
+)
+"""Words of statuses, roles, groups, voices and places."""
+ALSO_NAMES = _collect(
+    """
+    alt angeles bank bass berlin blue bristol child church cork east france gold green horn india jeune
+    kenya kind lima london lyon madrid nord north paris red rider san sanger silver singer south street
+    sydney valencia viola west york
+    """
+)
+"""The common words that are also the names of people."""
