@@ -244,6 +244,13 @@ def are_like_headings(first: Sequence[str], others: Sequence[Sequence[str]]) -> 
     return (has_full_names or has_numbers) and not (has_values or has_addresses)
 
 
+def repeats_name(cell: str, parts: str) -> bool:
+    """Whether a cell has these parts of a name, as “Reyes, Dr Ana” has, but not “Ana Reyes Consulting”."""
+    words, wanted = set(_list_words(cell)), set(_list_words(parts))
+    is_unspaced = "".join(cell.split()) in ("".join(parts.split()), "".join(reversed(parts.split())))
+    return is_unspaced or (wanted <= words and vocabulary.ORGANISATION_WORDS.isdisjoint(words - wanted))
+
+
 def _heads_names(heading: str) -> bool:
     """Whether a heading is one such as “Member” or “Your name”, but not “Horse's name”."""
     words = set(_list_words(heading)) - vocabulary.FILLERS

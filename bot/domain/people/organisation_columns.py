@@ -10,7 +10,7 @@ from itertools import islice
 from bot.domain import tables
 from bot.domain.people.list_choices import COLUMN, FIELD, LEFT_OUT, join_cells, name_choice
 from bot.domain.people.list_lines import LONGEST_CELL, Words, find_kind, fold_role, read_cell
-from bot.domain.people.list_names import Texts, are_no_names, find_names
+from bot.domain.people.list_names import Texts, are_no_names, find_names, repeats_name
 from bot.domain.people.mail import read_address, split_address
 from bot.domain.refusal import phrase
 from bot.domain.spelling import fold_text, quote_text
@@ -150,6 +150,7 @@ def _propose_columns(table: Table, called: Mapping[str, str], words: Words) -> t
     answers = [answer if answer in (*allowed, LEFT_OUT) else "" for answer in answers]
     guesses = _recognise(columns, table, called)
     guesses = [answer or guess for answer, guess in zip(answers, guesses, strict=True)]
+    _settle_repeated_names(guesses, columns, answers, table)
     _settle_names(guesses, columns, answers, is_of_people=is_of_people)
     _drop_empty_names(guesses, columns)
     inferred = _find_addresses(guesses, answers, table)
@@ -218,6 +219,22 @@ def _read_tag(tag: str) -> str:
     if subject == "#contact" and "email" in attributes:
         return "mail"
     return "person" if subject == "#contact" and "name" in attributes else ""
+
+
+def _settle_repeated_names(
+    guesses: list[str], columns: Sequence[Column], answers: Sequence[str], table: Table
+) -> None:
+    """Recognises a column “Name” that repeats the person's name, as in exported contacts."""
+    parts = [at for at, guess in enumerate(guesses) if guess in NAME_PARTS]
+    has_whole_name = "person" in guesses or {"first-name", "last-name"} <= set(guesses)
+    rows = table.body[:_LOOKED_AT]
+    names = [_read_at(row, *parts) for row in rows]
+    for at, column in enumerate(columns):
+        if guesses[at] != "name" or answers[at] or _ORGANISATION in fold_heading(column.heading):
+            continue
+        pairs = zip((_read_at(row, at) for row in rows), names, strict=True)
+        if _are_most([repeats_name(cell, name) for cell, name in pairs if cell and name]):
+            guesses[at] = "" if has_whole_name else "person"
 
 
 def _read_at(row: tables.Row, *places: int) -> str:

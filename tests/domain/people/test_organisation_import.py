@@ -534,3 +534,30 @@ def test_one_wrong_class_on_many_lines_hides_no_other() -> None:
 def test_a_long_list_of_wrong_lines_is_not_read_to_its_end() -> None:
     assert len(problems(*(f"Heron {number},class {number}" for number in range(5000)))) == 500
     assert said(problems(*["x"] * 200_001)[0].what) == "more than 50000 lines"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Name,First name,Last name\nAda Quill,Ada,Quill",
+        'Name,First name,Last name,Class\n"Quill, Dr Ada",Ada,Quill,ngo',
+        "Name,Person\nAda Quill,Ada Quill",
+        "Name,Last name\nAda Quill,Quill",
+    ],
+)
+def test_a_name_that_repeats_the_persons_name_is_no_organisation(text: str) -> None:
+    listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
+
+    assert listed.rows == ()
+    assert [person.name for person in listed.people] == ["Ada Quill"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "name"), [("Name", "Ada Quill Consulting"), ("Organisation", "Ada Quill")]
+)
+def test_an_organisation_may_be_named_after_its_owner(heading: str, name: str) -> None:
+    text = f"{heading},First name,Last name,Class\n{name},Ada,Quill,private"
+
+    (row,) = organisation_import.read_list(text, COMMUNITY.kinds, NAMES).rows
+
+    assert row.name == name
