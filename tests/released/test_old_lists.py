@@ -87,6 +87,7 @@ def test_evident_names_are_read_without_options(club: Office, lines: str) -> Non
         ("Member,Email|Ada,m1@|Bo,m2@", FIRST),
         ("Ada,Alto,ada@|Bo,Tenor,bo@", FIRST),
         ("Ada|Bo", FIRST),
+        ("Ada,sunny@|Bo,rocket@", FIRST),
         ("Ada Quill,ada@,Tenor", ["Ada Quill"]),
         ("Eva Green,m1@", ["Eva Green"]),
         ("Viola,viola@", ["Viola"]),

@@ -221,8 +221,8 @@ def are_no_names(column: Texts, addresses_at: int | None) -> bool:
     entries = replace(column, rows=[(cell, address) for cell, address in column.rows if address])
     if addresses_at is None or not entries.rows:
         return False
-    has_hints = _count_hints(entries, addresses_at) >= 2 and entries.common_share < 1 / 2
-    return not (entries.is_spelt or has_hints)
+    has_hints = column.at < addresses_at or _count_hints(entries, addresses_at) >= 2
+    return not (entries.is_spelt or (has_hints and entries.common_share < 1 / 2))
 
 
 def are_like_headings(first: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
