@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -81,3 +82,11 @@ def test_the_table_of_reminders_has_every_default_one() -> None:
     table = read_guide("reminders").partition("## Who gets which reminder")[2]
 
     assert set(re.findall(r"`(.*)` \|", table)) == {rule["about"] for rule in defaults["prompts"].values()}
+
+
+def test_the_version_ends_in_dev0_unless_the_changelog_begins_with_it() -> None:
+    version = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["version"]
+    headings = re.findall(r"^## \[?([\w.]+)", (ROOT / "CHANGELOG.md").read_text("utf-8"), re.MULTILINE)
+
+    assert headings[0] == ("Unreleased" if version.endswith(".dev0") else version)
+    assert version.removesuffix(".dev0") not in headings[1:]
