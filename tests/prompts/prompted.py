@@ -25,8 +25,8 @@ class Prompted(Office):
     wants_fewer = True
     """so that the week's news does not come between the reminders"""
 
-    def __init__(self, folder: Path, url: str = "") -> None:
-        super().__init__(folder, url=url)
+    def __init__(self, folder: Path, url: str = "", file: str = "logistics") -> None:
+        super().__init__(folder, file, url)
         self.platform = Recorder(lambda: self.now)
         self.connect({(Platform.WEB, "web"): self.platform}, lambda: self.now.timestamp())  # noqa: PLW0108 - the time changes
         self.person("clerk", "Secretariat", roles=("secretary",))
