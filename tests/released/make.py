@@ -35,7 +35,8 @@ from tests.scenarios import town as towns  # noqa: E402
 from tests.scenarios.people import tidy  # noqa: E402
 from tests.scenarios.slack_person import SlackPerson  # noqa: E402
 from tests.scenarios.teams_person import TeamsPerson  # noqa: E402
-from tests.scenarios.town import CHANNEL, OTHER_TEAM, Town  # noqa: E402
+from tests.scenarios.town import CHANNEL, OTHER_CHANNEL, OTHER_TEAM, Town  # noqa: E402
+from tests.scenarios.waiting import until_done  # noqa: E402
 from tests.scenarios.web_person import WebPerson  # noqa: E402
 from tests.standins.mail import MailHost  # noqa: E402
 from tests.standins.slack import FakeSlack  # noqa: E402
@@ -157,6 +158,8 @@ def settled(town: Town, letters: MailHost) -> Iterator[tuple[str, Player]]:
         yield name.split()[0], person
         if name == "Ines Marlow":
             yield "Ines at Teams", town.newcomer("teams", name=name, **ENGLISH)
+        if name == "Nils Dahl":
+            yield "Nils in second", Voice(partial(person.says, channel=OTHER_CHANNEL))
         if name == "Otto Brandt":
             yield "Otto in watch", Voice(watch(town, person))
             yield "Otto who then deletes it", Voice(partial(say_and_delete, person))
@@ -190,8 +193,12 @@ def watch(town: Town, person: TeamsPerson) -> Callable[[str], str]:
 
 
 def reached(town: Town, at: datetime) -> None:
-    """Restarts the server, because the limit for mails uses the real time, which hardly passes."""
+    """Restarts the server, because the limit for mails uses the real time, which hardly passes.
+
+    It first finishes what has become due, because a stop could leave a lease that lasts for minutes.
+    """
     town.later(days=(at - datetime.now(UTC)) / timedelta(days=1) - town.days)
+    until_done(town.server.database_url, lambda: town.now, is_drawn=False)
     town.server.restart()
 
 
