@@ -19,6 +19,7 @@ from tests.standins.teams import text_of
 from tests.standins.teams.messages import ADAPTIVE
 
 Json = dict[str, Any]
+_RESPONSE_URL = re.compile(r"http://127\.0\.0\.1:\d+/actions/[\w-]+")
 
 
 def sent(person: Person) -> Json:
@@ -102,11 +103,19 @@ def _submits(person: SlackPerson, form: Json) -> str:
     view = View(world.new_id("V"), person.team, person.user, {}, "", "")
     world.stack(person.team, person.user).append(view)
     world.show_view(view, {"type": "modal", "title": words, "submit": words, "blocks": []})
+    hidden = _RESPONSE_URL.sub(lambda _: _make_response_url(person), form["private_metadata"])
 
     def filled(payload: Json) -> None:
-        payload["view"] |= {"private_metadata": form["private_metadata"], "state": {"values": form["values"]}}
+        payload["view"] |= {"private_metadata": hidden, "state": {"values": form["values"]}}
 
     return person._submitted({}, alter=filled)
+
+
+def _make_response_url(person: SlackPerson) -> str:
+    """Replaces the one in an old modal, because the stand-in that gave it no longer runs."""
+    world = person.slack.world
+    place = world.dm(world.workspaces[person.team], person.user).id
+    return f"{person.slack.url}actions/{world.response_url(person.team, place, person.user, None)}"
 
 
 def answered(person: Person) -> Json:
