@@ -180,3 +180,13 @@ def test_the_next_request_is_listed_right_after_the_last_one(weekly: ChatClub) -
     weekly.jump_to("09-04 11:00")
 
     assert "Fri, 11 Sept: Any news for Woodwork?" in read_view(weekly.chats("Kim", "reminders"))
+
+
+def test_the_requests_go_on_without_the_name_of_a_former_lead(weekly: ChatClub) -> None:
+    weekly.chats("Jo", "join woodwork")
+    weekly.does("Sam", "end role woodwork Jo as lead")
+
+    weekly.jump_to("09-04 10:00")
+
+    assert "04 10:00 Jo" in list_asked(weekly)
+    assert "I ask Woodwork every Friday." in weekly.find_sent(QUESTION)[0].text

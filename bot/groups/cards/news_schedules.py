@@ -44,13 +44,14 @@ def render_request(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
 
 
 def _say_who_asks(tx: Transaction, schedule: NewsSchedule, speech: Speech) -> Spans:
-    """The schedule goes on if the person who has set it leaves the group."""
+    """The schedule goes on without the name of somebody who has left the group or the office."""
     group = tx.groups.get(schedule.group_id)
     days = name_days(schedule.rhythm, schedule.begins.date(), speech)
-    if group.id not in tx.memberships.list_group_ids(schedule.member_id):
+    person = tx.people.member(schedule.member_id)
+    may_ask = is_allowed(Asker(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
+    if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
         return speech.say("I ask {group} {days}.", group=group, days=days)
-    person = tx.people.member(schedule.member_id).name
-    return speech.say("{person} asks {group} {days}.", person=person, group=group, days=days)
+    return speech.say("{person} asks {group} {days}.", person=person.name, group=group, days=days)
 
 
 def explain_request(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
