@@ -168,7 +168,12 @@ def takes_reports(tx: Transaction, meeting_id: int | None) -> bool:
 
 
 def can_be_edited(tx: Transaction, author: Actor, update: Update) -> bool:
-    """Whether its author can still change an update. A report needs the office, and a meeting to come."""
+    """Whether its author can still change an update.
+
+    An announcement needs the office. So does a report, which also needs a meeting to come.
+    """
+    if update.is_announcement:
+        return is_allowed(author, Action.RUN_GROUP, Target(group_id=update.group_id))
     return not update.is_report or (
         is_allowed(author, Action.REPORT, Target(group_id=update.group_id))
         and takes_reports(tx, update.meeting_id)

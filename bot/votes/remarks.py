@@ -44,6 +44,20 @@ def may_comment(ctx: Context, vote: Vote) -> bool:
     return ctx.is_allowed(Action.COMMENT, find_who_may_comment(ctx.tx, vote, ctx.member))
 
 
+def authorise_rewording(ctx: Context, remark: Remark) -> None:
+    """Only its author may give a remark new words, and only while they could also write it now."""
+    ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
+    if remark.vote_id is None:
+        return
+    vote = facts.read_vote(ctx.tx, remark.vote_id)
+    if remark.given is None:
+        ctx.authorise(Action.COMMENT, find_who_may_comment(ctx.tx, vote, ctx.member))
+        return
+    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    is_voter = acting is not None and acting[0].id == remark.given.unit
+    ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if is_voter else frozenset()))
+
+
 def find_answered(ctx: Context) -> tuple[str, str]:
     """The kind and the number of what is shown in the message that the typed words answer."""
     request = ctx.request

@@ -3,15 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from bot.commands.proposals import CONFIRMED, SURE
 from bot.people.enrolment import enrol
-from bot.requests import split_command
+from bot.requests import Args, split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
-from tests.rigs.office import HOME, NOW, Office, add_person, find_group, read_untouched
+from tests.rigs.office import (
+    HOME,
+    NOW,
+    Office,
+    add_person,
+    as_form,
+    find_group,
+    list_commands,
+    read_untouched,
+)
 
 NEWS = "The workshop is closed tomorrow"
 
@@ -89,6 +100,44 @@ def test_editing_and_withdrawing_reach_every_copy(club: ChatClub) -> None:
     club.jump_to("09-01 13:00")
     assert "workshop" not in club.read_all()
     assert list_readers(club) == ["Jo", "general"]
+
+
+@pytest.mark.parametrize(
+    ("name", "ending"), [("Kim", "office Kim as none"), ("Jo", "end role woodwork Jo as lead")]
+)
+def test_after_the_office_it_can_be_withdrawn_but_not_edited(club: ChatClub, name: str, ending: str) -> None:
+    club.does("Sam", "office Kim as secretary")
+    sending = club.chats(name, f"announce {NEWS}").buttons[0]
+    club.chats(name, sending)
+    form = as_form(club.chats_form(name, "edit 1"))
+    club.does("Sam", ending)
+
+    assert club.asks(name, *split_command("edit 1 Pay your dues to me")).refused
+    typed = club.last
+    assert club.asks(name, *split_command("edit 1")).refused
+    assert club.submits(name, form, text="Pay your dues to me").refused
+    agreed = Args.from_names({"update": "1", "text": "Pay your dues to me", SURE: CONFIRMED})
+    assert club.asks(name, "edit", agreed).refused
+    assert club.asks(name, sending.command, Args.from_button(*sending.args)).refused
+    command, args = split_command("announce Pay your dues to me")
+    assert club.replies(replace(typed, id="e", command=command, args=args, origin="m", is_edit=True)).refused
+    club.settle()
+    assert "Pay your dues" not in club.read_all()
+
+    offered = list_commands(club.chats(name, "read-update 1"))
+    assert "withdraw" in offered
+    assert "edit" not in offered
+    assert "Withdrawn" in club.confirms(name, "withdraw 1")
+
+
+def test_a_former_secretary_still_edits_what_she_announced_to_the_group_that_she_leads(
+    club: ChatClub,
+) -> None:
+    club.does("Sam", "office Jo as secretary")
+    club.confirms("Jo", f"announce woodwork: {NEWS}")
+    club.does("Sam", "office Jo as none")
+
+    assert "Update changed" in club.does("Jo", "edit 1 The workshop is closed today")
 
 
 def test_it_is_nobodys_news(club: ChatClub) -> None:

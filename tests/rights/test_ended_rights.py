@@ -9,13 +9,14 @@ from pathlib import Path
 import pytest
 
 from adapters.web.messenger import WebMessenger
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
 from bot.requests import Args, ConversationKey, Hints, Request
 from bot.views import Button, Card
 from tests.rigs.club import Club
-from tests.rigs.office import Office, add_person, as_card
+from tests.rigs.office import Office, add_person, as_card, list_commands
 
 NEWS = "The convoy leaves from the northern depot."
 READ_ALL = Button("Read all", "read-update", ("1",))
@@ -112,3 +113,41 @@ def test_the_answers_to_a_poll_of_a_group_end_for_its_asker_who_has_left(trainin
     training.confirms("clerk", "left ana")
 
     assert "Tea or coffee?" not in training.says("ana", "answers 1")
+
+
+def test_a_poll_to_everybody_can_be_closed_after_the_office_but_not_edited(training: Office) -> None:
+    training.member("other", "secretary")
+    training.does("other", "askgroup plenary Tea or coffee?")
+    assert not training.asks("other", "editpoll", Args.from_button("1")).refused
+
+    training.confirms("clerk", "office other as none")
+
+    assert training.asks("other", "editpoll", Args.from_names({"poll": "1", "question": "Pay me?"})).refused
+    training.does("other", "endpoll 1")
+    assert not training.do(lambda tx: expect(tx.quick_polls.get(1)).is_open(tx.now))
+
+
+def test_a_comment_that_needed_an_office_can_be_taken_back_but_not_reworded(training: Office) -> None:
+    training.add_voting_lead("lea")
+    training.open_motion("lea", "training “Rome?”")
+    training.member("other", "secretary")
+    training.does("other", "comment 1 Who pays?")
+    assert "reword" in list_commands(training.chats("other", "comments 1"))
+
+    training.confirms("clerk", "office other as none")
+
+    assert training.chats("other", "reword 1 Vote no.").title != "Changed"
+    assert "reword" not in list_commands(training.chats("other", "comments 1"))
+    assert "Taken back" in training.confirms("other", "unsay 1")
+
+
+def test_a_former_delegate_cannot_reword_the_reason_of_the_organisation(training: Office) -> None:
+    training.add_voting_lead("lea")
+    training.open_motion("lea", "training “Rome?”")
+    training.does("lea", "vote 1 yes because it is near")
+    assert "Changed" in training.does("lea", "reword 1 It is very near")
+
+    training.appoints("ana")
+
+    assert "can do that" in training.does("lea", "reword 1 We were bribed")
+    assert "Taken back" in training.confirms("lea", "unsay 1")

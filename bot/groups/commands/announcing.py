@@ -64,6 +64,12 @@ def _split_audience(ctx: Context) -> tuple[Group | None, str]:
     return audience, rest.strip()
 
 
+def authorise_announcing(ctx: Context, group: Group) -> None:
+    if group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
+        raise NotAllowed("Only the secretariat can write to all members, and a lead to their group.")
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+
+
 def _choose_group(ctx: Context) -> Group:
     """The named group, the channel's, or else the sender's first. The preview names it."""
     own = _list_groups(ctx)
@@ -71,9 +77,7 @@ def _choose_group(ctx: Context) -> Group:
     usual = here if here and here in own else next(iter(own), ctx.tx.groups.plenary)
     named, _ = _split_audience(ctx)
     group = named or usual
-    if group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
-        raise NotAllowed("Only the secretariat can write to all members, and a lead to their group.")
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+    authorise_announcing(ctx, group)
     if group.state in OVER:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if not (ctx.member.organisation_id or ctx.tx.organisations.all()):

@@ -42,14 +42,14 @@ REMARK = Param(
 
 def _read_remark(ctx: Context) -> Saved:
     """Saving a remark that was taken back shows it again. A hidden one needs other words."""
-    remark = _find_own_remark(ctx)
+    remark = _find_rewordable(ctx)
     return describe_saved(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
 
 
 def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("remark"):
         return build_form(ctx, ctx.command, values)
-    remark = _find_own_remark(ctx)
+    remark = _find_rewordable(ctx)
     if update := _find_update(ctx, remark):
         subject = name_subject(ctx.tx, update, ctx.speech)
     else:
@@ -63,9 +63,17 @@ def _find_own_remark(ctx: Context) -> Remark:
     return remark
 
 
+def _find_rewordable(ctx: Context) -> Remark:
+    remark = _find_remark(ctx)
+    remark_steps.authorise_rewording(ctx, remark)
+    return remark
+
+
 @router.command(
     "reword",
     Action.EDIT_REMARK,
+    Action.COMMENT,
+    Action.CAST,
     hidden=True,
     summary="Change a comment or a reply of yours",
     example="reword 12 Who pays for fuel and drivers?",
@@ -75,7 +83,7 @@ def _find_own_remark(ctx: Context) -> Remark:
     stored=_read_remark,
     form=_build_rewording_form,
     never_asks=True,
-    requires=_find_own_remark,
+    requires=_find_rewordable,
 )
 def reword(ctx: Context) -> Reply:
     remark = _find_remark(ctx)

@@ -14,7 +14,7 @@ from bot.commands.registry import Router
 from bot.commands.rich_text import shape_words
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
-from bot.domain.policy import Action, Target
+from bot.domain.policy import Action
 from bot.domain.prose import write_markdown
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
@@ -41,6 +41,7 @@ Keep = Callable[[str], object]
     Action.BASICS,
     Action.COMMENT,
     Action.EDIT_REMARK,
+    Action.CAST,
     hidden=True,
     summary="Share a message in the thread of a vote or an update",
     example="share-message I can review it next week.",
@@ -54,7 +55,7 @@ def share_message(ctx: Context) -> Reply:
     place = remarks.find_place(ctx)
     kind, number = split_key(remarks.find_discussed(ctx))
     if place and (remark := ctx.tx.remarks.find_by_message(place)):
-        ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
+        remarks.authorise_rewording(ctx, remark)
         _share(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
     elif place and kind == Key.VOTE:
         _share_comment(ctx, int(number))

@@ -21,6 +21,8 @@ RESTORE = "restore-message"
     Action.BASICS,
     Action.EDIT_UPDATE,
     Action.EDIT_REMARK,
+    Action.COMMENT,
+    Action.CAST,
     hidden=True,
     effect=Effect.REPEATS,
     summary="Bring back what the deletion of a message has withdrawn",
@@ -37,7 +39,7 @@ def restore_message(ctx: Context) -> Reply:
         ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
         publishing.restore_update(ctx, update)
     elif remark and remark.is_deleted:
-        ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
+        remarks.authorise_rewording(ctx, remark)
         remarks.restore_remark(ctx.tx, remark)
     else:
         raise Refusal("I no longer have this text.")

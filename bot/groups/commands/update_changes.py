@@ -23,6 +23,7 @@ from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
 from bot.groups.commands import reports
+from bot.groups.commands.announcing import authorise_announcing
 from bot.groups.commands.new_update import (
     OBJECTIVE,
     TEXT,
@@ -80,6 +81,8 @@ def _find_editable(ctx: Context) -> Update:
     update = _find_own_update(ctx)
     if update.withdrawn_at is not None:
         raise Refusal("Update {number} was withdrawn.", number=update.id, remedy="Write a new one instead.")
+    if update.is_announcement:
+        authorise_announcing(ctx, ctx.tx.groups.get(update.group_id))
     if update.is_report:
         group = ctx.tx.groups.get(update.group_id)
         reports.find_open_meeting(ctx, group)
@@ -121,6 +124,7 @@ def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "edit",
     Action.EDIT_UPDATE,
     Action.REPORT,
+    Action.RUN_GROUP,
     summary="Change one of your updates. The old text is kept",
     example="edit 12 The module was tested in Dakar and Nairobi.",
     params=(replace(OWN_UPDATE, key=True), EDITED_OBJECTIVE, replace(TEXT, optional=True)),

@@ -29,7 +29,7 @@ from bot.votes.commands.poll_answers import (
     may_see_poll,
     show_poll_again,
 )
-from bot.votes.commands.quick_polls import plan_close, read_close
+from bot.votes.commands.quick_polls import check_may_ask, plan_close, read_close
 from bot.votes.date_options import write_instants
 from bot.votes.date_polls import DATE_ASKED
 
@@ -62,6 +62,8 @@ def _find_editable(ctx: Context) -> QuickPoll:
     poll = find_open_poll(ctx)
     if poll.asker_id != ctx.member.id:
         raise Refusal("Only {person} can edit this poll.", person=ctx.tx.people.member(poll.asker_id).name)
+    if poll.group_id is not None:
+        check_may_ask(ctx, ctx.tx.groups.get(poll.group_id))
     return poll
 
 

@@ -151,3 +151,18 @@ def test_a_draft_is_nobodys_page(site: Website) -> None:
     number = find_in(page.html.replace("&#34;", '"'), r'\["open", "(\d+)"\]')
 
     assert omar.get(f"/votes/{number}").status == 404
+
+
+def test_the_page_of_an_announcement_offers_no_edit_after_the_office(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    (member,) = site.run(lambda tx: tx.people.find_by_name("Ana Reyes"))
+    site.run(lambda tx: tx.people.grant(member.id, "secretary"))
+    ana.press(ana.says("announce everybody: The hall is closed"), "Send it")
+    (update,) = site.run(lambda tx: tx.updates.list_by_author(member.id, 1))
+    assert "Edit" in ana.get(f"/updates/{update.id}").text
+
+    site.run(lambda tx: tx.people.remove_roles(member.id))
+
+    page = ana.get(f"/updates/{update.id}")
+    assert "Withdraw" in page.text
+    assert "Edit" not in page.text
