@@ -33,6 +33,8 @@ Requires = Callable[["Context"], object]
 """Raises a refusal if a precondition does not hold. See `Command.requires`."""
 Helps = Callable[["Context", Refusal], Refusal]
 """Improves a refusal. See `Command.helps`."""
+ExplainsLength = Callable[["Context", int], Refusal]
+"""Builds the refusal of a text with so many characters. See `Param.explain_length`."""
 
 
 class Takes(StrEnum):
@@ -99,7 +101,9 @@ class Param:
     shaped: bool = False
     """whether the handler gets the text as Markdown, with its lines, lists, tables, links and files"""
     limit: int = LIMIT
-    """the greatest number of characters that a form accepts for this text"""
+    """the greatest number of characters that a form accepts for this text. It may exceed `LONGEST_VALUE`"""
+    explain_length: ExplainsLength | None = None
+    """words the refusal of a text that is far longer than that"""
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,6 +28,14 @@ LONGEST_ARGUMENT = 900
 """Characters of a text that a button can carry on every platform."""
 LIMIT = 3000
 """Longest text, in code points."""
+LONGEST_VALUE = 20_000
+"""Characters of any value that Plenary reads, unless its parameter allows more. A refusal returns as many."""
+LONGEST_PHRASE = 1500
+"""Characters that are read as a date, a rhythm or a guessed choice, including a remark. That is slow."""
+LONGEST_OPTIONS = 5000
+"""Characters that are read as the options of a poll or a ballot. The longest question and list fit."""
+ROOM = 1000
+"""Characters around a value that do not count towards its size, such as blanks or the name of a command."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +52,24 @@ def check_text(text: str, limit: int = LIMIT) -> str:
     """The text to store. Refuses one that is empty or too long."""
     if not text.strip():
         raise Refusal("Write something first.")
-    return check_length(text, limit, phrase("Too long: {length} characters of {limit}. Make it shorter."))
+    stripped = text.strip()
+    if len(stripped) > limit:
+        raise build_length_refusal(len(stripped), limit)
+    return stripped
+
+
+def build_length_refusal(length: int, limit: int) -> Refusal:
+    return Refusal("Too long: {length} characters of {limit}. Make it shorter.", length=length, limit=limit)
+
+
+def cut_text(text: str) -> str:
+    """The part of a refused text that its writer gets back."""
+    return text if len(text) <= LONGEST_VALUE else f"{text[: LONGEST_VALUE - 1]}…"
+
+
+def cut_line(line: str) -> str:
+    """The same for a typed line, which also has a command."""
+    return line if len(line) <= LONGEST_VALUE + ROOM else cut_text(line)
 
 
 def check_words(text: str, limit: int = LIMIT) -> str:

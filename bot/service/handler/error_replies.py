@@ -13,7 +13,7 @@ from bot.commands.referrals import offer_secretariat
 from bot.domain.refusal import Refusal, phrase
 from bot.phrases import Speech
 from bot.ports import CommitUnknown
-from bot.requests import LONGEST_LINE, Reply, Request
+from bot.requests import Reply, Request
 from bot.service.handler.special_cases import offer_help
 from bot.views import Actions, Button, Card, Element, Spans, Style, Text, View
 
@@ -71,13 +71,6 @@ def answer_unknown(request: Request, similar: Iterable[Command], speech: Speech)
     for command in similar:
         refusal.offer(phrase("{name}", name=speech.name("verb", command.name)), command.name)
     return answer_refusal(offer_secretariat(offer_help(refusal), request.args.line), speech)
-
-
-def answer_too_long(line: str, speech: Speech) -> Reply:
-    refusal = Refusal(
-        "Too long: {length} characters of {limit}. Make it shorter.", length=len(line), limit=LONGEST_LINE
-    )
-    return answer_refusal(refusal, speech)
 
 
 def report_error(error: Exception, request: Request, speech: Speech) -> Reply:

@@ -10,8 +10,9 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE
 from bot.commands.proposals import LEFT_OUT, SURE
-from bot.domain.prose import LONGEST_SHAPE, quote_plain
+from bot.domain.prose import quote_plain
 from bot.domain.spelling import replace_ids
+from bot.domain.text_limits import cut_line, cut_text
 from bot.domain.titled_links import spell_out_links
 from bot.phrases import Speech
 from bot.requests import Reply, Request
@@ -58,12 +59,12 @@ def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None
     texts = [*_select_texts(command, request.args.by_name).values()]
     if line := _find_line(request, reply, command, speech):
         texts.append(line)
-    return replace(reply, unsaved_texts=tuple(_cut_text(_make_readable(text)) for text in texts))
+    return replace(reply, unsaved_texts=tuple(map(_make_readable, texts)))
 
 
 def _find_line(request: Request, reply: Reply, command: Command | None, speech: Speech) -> str:
     """The typed line; "" if it is too short to be worth showing, or may contain a secret."""
-    line = request.args.line[: LONGEST_SHAPE + 1]
+    line = cut_line(request.args.line)
     takes_text = command is not None and any(map(_is_free, command.params))
     has_text = takes_text and (_count_words(line) > _SHORTEST_TEXT or "://" in line)
     is_sentence = len(line.split()) >= _SHORTEST_SENTENCE
@@ -80,10 +81,11 @@ def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[s
 
 
 def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
-    """The values that have several words or a link, and are neither a choice nor a code."""
+    """The values that have several words or a link, and are neither a choice nor a code, cut if long."""
     params = {param.name: param for param in command.params} if command else {}
     texts = {}
-    for name, value in values.items():
+    for name, whole in values.items():
+        value = cut_text(whole)
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
@@ -96,7 +98,7 @@ def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[st
 
 def quote_texts(reply: Reply, texts: Iterable[str], speech: Speech) -> Reply:
     """The reply with each of these Markdown texts that it lacks, if only their writer reads it."""
-    quotes = [speech.prose(_SECRET.sub("…", _cut_text(text))) for text in texts]
+    quotes = [speech.prose(_SECRET.sub("…", text)) for text in texts]
     if not quotes or reply.public or reply.posted:
         return reply
     view = reply.view
@@ -130,10 +132,10 @@ def _list_form_texts(ctx: Context) -> Iterator[str]:
         return
     for param in ctx.command.params:
         is_written = _is_free(param) or param.takes is Takes.LINK
-        if is_written and not param.key and (text := ctx.words.get(param.name)):
+        if is_written and not param.key and (text := cut_text(ctx.words.get(param.name, ""))):
             yield text if param.shaped else _write_plain(text)
     if ctx.unplaced:
-        yield _write_plain(ctx.unplaced)
+        yield _write_plain(cut_text(ctx.unplaced))
 
 
 def _may_have_secret(line: str, reply: Reply, command: Command | None, speech: Speech) -> bool:
@@ -158,11 +160,6 @@ def _write_plain(text: str) -> str:
 def _make_readable(text: str) -> str:
     """Writes out links and mentions, and masks secrets."""
     return replace_ids(spell_out_links(_SECRET.sub("…", text)))
-
-
-def _cut_text(text: str) -> str:
-    """Each platform shortens it further if it must."""
-    return text if len(text) <= LONGEST_SHAPE else f"{text[: LONGEST_SHAPE - 1]}…"
 
 
 def _list_words(part: object) -> Iterator[str]:
