@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import binascii
 import json
 import re
 from collections.abc import Mapping
-from urllib.parse import parse_qsl
 
 from starlette.requests import Request as HttpRequest
 
@@ -13,6 +13,7 @@ from adapters.chat.asgi import Refused, read_body
 from adapters.chat.form_values import read_values
 from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.spelling import hash_text
+from bot.domain.text_limits import cut_text
 from bot.requests import Args, split_command
 
 LARGEST = 512 * 1024
@@ -22,6 +23,7 @@ LARGEST_RETURNED = 4 * LARGEST
 MOST_FIELDS = 1000
 _ONCE = re.compile(r"[0-9a-f]{16}")
 _OF_PAGE = ("token", "once", "at", "back")
+_WRITTEN = ("field-", "text", "because")
 _TICK = re.compile(r"(tick|except)-[0-9]+-(.*)", re.DOTALL)
 
 
@@ -31,9 +33,8 @@ def is_too_long(request: HttpRequest) -> bool:
 
 
 def list_texts(form: Mapping[str, str]) -> list[str]:
-    """What somebody has written into a form."""
-    names = ("field-", "text", "because")
-    return [value for name, value in form.items() if name.startswith(names) and value.strip()]
+    """What somebody has written into a form. Long texts are cut."""
+    return [cut_text(value) for name, value in form.items() if name.startswith(_WRITTEN) and value.strip()]
 
 
 async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, str]:
@@ -42,16 +43,30 @@ async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, st
     if kind != "application/x-www-form-urlencoded":
         raise Refused(415, "not a form")
     body = await read_body(request.scope, request.receive, most)
+    if not body.isascii() or body.count(b"&") >= MOST_FIELDS:
+        raise Refused(400, "not a form")
+    parts = (pair.partition(b"=") for pair in body.split(b"&") if pair)
     try:
-        pairs = parse_qsl(
-            body.decode("ascii"), keep_blank_values=True, errors="strict", max_num_fields=MOST_FIELDS
-        )
+        pairs = [(_decode(name), _decode(value)) for name, _, value in parts]
     except ValueError:  # includes UnicodeDecodeError
         raise Refused(400, "not a form") from None
     fields = {name: clean_text(value) for name, value in pairs}
     if len(fields) != len(pairs):
         raise Refused(400, "a field came twice")
     return fields
+
+
+def _decode(encoded: bytes) -> str:
+    """Decodes a name or a value. Raises `ValueError` if no browser would have encoded it like this.
+
+    `urllib` is so slow with megabytes that other requests would wait. Quoted-printable differs only in its
+    escape character, and is decoded in C.
+    """
+    escaped = encoded.replace(b"+", b" ").replace(b"=", b"%3D").replace(b"%", b"=")
+    decoded = binascii.a2b_qp(escaped)
+    if len(decoded) != len(escaped) - 2 * escaped.count(b"="):
+        raise ValueError("a percent sign without two digits")
+    return decoded.decode()
 
 
 def clean_text(value: str) -> str:

@@ -20,6 +20,7 @@ from adapters.web.parts.agenda_editor import Unsaved
 from adapters.web.site import Site
 from adapters.web.submissions import carry_out
 from adapters.web.visits import Visit, own_path
+from bot.domain.text_limits import cut_text
 from bot.ports import CommitUnknown, Overloaded
 from bot.requests import Args
 
@@ -35,7 +36,8 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     visit = await site.visit(request)
     number = request.path_params["number"]
     form = await site.read_unchecked_form(request)
-    fields = {name: text for name, text in form.items() if name not in _OF_PAGE}
+    sent = {name: text for name, text in form.items() if name not in _OF_PAGE}
+    fields = {name: cut_text(text) for name, text in sent.items()}  # to show again
     here = _PAGE.format(number=number)
     speech = visit.speech
     if visit.session is None:
@@ -50,7 +52,7 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
         reason = speech.words("Your session had ended, so I did not get this. Check it, then send it.")
         return await _give_back(site, visit, number, Unsaved(fields, reason), forged.status)
     key = forms.request_id(form)
-    values = Args.from_form({**fields, "meeting": str(number)})
+    values = Args.from_form({**sent, "meeting": str(number)})
     try:
         reply = await site.dispatch(visit.request(f"{key}-save", "save-agenda", values))
     except (Overloaded, CommitUnknown):

@@ -20,6 +20,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.notes import list_additions
 from bot.domain.prose import mend_paste
 from bot.domain.spelling import read_number
+from bot.domain.text_limits import cut_text
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.requests import Args
 from bot.views import Card, Text, plain
@@ -116,6 +117,9 @@ async def _give_back(site: Site, visit: Visit, notes: Notes, desk: str, failure:
     """A page with the notes, from which the writer can send them again."""
     if not notes.is_changed:
         return site.redirect(desk if visit.session else f"/sign-in?to={desk}")
-    page = asdict(notes) | {"desk": desk, "reason": failure.reason}
+    page = {name: cut_text(text) for name, text in asdict(notes).items()} | {
+        "desk": desk,
+        "reason": failure.reason,
+    }
     html = site.make_renderer(visit, forms=True)
     return await site.page(visit, "unsaved_notes.html", html, status=failure.status, page=page)

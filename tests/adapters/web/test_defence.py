@@ -88,6 +88,7 @@ JUNK = [
     b'press=["vote"',
     b"press=" + b"%5B" * 5000,
     b"text=%FF",
+    b"text=100%",
     b"text=a&text=b",
     b"press=%5B%22vote%22%5D&text=a",
     b"form=",
@@ -154,7 +155,7 @@ def test_a_body_is_read_only_so_far(site: Website) -> None:
     refused = ana.post("/chat", fields | {"text": text})
 
     assert refused.status == 413
-    assert text in refused.html
+    assert f"{text[:19_999]}…" in refused.html
     assert ana.post("/chat", fields | {"text": text, "token": "of another page"}).status == 403
 
 
