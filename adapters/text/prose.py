@@ -140,6 +140,8 @@ def _read_line(source: str) -> ProseLine:
 
 
 def _read_runs(source: str) -> tuple[Run, ...]:
+    if source.strip() and not _MARKUP.search(source) and "://" not in source:
+        return (Run(source),)
     runs = parse_runs(source) if _MARKUP.search(source) else (Run(source),)
     return tuple(piece for line in join_lines([ProseLine(runs)]) for piece in _link_addresses(line.runs))
 

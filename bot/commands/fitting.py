@@ -22,6 +22,7 @@ from bot.domain.dates import find_dates, read_hours
 from bot.domain.groups.groups import find_group
 from bot.domain.instants import is_exact
 from bot.domain.spelling import fold_text
+from bot.domain.text_limits import LONGEST_PHRASE
 from bot.domain.titled_links import keep_titles
 from bot.domain.typed_words import split_texts
 from bot.domain.zones import find_zones
@@ -162,18 +163,22 @@ class Fitter:
             case Takes.PERSON:
                 return self._is_person(words)
             case Takes.TEXT if param.shaped:  # “update training please” has no text
-                courtesy = ctx.speech.vocabulary.blank_phrases("courtesy", split_texts(words))
+                courtesy = ctx.speech.vocabulary.blank_phrases(
+                    "courtesy", split_texts(words[:LONGEST_PHRASE])
+                )
                 return any(courtesy) or not courtesy
             case Takes.HOURS:
                 return bool(read_hours(words, ctx.speech.vocabulary))
             case Takes.ZONE:
-                dated = any(map(self.find_dates, words.split()))  # “I'm in Paris tomorrow”
-                return not dated and bool(find_zones(words, ctx.now, ctx.speech.zones_of))
+                is_zone = len(words) <= LONGEST_PHRASE and bool(
+                    find_zones(words, ctx.now, ctx.speech.zones_of)
+                )
+                return is_zone and not any(map(self.find_dates, words.split()))  # “I'm in Paris tomorrow”
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.after)):
                 # An option can be typed in any language of the community.
                 readers = (replace(ctx, speech=ctx.speeches(code)) for code in ctx.tx.community.languages)
                 options = chain.from_iterable(map(param.options, chain([ctx], readers)))
-                return any(fold_text(words) in map(fold_text, option) for option in options)
+                return fold_text(words) in map(fold_text, chain.from_iterable(options))
             case _:
                 return True
 

@@ -52,6 +52,8 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
     in_title = _list_title_words(command, args)
     placed: list[Keyword] = []
     for at in places:
+        if not by_keyword:
+            break
         token = args.tokens[at]
         if args.pressed:  # a button has no quotation marks, and its keywords are in English
             if param := by_keyword.pop(token, None):
@@ -106,6 +108,8 @@ def list_openings(words: Sequence[str]) -> Iterator[tuple[int, str]]:
 
 LONGEST_ITEM = 75
 """A longer line without a bullet or number is text. In code points."""
+_MOST_LINES = 120
+"""No command takes a longer list, and the search for its first item would be slow."""
 _SENTENCE = re.compile(r"\S+(?:\s+\S+){3,}[.!]")
 _ASKS = ("?", "？", ":")
 _AROUND = " \u00a0\u202f”»\"'’"
@@ -118,7 +122,7 @@ def quote_items(command: Command, args: Args, keywords: Mapping[str, str], start
     its own is one option. Without a list the arguments stay as they are.
     """
     rows = args.split_lines(start)
-    if len(rows) < 2:
+    if not 2 <= len(rows) <= _MOST_LINES:
         return args
     settings = _find_settings(command, args, rows, keywords)
     asked, *lines = [row for row in rows if row not in settings] or [range(0)]

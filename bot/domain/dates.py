@@ -10,6 +10,7 @@ from itertools import chain, pairwise
 from bot.domain.date_grammar import HOUR, ISO_DATE, UNIT_LETTERS, DateReading, to_24_hours
 from bot.domain.instants import read_instant, to_local
 from bot.domain.refusal import Refusal
+from bot.domain.text_limits import LONGEST_PHRASE
 from bot.domain.typed_words import Word, split_texts, split_words
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.zones import (
@@ -62,6 +63,8 @@ def read_date(
     words: str, now: datetime, zone: str, vocabulary: Vocabulary, zones_of: ZonesOf, planned: datetime | None
 ) -> tuple[tuple[str, ...], str]:
     """The same dates, and the remark that has no part in them."""
+    if len(words) > LONGEST_PHRASE:
+        return (), ""
     words, *again = _AGAIN.split(_drop_thanks(words, vocabulary))
     dates, remark = _read_with_place(words, now, zone, vocabulary, zones_of, planned), _REMARK.search(words)
     if dates and again:

@@ -12,6 +12,7 @@ from datetime import date, timedelta
 from itertools import count
 
 from bot.domain.rhythms import LAST, WEEKS, Rhythm, find_place
+from bot.domain.text_limits import LONGEST_PHRASE
 from bot.domain.typed_words import split_words
 from bot.domain.vocabulary import Vocabulary
 
@@ -184,7 +185,7 @@ def _find_parts(signs: Sequence[_Sign]) -> list[Sequence[_Sign]]:
 
 
 def _list_signs(line: str, vocabulary: Vocabulary) -> Iterator[_Sign]:
-    words = split_words(line)
+    words = split_words(line[:LONGEST_PHRASE])
     texts = [word.text for word in words]
     at = 0
     while at < len(words):

@@ -10,13 +10,18 @@ from bot.commands.context import Context
 from bot.domain.dates import find_dates
 from bot.domain.instants import read_instant, to_local
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
+from bot.domain.text_limits import LONGEST_OPTIONS
+from bot.domain.votes.drafts import MOST_OPTIONS
 
 _NUMBERED_DAY = re.compile(r"(?!\d\. ).*\d")
 
 
 def _read_options(ctx: Context, options: Sequence[str]) -> dict[str, tuple[str, ...]]:
     """What each option can mean, or nothing if they are no dates. It leaves out one like “none of these”."""
-    readings = {one: find_dates(one, ctx.now, ctx.member.zone, ctx.speech.vocabulary) for one in options}
+    different = dict.fromkeys(options)
+    if len(different) > MOST_OPTIONS or sum(map(len, different)) > LONGEST_OPTIONS:
+        return {}  # no poll or vote takes them, and reading dates is slow
+    readings = {one: find_dates(one, ctx.now, ctx.member.zone, ctx.speech.vocabulary) for one in different}
     dates = {option: _skip_today(ctx, meant) for option, meant in readings.items() if meant}
     others = [option for option in readings if option not in dates]
     is_way_out = len(others) == 1 and len(dates) > 1 and not any(map(str.isdecimal, others[0]))

@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import BallotForm
+from bot.domain.text_limits import LONGEST_OPTIONS
 from bot.domain.typed_words import Mention, cache_names, split_texts
 from bot.domain.vocabulary import Vocabulary
 
@@ -71,6 +72,8 @@ class BallotReader:
         If nothing names the vote, only a `plain` answer is clear: “we vote yes”, but not “yes it is”. Slips
         of the keyboard are `mended` only if somebody certainly votes, because “contra” is close to “control”.
         """
+        if len(line) > LONGEST_OPTIONS:
+            return ReadChoice("")
         words = self._vocabulary.split_line(line)
         spelt = [self._correct_slip(word.text, alone=alone) if mended else word.text for word in words]
         digits = self._vocabulary.write_digits(spelt)

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from bot.commands.context import Context
 from bot.domain.spelling import fold_text
+from bot.domain.text_limits import LONGEST_OPTIONS
 from bot.domain.votes.poll_lines import split_poll
 from bot.reading.commands import read_command
 from bot.reading.forms import FLAG, list_unknown_flags, read_as_form
@@ -37,6 +38,8 @@ def read_poll_line(line: Line) -> Reading | None:
 
 def read_poll(args: Args, line: Line) -> Reading | None:
     """The poll with its settings, or its form if a word is doubtful. None if the line has neither."""
+    if len(args.source) > LONGEST_OPTIONS:
+        return None
     command = line.ctx.commands["poll"]
     settings, places = _find_settings(args, line)
     flags = set(list_unknown_flags(command, args, line.fitter.registry.keywords)) - places

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.spelling import fold_text
+from bot.domain.text_limits import LONGEST_PHRASE
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
@@ -70,6 +71,8 @@ def find_matching(
     votes: Iterable[Vote], words: str, ctx: Context, *, plain: bool = False, mended: bool = True
 ) -> list[tuple[Vote, str]]:
     """The votes in which the words are a choice, with that choice."""
+    if len(words) > LONGEST_PHRASE:
+        return []
     readers = ((vote, build_ballot_reader(ctx, vote.rule)) for vote in votes)
     choices = (
         (vote, reader.read(words, alone=False, plain=plain, mended=mended).choice) for vote, reader in readers
