@@ -46,6 +46,12 @@ def test_nothing_typed_is_lost(source: str) -> None:
         assert source[start:].strip() == args.rest(index)
 
 
+def test_the_search_for_a_closing_single_mark_ends_after_a_hundred_apostrophes() -> None:
+    """Otherwise a long line of unclosed marks would take quadratic time."""
+    assert len(Args.from_text("'a" + " l'eau" * 100 + "'").tokens) == 1
+    assert len(Args.from_text("'a" + " l'eau" * 101 + "'").tokens) == 102
+
+
 def test_the_rest_keeps_its_own_lines_and_spacing() -> None:
     args = Args.from_text("training First line.\n\n  • second   line “as it is”")
 
