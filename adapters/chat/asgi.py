@@ -5,15 +5,22 @@ from __future__ import annotations
 import asyncio
 import logging
 import math
+import re
 import secrets
 import traceback
 from collections.abc import Awaitable, Callable, MutableMapping
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any
 
 import orjson
+from yarl import query_to_pairs
 
 READ_SECONDS = 10.0
+_BROKEN_ESCAPE = re.compile(rb"%(?![0-9A-Fa-f]{2})")
+_REPLACEMENT = "\ufffd"
+"""The character that replaces invalid UTF-8."""
+_TYPED_REPLACEMENT = re.compile(rb"%EF%BF%BD", re.IGNORECASE)
 
 Scope = MutableMapping[str, Any]
 Receive = Callable[[], Awaitable[MutableMapping[str, Any]]]
@@ -129,6 +136,20 @@ def parse_object(text: bytes | str) -> dict[str, Any]:
     if not isinstance(parsed, dict):
         raise Refused(400, "no JSON object")
     return parsed
+
+
+def decode_form(body: bytes, most_fields: int) -> list[tuple[str, str]]:
+    """The names and values of a URL-encoded form. `urllib` would be too slow for a large one."""
+    try:
+        pairs = query_to_pairs(body.decode("ascii"), max_fields=most_fields)
+    except ValueError:
+        raise Refused(400, "not a form") from None
+    decoded = "".join(chain.from_iterable(pairs))
+    if "%" in decoded and _BROKEN_ESCAPE.search(body):
+        raise Refused(400, "a broken escape in a form")
+    if _REPLACEMENT in decoded and not _TYPED_REPLACEMENT.search(body):
+        raise Refused(400, "not UTF-8")
+    return pairs
 
 
 def is_deeper_than(value: object, levels: int) -> bool:

@@ -4,13 +4,9 @@ from __future__ import annotations
 
 import hmac
 import logging
-import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
-from itertools import chain
 from typing import Any
-
-from yarl import query_to_pairs
 
 from adapters.chat.asgi import (
     ACKNOWLEDGED,
@@ -19,6 +15,7 @@ from adapters.chat.asgi import (
     Refused,
     Scope,
     Send,
+    decode_form,
     parse_object,
     read_body,
     send_answer,
@@ -133,18 +130,4 @@ def decode_payload(content_type: bytes, body: bytes) -> Payload:
 
 def parse_form(body: bytes) -> dict[str, str]:
     """Returns the fields of a form. If a name occurs twice, the last value counts."""
-    try:
-        pairs = query_to_pairs(body.decode("ascii"), max_fields=MOST_FIELDS)
-    except ValueError:
-        raise Refused(400, "not a form") from None
-    decoded = "".join(chain.from_iterable(pairs))
-    if "%" in decoded and _BROKEN_ESCAPE.search(body):
-        raise Refused(400, "a broken escape in a form")
-    if _REPLACED in decoded and not _WRITTEN.search(body):
-        raise Refused(400, "not UTF-8")
-    return dict(pairs)
-
-
-_BROKEN_ESCAPE = re.compile(rb"%(?![0-9A-Fa-f]{2})")
-_REPLACED, _WRITTEN = "\ufffd", re.compile(rb"%EF%BF%BD", re.IGNORECASE)
-"""The character that replaces invalid UTF-8, and its encoding if somebody has really typed it."""
+    return dict(decode_form(body, MOST_FIELDS))

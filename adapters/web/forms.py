@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import binascii
 import json
 import re
 from collections.abc import Mapping
 
 from starlette.requests import Request as HttpRequest
 
-from adapters.chat.asgi import Refused, read_body
+from adapters.chat.asgi import Refused, decode_form, read_body
 from adapters.chat.form_values import read_values
 from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.spelling import hash_text
@@ -43,30 +42,11 @@ async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, st
     if kind != "application/x-www-form-urlencoded":
         raise Refused(415, "not a form")
     body = await read_body(request.scope, request.receive, most)
-    if not body.isascii() or body.count(b"&") >= MOST_FIELDS:
-        raise Refused(400, "not a form")
-    parts = (pair.partition(b"=") for pair in body.split(b"&") if pair)
-    try:
-        pairs = [(_decode(name), _decode(value)) for name, _, value in parts]
-    except ValueError:  # includes UnicodeDecodeError
-        raise Refused(400, "not a form") from None
+    pairs = decode_form(body, MOST_FIELDS)
     fields = {name: clean_text(value) for name, value in pairs}
     if len(fields) != len(pairs):
         raise Refused(400, "a field came twice")
     return fields
-
-
-def _decode(encoded: bytes) -> str:
-    """Decodes a name or a value. Raises `ValueError` if no browser would have encoded it like this.
-
-    `urllib` is so slow with megabytes that other requests would wait. Quoted-printable differs only in its
-    escape character, and is decoded in C.
-    """
-    escaped = encoded.replace(b"+", b" ").replace(b"=", b"%3D").replace(b"%", b"=")
-    decoded = binascii.a2b_qp(escaped)
-    if len(decoded) != len(escaped) - 2 * escaped.count(b"="):
-        raise ValueError("a percent sign without two digits")
-    return decoded.decode()
 
 
 def clean_text(value: str) -> str:

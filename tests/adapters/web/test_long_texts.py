@@ -2,13 +2,8 @@
 
 from __future__ import annotations
 
-from urllib.parse import quote_plus
-
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from adapters.web.forms import _decode
 from tests.adapters.web.rig import Browser, Page, Website
 
 CUT = "Its end is missing"
@@ -66,8 +61,3 @@ def test_a_text_that_packs_well_keeps_its_beginning_through_the_sign_in(site: We
 
     assert page.form("text").fields["text"].startswith("The start.")
     assert CUT in page.text
-
-
-@given(st.text() | st.text(" \t\r\n=%_+&é"))
-def test_every_text_is_decoded_as_it_was_written(text: str) -> None:
-    assert _decode(quote_plus(text).encode()) == text
