@@ -14,7 +14,6 @@ import aiohttp
 import jwt
 import orjson
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey
-from jwt.algorithms import RSAAlgorithm
 from jwt.types import Options
 
 from adapters.chat.asgi import Refused
@@ -62,7 +61,7 @@ class Unauthorised(Refused):
 class SigningKey:
     """A published key and the channels for which it is valid."""
 
-    public: RSAPublicKey
+    public: jwt.PyJWK
     endorsements: frozenset[str]
 
 
@@ -166,10 +165,10 @@ def _read_signing_keys(published: Mapping[str, Any]) -> dict[str, SigningKey]:
     keys: dict[str, SigningKey] = {}
     for jwk in published["keys"]:
         try:
-            public = RSAAlgorithm.from_jwk(jwk)
+            public = jwt.PyJWK(jwk, ALGORITHM)
         except (jwt.PyJWTError, ValueError, KeyError, TypeError, AttributeError):
             continue  # not the kind of key that we use
-        if isinstance(public, RSAPublicKey) and isinstance(jwk.get("kid"), str):
+        if isinstance(public.key, RSAPublicKey) and isinstance(jwk.get("kid"), str):
             keys[jwk["kid"]] = SigningKey(public, frozenset(jwk.get("endorsements") or ()))
     return keys
 

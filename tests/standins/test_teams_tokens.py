@@ -6,7 +6,6 @@ from typing import Any
 
 import jwt
 import pytest
-from jwt.algorithms import RSAAlgorithm
 from jwt.types import Options
 
 from tests.standins.teams import TOKEN_CASES, FakeTeams, TokenCase
@@ -48,9 +47,9 @@ def verified(fake: FakeTeams, token: str, leaving_out: str) -> tuple[list[str], 
     if leaving_out != "signature":
         if key is None:
             raise jwt.InvalidTokenError("unknown key")
-        algorithms = ["RS256", "RS384"] if leaving_out == "algorithm" else ["RS256"]
-        public = RSAAlgorithm.from_jwk(key)
-        jwt.decode(token, public, algorithms=algorithms, options=SIGNATURE_ONLY)  # type: ignore[arg-type]
+        is_lenient = leaving_out == "algorithm" and unverified["header"]["alg"] == "RS384"
+        algorithm = "RS384" if is_lenient else "RS256"
+        jwt.decode(token, jwt.PyJWK(key, algorithm), algorithms=[algorithm], options=SIGNATURE_ONLY)
     audience, now = claims.get("aud", []), fake.keys.now()
     right = {
         "exp": claims.get("exp", 0) > now - 300,

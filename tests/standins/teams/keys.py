@@ -11,6 +11,7 @@ from typing import Any
 import jwt
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
+from jwt.algorithms import RSAAlgorithm
 
 from .people import App, Json
 
@@ -30,6 +31,12 @@ def _private_key(seed: str) -> rsa.RSAPrivateKey:
 @cache
 def _made(seed: str) -> rsa.RSAPrivateKey:
     return rsa.generate_private_key(public_exponent=65537, key_size=2048)
+
+
+@cache
+def _load_signer(seed: str, algorithm: str) -> jwt.PyJWK:
+    """Cached, because loading checks the private key, which is slow."""
+    return jwt.PyJWK(RSAAlgorithm.to_jwk(_private_key(seed), as_dict=True), algorithm)
 
 
 def _number(value: int) -> str:
@@ -73,13 +80,13 @@ class SigningKey:
         """Signs a token with this key's id, another id or none."""
         kid = self.kid if kid == "" else kid
         header = {} if kid is None else {"kid": kid, "x5t": kid}
-        return jwt.encode(claims, _private_key(self.seed), algorithm=algorithm, headers=header)
+        return jwt.encode(claims, _load_signer(self.seed, algorithm), algorithm=algorithm, headers=header)
 
     def claims(self, token: str, audience: str) -> Json:
         """The claims of a token that this key has signed for the audience. Does not check times."""
         return jwt.decode(
             token,
-            self.public_pem,
+            jwt.PyJWK(self.jwk()),
             algorithms=["RS256"],
             audience=audience,
             options={
