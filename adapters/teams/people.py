@@ -58,13 +58,18 @@ def _read_domain(member: Mapping[str, Any]) -> str:
     return domain.removesuffix(".onmicrosoft.com")
 
 
+def _read_name(member: Mapping[str, Any]) -> str:
+    """A roster may only have the parts of a name."""
+    parts = f"{as_text(member.get('givenName'))} {as_text(member.get('surname'))}"
+    return as_text(member.get("name")).strip() or as_text(parts.strip())
+
+
 def _read_profile(member: Mapping[str, Any], near: Reference) -> Hints:
     # Only a guest's own tenant could confirm their address.
     is_own = member.get("tenantId") in (None, near.tenant)
     mail = as_text(member.get("email")) if is_own else ""
     is_outsider = not is_own or _is_guest(member) or member.get("userRole") in ("guest", "anonymous")
-    name = as_text(member.get("name"))
-    return Hints(name=name, mail=mail, workspace=_read_domain(member), may_be_guest=is_outsider)
+    return Hints(name=_read_name(member), mail=mail, workspace=_read_domain(member), may_be_guest=is_outsider)
 
 
 def _read_listed(member: Mapping[str, Any], near: Reference) -> Hints:
