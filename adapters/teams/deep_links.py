@@ -2,45 +2,32 @@
 
 from __future__ import annotations
 
-from typing import Any
 from urllib.parse import quote, urlencode
 
-from adapters.chat.fields import list_at
 from adapters.teams.api import Connector
-from adapters.teams.payloads import as_object, as_text
+from adapters.teams.channels import PRIVATE, SHARED, fetch_channel, fetch_team
+from adapters.teams.payloads import as_text
 from adapters.teams.reference import Reference
-from bot.ports import Gone, Spoilt
 from bot.ports.rosters import Entrance
 
-_FLAGS = {"private": {"ngc": "true"}, "shared": {"ngc": "true", "allowXTenantAccess": "true"}}
+_FLAGS = {PRIVATE: {"ngc": "true"}, SHARED: {"ngc": "true", "allowXTenantAccess": "true"}}
 """What a link needs besides, by the type of its channel."""
-UNLISTED = {"type": "private"}
-"""A team does not list its private channels to an app that is not in the team itself."""
 
 
 async def fetch_entrance(connector: Connector, place: Reference) -> Entrance:
-    """The link to a conversation, and its name; raises the exceptions of a `Messenger`."""
+    """The link to a conversation, and its name; raises the exceptions of a `Messenger`.
+
+    A first channel without a name is called after its team, which has the same members.
+    """
     client = connector.connection.place.client
     conversation = quote(place.root, safe="")
     if not place.team:
         return Entrance(f"{client}/l/chat/{conversation}/conversations")
-    group = as_text((await _read_team(connector, place)).get("aadGroupId"))
-    channel = {} if place.root == place.team else await _find_channel(connector, place)
-    name = as_text(channel.get("name")) or "General"
+    team = await fetch_team(connector, place)
+    channel = await fetch_channel(connector, place)
+    name = channel.name or (as_text(team.get("name")) if place.root == place.team else "")
+    group = as_text(team.get("aadGroupId"))
     query = {"groupId": group} if group else {}
-    query |= {"tenantId": place.tenant, **_FLAGS.get(as_text(channel.get("type")), {})}
-    link = f"{client}/l/channel/{conversation}/{quote(name, safe='')}?{urlencode(query)}"
-    return Entrance(link, parent=place.team, name=None if channel is UNLISTED else name)
-
-
-async def _find_channel(connector: Connector, place: Reference) -> dict[str, Any]:
-    channels = map(as_object, list_at(await _read_team(connector, place, "/conversations"), "conversations"))
-    return next((channel for channel in channels if channel.get("id") == place.root), UNLISTED)
-
-
-async def _read_team(connector: Connector, place: Reference, path: str = "") -> dict[str, Any]:
-    """An app may be in a private or shared channel without being in its team."""
-    try:
-        return await connector.read_team(place, path)
-    except (Gone, Spoilt):
-        return {}
+    query |= {"tenantId": place.tenant, **_FLAGS.get(channel.type, {})}
+    link = f"{client}/l/channel/{conversation}/{quote(name or 'channel', safe='')}?{urlencode(query)}"
+    return Entrance(link, parent=place.team, name=name or None)

@@ -12,6 +12,7 @@ from urllib.parse import quote
 from adapters.microsoft import PAUSE
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
+from adapters.teams.channels import Channels
 from adapters.teams.deep_links import fetch_entrance
 from adapters.teams.errors import LOST_CHAT, NO_SUCH_USER
 from adapters.teams.payloads import BOT
@@ -37,6 +38,7 @@ class TeamsMessenger:
 
     def __init__(self, connector: Connector, speeches: Speeches, now: Callable[[], datetime]) -> None:
         self.people = People(connector, now)
+        self.channels = Channels(connector, now)
         self._connector = connector
         self._connection = connector.connection
         self._speeches = speeches

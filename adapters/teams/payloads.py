@@ -147,6 +147,10 @@ class Arrival:
         is_deletion = value_at(self.raw, "channelData", "eventType") == "channelDeleted"
         return self.thread.channel if is_deletion else ""
 
+    @property
+    def renames_channel(self) -> bool:
+        return value_at(self.raw, "channelData", "eventType") == "channelRenamed"
+
     def _concerns_us(self, members: str) -> bool:
         changed = (value_at(member, "id") for member in list_at(self.raw, members))
         return self.type == "conversationUpdate" and self.thread.bot in changed
@@ -172,7 +176,7 @@ class Arrival:
 
     @property
     def channel_name(self) -> str:
-        """Empty for a chat, and for a team's first channel, which Teams does not name."""
+        """Only presses and installations have it. Empty for a chat."""
         return as_text(value_at(self.raw, "conversation", "name")) if self.thread.channel else ""
 
     @property

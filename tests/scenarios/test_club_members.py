@@ -48,7 +48,7 @@ def start(town: NewTown, sol: Person, *others: Person) -> str:
     team = teams.add_team(teams.tenant, "Makers", *users, guest)
     sol.client.install(team, by=sol.user)
     sol.says_in(team.general, f"start {town.code}")
-    return "General"
+    return team.name
 
 
 def test_people_who_were_added_are_asked_and_vote(town: NewTown, chat: str) -> None:
