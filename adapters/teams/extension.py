@@ -11,7 +11,7 @@ from adapters.teams.lines import Block
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
-from adapters.teams.rich_text import read_chosen_message
+from adapters.teams.typed_text import read_chosen
 from bot.domain.titled_links import spell_out_lines
 from bot.phrases import Speech
 from bot.ports import Gone, Undelivered
@@ -56,7 +56,7 @@ async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
 async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dict[str, Any]:
     """The form for a message. Where we are not in the conversation yet, Teams first adds us."""
     fields = {
-        "question": " ".join(spell_out_lines(read_chosen_message(message).lines).split()),
+        "question": " ".join(spell_out_lines(read_chosen(arrival, message).lines).split()),
         "link": _read_link(message),
     }
     if await _is_absent(arrival, handlers):

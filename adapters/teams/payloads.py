@@ -43,7 +43,13 @@ def list_mentions(raw: Json) -> Iterator[tuple[dict[str, Any], str]]:
     """Yields everybody who is mentioned, with the tag that represents them in the text."""
     for entity in map(as_object, list_at(raw, "entities")[:MOST_ENTITIES]):
         if entity.get("type") == "mention":
-            yield as_object(entity.get("mentioned")), as_text(entity.get("text"))
+            mentioned = as_object(entity.get("mentioned"))
+            yield mentioned, as_text(entity.get("text")) or write_tag(as_text(mentioned.get("name")))
+
+
+def write_tag(name: str) -> str:
+    """A mention as the text of an activity has it."""
+    return f"<at>{name}</at>"
 
 
 def _require_id(value: object, what: str) -> str:

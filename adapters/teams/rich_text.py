@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from html import escape
 
@@ -11,7 +11,7 @@ import orjson
 
 from adapters.chat.fields import list_at, value_at
 from adapters.teams.html_text import Reading, read_html
-from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions
+from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions, write_tag
 from adapters.text.prose import LONGEST_URL, name_file
 from bot.domain.prose import Lines, ProseLine, Run, read_plain
 from bot.requests import LONGEST_LINE, Written
@@ -21,8 +21,8 @@ LONGEST_HTML = 2 * LONGEST_LINE  # Teams sends messages of up to 100 KB
 MOST_TAGS = 10_000  # more would keep others waiting for seconds
 LONGEST_QUOTE = 40  # characters by which we name a quoted message
 
-_SHAPE = re.compile(r"<(?!/?(?:div|span|at)\b)|schema\.skype\.com/(?!Mention)")
-"""Without such an element the HTML says no more than the text."""
+_FORMATTING = re.compile(r"<(?!/?(?:p|br|div|span|at)\b)|schema\.skype\.com/(?!Mention)")
+"""Any element except those for lines and mentions."""
 _BEYOND_TEXT = re.compile(r"<(?:table|blockquote|codeblock)\b", re.IGNORECASE)
 _HTML = "text/html"
 _FILES = ("reference", "application/vnd.microsoft.teams.file.download.info")
@@ -33,12 +33,14 @@ _QUOTED = "messageReference"
 
 @dataclass(frozen=True, slots=True)
 class Shape:
-    """The lines have the same tags for mentions as the text. There are none if the text says as much."""
+    """The lines have the same tags for mentions as the text."""
 
     lines: Lines
     files: tuple[Run, ...]
     replaces_text: bool = False
     """whether the text may run cells together, lack a forwarded message or include a quoted one"""
+    is_formatted: bool = False
+    """whether the HTML has more than lines and mentions"""
 
 
 def read_activity_shape(raw: Json) -> Shape:
@@ -49,16 +51,19 @@ def read_activity_shape(raw: Json) -> Shape:
     if not isinstance(html, str):
         return Shape((), tuple(_list_files(attachments, Reading())))
     tags = {re.sub("</?at>", "", tag): tag for _, tag in list_mentions(raw)}
-    return _read_shape(html, attachments, tags, is_needed=False)
+    return _read_shape(html, attachments, tags)
 
 
-def read_chosen_message(message: Json) -> Written:
-    """The message whose menu somebody has used. The subject of a post becomes its heading."""
+def read_chosen_message(message: Json, mentioned: Iterable[str] = ()) -> Written:
+    """The message whose menu somebody has used. The subject of a post becomes its heading.
+
+    The `mentioned` names get the same tags as in a typed text.
+    """
     body = as_object(message.get("body"))
     content = as_text(body.get("content"), LONGEST_HTML + 1)
     attachments = [as_object(attachment) for attachment in list_at(message, "attachments")]
     if body.get("contentType") == "html":
-        shape = _read_shape(content, attachments, {}, is_needed=True)
+        shape = _read_shape(content, attachments, {name: write_tag(name) for name in mentioned})
     else:
         shape = Shape(read_plain(content), tuple(_list_files(attachments, Reading())))
     subject = " ".join(as_text(message.get("subject"), LONGEST_LINE).split())
@@ -66,7 +71,7 @@ def read_chosen_message(message: Json) -> Written:
     return Written("\n".join(line.words for line in lines), lines, shape.files)
 
 
-def _read_shape(html: str, attachments: Sequence[Json], tags: Mapping[str, str], *, is_needed: bool) -> Shape:
+def _read_shape(html: str, attachments: Sequence[Json], tags: Mapping[str, str]) -> Shape:
     others = []
     for attachment in attachments:
         if forwarded := _write_forwarded(attachment):
@@ -75,8 +80,13 @@ def _read_shape(html: str, attachments: Sequence[Json], tags: Mapping[str, str],
             others.append(attachment)
     if len(html) > LONGEST_HTML or html.count("<") > MOST_TAGS:
         return Shape((), (*_list_files(others, Reading()), Run("")))
-    reading = read_html(html, tags) if is_needed or _SHAPE.search(html) else Reading()
-    return Shape(reading.lines, tuple(_list_files(others, reading)), _BEYOND_TEXT.search(html) is not None)
+    reading = read_html(html, tags)
+    return Shape(
+        reading.lines,
+        tuple(_list_files(others, reading)),
+        replaces_text=_BEYOND_TEXT.search(html) is not None,
+        is_formatted=_FORMATTING.search(html) is not None,
+    )
 
 
 def _read_content(attachment: Json) -> Json:

@@ -9,11 +9,20 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from adapters.chat.addressing import US
+from adapters.chat.addressing import US, replace_mentions
 from adapters.chat.fields import join_name, list_at, value_at
-from adapters.teams.payloads import BOT, Arrival, Json, as_object, as_text, list_mentions
+from adapters.teams.payloads import (
+    BOT,
+    MOST_ENTITIES,
+    Arrival,
+    Json,
+    as_object,
+    as_text,
+    list_mentions,
+    write_tag,
+)
 from adapters.teams.reference import THREAD, Posted
-from adapters.teams.rich_text import read_activity_shape
+from adapters.teams.rich_text import read_activity_shape, read_chosen_message
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
 from bot.domain.prose import LONGEST_SHAPE, Lines, join_lines, mend_paste, write_markdown
@@ -25,6 +34,8 @@ LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
 _OURSELVES: Json = {"id": US}
 _ENTITY = re.compile(r"&#?\w+;")
 """An entity needs its semicolon: “&region=” in an address must not become “®ion=”."""
+_PADDING = re.compile(r"\s{2,}|^\s|\s$")
+"""Here Teams' editor turns blanks into no-break spaces. One between two words is the writer's own."""
 LONGEST_QUOTE = 2_000  # characters; the quote comes first
 _QUOTED = re.compile(r"""<quoted\s+messageId=["'](\d{1,20})["']\s*/>""")
 """The way newer clients write a quote in the text. Older ones only have it in the HTML."""
@@ -68,9 +79,45 @@ def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
     else:
         text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
         line = _insert_names(text, _list_people(arrival), known, is_escaped=True).strip()
+        if _has_same_words(line, lines):
+            line = _restore_line_breaks(line, lines)
+            lines = lines if shape.is_formatted else ()  # the words may be Markdown
     if len(line) > LONGEST_SHAPE:
         return Written(line, (), shape.files)
     return Written(line, lines or _read_formatting(line), shape.files)
+
+
+def _has_same_words(text: str, lines: Lines) -> bool:
+    """Whether the text and the lines of the HTML differ only in blanks and line breaks."""
+    return "".join(text.split()) == "".join(word for line in lines for word in line.words.split())
+
+
+def _restore_line_breaks(text: str, lines: Lines) -> str:
+    """The text of an activity may have a blank between paragraphs, or nothing."""
+    shown = "\n".join(f"\n{line.words}" if line.gap else line.words for line in lines).strip()
+    return shown if len(shown.splitlines()) > len(text.splitlines()) else text
+
+
+def read_chosen(arrival: Arrival, message: Json) -> Written:
+    """The message whose menu somebody has used, with its mentions as if it had been typed to us."""
+    mentioned = list(_list_chosen_mentions(message, arrival.thread.bot))
+    people: dict[str, list[Json]] = {}
+    for name, person in mentioned:
+        people.setdefault(write_tag(name), []).append(person)
+    chosen = read_chosen_message(message, (name for name, _ in mentioned))
+    lines = _name_people(chosen.lines, people, {})
+    return replace_mentions(Written("\n".join(line.words for line in lines), lines, chosen.files))
+
+
+def _list_chosen_mentions(message: Json, bot: str) -> Iterator[tuple[str, Json]]:
+    """Mentions of people and of us, each with its words. Anything else stays in the text as its name."""
+    for mention in list_at(message, "mentions")[:MOST_ENTITIES]:
+        name = as_text(value_at(mention, "mentionText")).strip()
+        app = as_text(value_at(mention, "mentioned", "application", "id"))
+        if user := as_text(value_at(mention, "mentioned", "user", "id")):
+            yield name, {"id": user, "name": name}
+        elif bot in (app, f"{BOT}{app}"):
+            yield name, _OURSELVES
 
 
 def _read_formatting(line: str) -> Lines:
@@ -86,10 +133,7 @@ def _list_people(arrival: Arrival) -> dict[str, list[Json]]:
     """Those who are mentioned, by their tag."""
     people: dict[str, list[Json]] = {}
     for person, tag in list_mentions(arrival.raw):
-        if tag:
-            people.setdefault(tag, []).append(
-                _OURSELVES if person.get("id") == arrival.thread.bot else person
-            )
+        people.setdefault(tag, []).append(_OURSELVES if person.get("id") == arrival.thread.bot else person)
     return people
 
 
@@ -108,6 +152,9 @@ def _insert_names(
     pieces = re.split(f"({'|'.join(map(re.escape, people))})", text) if people else [text]
     if is_escaped:
         pieces[::2] = (_ENTITY.sub(lambda entity: html.unescape(entity[0]), words) for words in pieces[::2])
+    pieces[::2] = (
+        _PADDING.sub(lambda blanks: blanks[0].replace("\xa0", " "), words) for words in pieces[::2]
+    )
     parts = _join_names(_find_mentioned(pieces, people))
     words = (part if isinstance(part, str) else _write_mention(part, known) for part in parts)
     return replace_emoji_names("".join(words))
