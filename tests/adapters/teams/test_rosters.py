@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tests.adapters.teams.messenger_rig import open_world
+from tests.adapters.teams.messenger_rig import World, open_world
 from tests.standins.teams import FakeTeams
 
 
@@ -39,3 +39,23 @@ def test_a_group_chat_has_a_link_of_its_own(fake: FakeTeams) -> None:
         )
 
     assert entrance.link == "https://teams.microsoft.com/l/chat/19%3Aa%40thread.v2/conversations"
+
+
+def test_people_are_named_although_the_roster_has_only_the_parts_of_their_names(world: World) -> None:
+    world.customs.team.members.append(world.fake.add_user(world.fake.tenant, "Sukarno"))
+
+    profiles = world.messenger.list_members(world.channel(), "").profiles
+
+    assert [profile.name for profile in profiles.values()] == ["Ann Otieno", "Bob Li", "Sukarno"]
+
+
+def test_a_first_channel_is_called_after_its_team_unless_teams_names_it(world: World) -> None:
+    team = world.customs.team
+    first = world.channel(conversation=team.id, team=team.id)
+
+    unnamed = world.messenger.find_entrance(first)
+    world.fake.directory.rename_channel(team.general, "Lobby")
+
+    assert unnamed.name == "Logistics"
+    assert "General" not in unnamed.link
+    assert world.messenger.find_entrance(first).name == "Lobby"

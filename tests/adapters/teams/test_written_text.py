@@ -180,6 +180,79 @@ def test_in_a_thread_the_lines_have_the_words_and_mentions_of_the_typed_line(
     assert written.lines[0].runs[-1] == Run("R&D", url="https://example.org/p")
 
 
+def read_last_text(bot: Bot) -> str:
+    assert bot.core.last.written
+    return write_markdown(bot.core.last.written.lines).strip()
+
+
+@pytest.mark.parametrize("blank", [" ", "\xa0", "&nbsp;"])
+@pytest.mark.parametrize("verb", ["teaches", "<b>teaches</b>"])
+def test_only_the_writer_s_own_no_break_spaces_are_kept(
+    teams: Client, bot: Bot, ann: User, customs: Channel, blank: str, verb: str
+) -> None:
+    bob = customs.team.members[1]
+    text = f"<at>Plenary</at>{blank}update <at>Bob Li</at>{blank}teaches 10\xa0000 people"
+    html = f"<p><at>Plenary</at>&nbsp;update <at>Bob Li</at>&nbsp;{verb}&nbsp;10&nbsp;000 people&nbsp;</p>"
+
+    teams.mention(ann, customs, "@Bob Li", mentioning=(bob,), activity={"text": text, **attach(html)})
+
+    line = f"update <@{bob.aad_id}|Bob_Li> teaches 10\xa0000 people"
+    assert bot.core.last.args.line == line
+    assert read_last_text(bot).replace("*", "") == line
+
+
+@pytest.mark.parametrize("between", ["", " ", "\n"])
+@pytest.mark.parametrize("question", ["Lunch?", "<b>Lunch?</b>"])
+def test_paragraphs_are_lines_even_if_the_text_runs_them_together(
+    teams: Client, bot: Bot, ann: User, between: str, question: str
+) -> None:
+    html = f"<p>poll {question}</p><p>&nbsp;</p><p>Pea soup<br>Rice</p>"
+
+    teams.message(ann, between.join(("poll Lunch?", "Pea soup", "Rice")), activity=attach(html))
+
+    assert bot.core.last.args.line == "poll Lunch?\n\nPea soup\nRice"
+
+
+def test_markdown_in_plain_paragraphs_is_read(teams: Client, bot: Bot, ann: User) -> None:
+    markdown = "update **Done**\n\n- a course\n    - in [Goma](https://example.org/goma)"
+
+    teams.message(ann, markdown)
+
+    assert read_last_text(bot) == markdown
+
+
+def test_a_mention_without_its_tag_is_found_by_its_name(
+    teams: Client, bot: Bot, ann: User, customs: Channel
+) -> None:
+    mention = {"type": "mention", "mentioned": {"id": bot.fake.app.mri, "name": "Plenary"}}
+
+    teams.mention(ann, customs, "groups", activity={"entities": [mention]})
+
+    assert bot.core.last.args.line == "groups"
+
+
+def test_a_chosen_message_has_one_mention_for_a_name_in_parts_and_keeps_other_names(
+    teams: Client, bot: Bot, ann: User, customs: Channel
+) -> None:
+    mentions = [
+        {"mentionText": "Plenary", "mentioned": {"application": {"id": bot.fake.app.id}}},
+        {"mentionText": "Nadia", "mentioned": {"user": {"id": "n"}}},
+        {"mentionText": "Haddad", "mentioned": {"user": {"id": "n"}}},
+        {"mentionText": "Polly", "mentioned": {"application": {"id": "p"}}},
+        {"mentionText": "Customs", "mentioned": {"conversation": {"id": customs.id}}},
+    ]
+    html = "<p>{}&nbsp;Shall {}&nbsp;{}&nbsp;add {}&nbsp;to {}?</p>".format(
+        *(f"<at>{mention['mentionText']}</at>" for mention in mentions)
+    )
+    chosen = {"body": {"content": html}, "mentions": mentions}
+    teams.mention(ann, customs, "help")
+    message = bot.fake.messages(customs.id, everyone=True)[0]
+
+    teams.open_action(ann, message, activity={"value": {"messagePayload": chosen}})
+
+    assert bot.core.last.args.fields["question"] == "Shall <@n|Nadia_Haddad> add Polly to Customs?"
+
+
 TAGS = (
     "table",
     "tr",

@@ -99,6 +99,10 @@ class Client:
         activity = self.shapes.members_changed(user, self._place(team), self._clock(), members, added=added)
         return self.deliver(activity, **how)
 
+    def rename(self, user: User, channel: Channel, name: str) -> Answer:
+        renamed = self._directory.rename_channel(channel, name)
+        return self.deliver(self.shapes.renamed(user, self._place(channel.team), renamed, self._clock()))
+
     def message(
         self, user: User, text: str, *, mentioning: tuple[User, ...] = (), **how: Unpack[How]
     ) -> Answer:
@@ -131,6 +135,7 @@ class Client:
         text: str,
         *,
         thread: Message | None = None,
+        mentioning: tuple[User, ...] = (),
         **how: Unpack[How],
     ) -> Answer:
         """Writes in a channel without mentioning the bot. The bot only gets this if the team has agreed."""
@@ -138,7 +143,7 @@ class Client:
         assert place.channel
         if not self._directory.hears(self._app, place.channel.team):
             raise LookupError("the bot is not told of what does not name it")
-        return self._say(user, place, text, thread.thread if thread else None, (), how, to_bot=False)
+        return self._say(user, place, text, thread.thread if thread else None, mentioning, how, to_bot=False)
 
     def edit(self, typed: Answer, text: str, **how: Unpack[How]) -> Answer:
         """Replaces the text of the message that got this answer."""

@@ -97,7 +97,7 @@ class Connector:
         user = self._someone(app, place, call.named["member"])
         if user is None:
             raise Refused(404, "MemberNotFoundInConversation", "The member is not in the roster.")
-        return 200, user.account(app)
+        return 200, user.account(app) | {"name": user.name}
 
     def pagedmembers(self, call: Call) -> Answer:
         """Returns members in pages of 50 to 500. The default is 200."""
@@ -122,11 +122,11 @@ class Connector:
         return 200, {"id": team.id, "name": team.name, "aadGroupId": team.aad_group_id}
 
     def channels(self, call: Call) -> Answer:
-        """Returns the standard channels of a team. General has no name."""
+        """Returns the standard channels of a team. The first one has no name."""
         standard = (
             channel for channel in self._directory.channels(self._team(call)) if channel.members is None
         )
-        return 200, {"conversations": [{"id": c.id, "name": c.name, "type": "standard"} for c in standard]}
+        return 200, {"conversations": [{"id": c.id, "name": c.name, "type": c.type} for c in standard]}
 
     def _team(self, call: Call) -> Team:
         _, place = self._admitted(call, reading=True)

@@ -3,7 +3,7 @@
 import base64
 import hashlib
 import uuid
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import Any
 
@@ -56,12 +56,11 @@ class User:
         return f"{self.mail.replace('@', '_')}#EXT#@{self.tenant[:8]}.onmicrosoft.com"
 
     def account(self, app: App) -> Json:
-        """The person's entry in a list of members, without language and time zone."""
+        """The person's entry in a list of members, without display name, language and time zone."""
         given, _, surname = self.name.partition(" ")
         return {
             "id": self.mri(app),
             "objectId": self.aad_id,
-            "name": self.name,
             "givenName": given,
             "surname": surname,
             "email": self.mail,
@@ -73,7 +72,7 @@ class User:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Team:
-    """A team. Its id is that of its General channel."""
+    """A team. Its id is that of its first channel."""
 
     id: str
     name: str
@@ -88,13 +87,20 @@ class Team:
 
 @dataclass(frozen=True, slots=True)
 class Channel:
-    """A channel of a team. General has no name."""
+    """A channel of a team. Bots get no name for the first one, whatever people call it."""
 
     id: str
     name: str | None
     team: Team
     members: tuple[User, ...] | None = None
     """of a private or shared channel, where people of other tenants may be; None in all others"""
+
+    @property
+    def type(self) -> str:
+        """Only a shared channel can have people who are not in its team."""
+        if self.members is None:
+            return "standard"
+        return "private" if all(member in self.team.members for member in self.members) else "shared"
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +176,10 @@ class Directory:
         channel = Channel(f"19:{uuid.uuid4().hex}@thread.tacv2", name, team, members)
         self._channels[channel.id] = channel
         return channel
+
+    def rename_channel(self, channel: Channel, name: str) -> Channel:
+        self._channels[channel.id] = replace(channel, name=name)
+        return self._channels[channel.id]
 
     def channels(self, team: Team) -> list[Channel]:
         return [channel for channel in list(self._channels.values()) if channel.team is team]

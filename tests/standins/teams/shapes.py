@@ -1,7 +1,9 @@
-"""Teams' activities in their documented format."""
+"""Teams' activities as its documentation and public recordings show them."""
 
 import html
+import re
 import uuid
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -11,6 +13,9 @@ from .messages import Log, Message
 from .people import App, Channel, Conversation, Json, Team, User
 
 ABSENT: Any = object()  # as a change: removes the field
+_SPAN = re.compile(r'<span itemtype="http://schema\.skype\.com/Mention"[^>]* itemid="(\d+)">(.*?)</span>')
+_COLLAPSING = re.compile(r"(?<=</span>) |^ | $| (?= )")
+"""The editor protects these blanks, and the one that it puts after a mention, with `&nbsp;`."""
 
 
 def overridden(activity: Json, changes: Json | None) -> Json:
@@ -42,7 +47,6 @@ class Shapes:
         }
         if place.channel is not None:
             conversation["isGroup"] = True
-            conversation["name"] = place.channel.name
         return {
             "timestamp": stamp(now),
             "localTimestamp": now.astimezone(ZoneInfo(user.timezone)).isoformat(timespec="milliseconds"),
@@ -66,6 +70,8 @@ class Shapes:
                 "channel": {"id": place.channel.id},
                 "team": {"id": team.id},
             }
+            if place.channel.members is not None:
+                data["channel"]["type"] = place.channel.type
         return data
 
     @staticmethod
@@ -79,11 +85,11 @@ class Shapes:
         }
 
     def _act(self, user: User, place: Conversation, thread: str | None, now: datetime) -> Json:
-        """The common part of everything that a person's client sends."""
-        return self._base(user, place, thread, now) | {
-            "locale": user.locale,
-            "entities": [self._client_info(user)],
-        }
+        """The common part of presses and installations. Only these name their channel."""
+        activity = self._base(user, place, thread, now)
+        if place.channel is not None and place.channel.name:
+            activity["conversation"]["name"] = place.channel.name
+        return activity | {"locale": user.locale, "entities": [self._client_info(user)]}
 
     def message(
         self,
@@ -97,40 +103,34 @@ class Shapes:
         to_bot: bool = True,
     ) -> Json:
         """A typed text in which `@Name` mentions people. With `to_bot` it mentions the bot in a channel."""
-        names = [self.app.name] if place.channel is not None and to_bot else []
-        people = [(self.app.mri, self.app.name)] * len(names)
-        people += [(other.mri(self.app), other.name) for other in mentioning]
-        said = f"@{self.app.name} {text}" if names else text
-        rich = html.escape(said)
-        for index, (_, name) in enumerate(people):
-            said = said.replace(f"@{name}", f"<at>{name}</at>", 1)
-            rich = rich.replace(f"@{html.escape(name)}", _span(index, name), 1)
+        people = {other.name: other.mri(self.app) for other in mentioning}
+        if place.channel is not None and to_bot:
+            people[self.app.name] = self.app.mri
+            text = f"@{self.app.name} {text}"
+        body = write_body(text, people)
         message_id = self.log.new_id()
         if place.channel is not None and thread is None:
             thread = message_id
-        mentions = [
-            {"type": "mention", "mentioned": {"id": mri, "name": name}, "text": f"<at>{name}</at>"}
-            for mri, name in people
-        ]
         return self._base(user, place, thread, now) | {
+            **body,
             "type": "message",
             "id": message_id,
             "textFormat": "plain",
             "locale": user.locale,
-            "text": f"{said}\n" if names else said,
-            "attachments": [{"contentType": "text/html", "content": f"<div><div>{rich}</div></div>"}],
-            "entities": [*mentions, self._client_info(user)],
+            "entities": [*body["entities"], self._client_info(user)],
         }
 
     def edited(self, typed: Json, text: str, now: datetime) -> Json:
-        """The same message with another text. The mention of the bot stays."""
-        mention = f"<at>{self.app.name}</at> "
-        kept = mention if typed["text"].startswith(mention) else ""
+        """The same message with another text, which may mention the same people. That of the bot stays."""
+        people = {one["mentioned"]["name"]: one["mentioned"]["id"] for one in _list_mentions(typed)}
+        us = f"@{self.app.name}"
+        body = write_body(f"{us} {text}" if self.app.name in people and us not in text else text, people)
+        others = [entity for entity in typed["entities"] if entity["type"] != "mention"]
         return typed | {
+            **body,
             "type": "messageUpdate",
             "timestamp": stamp(now),
-            "text": f"{kept}{text}",
-            "attachments": [{"contentType": "text/html", "content": f"<div>{html.escape(text)}</div>"}],
+            "entities": [*body["entities"], *others],
             "channelData": typed["channelData"] | {"eventType": "editMessage"},
         }
 
@@ -190,8 +190,7 @@ class Shapes:
             "value": value,
         }
 
-    @staticmethod
-    def payload(message: Message) -> Json:
+    def payload(self, message: Message) -> Json:
         """A message as the extension gets it from its menu."""
         html_parts = (one["content"] for one in message.activity.get("attachments") or [])
         content = next((part for part in html_parts if isinstance(part, str)), html.escape(message.text))
@@ -209,10 +208,25 @@ class Shapes:
             "summary": None,
             "importance": "normal",
             "locale": "en-us",
-            "body": {"contentType": "html", "content": content},
+            "body": {"contentType": "html", "content": _write_menu_html(content)},
             "from": {"device": None, "conversation": None, "user": author or None, "application": None},
             "reactions": [],
-            "mentions": [],
+            "mentions": [
+                self._write_menu_mention(number, mention["mentioned"], message.place)
+                for number, mention in enumerate(_list_mentions(message.activity))
+            ],
+        }
+
+    def _write_menu_mention(self, number: int, mentioned: Json, place: Conversation) -> Json:
+        """Here people have their Entra ids, and a bot has the id of its app."""
+        entra_ids = {user.mri(self.app): user.aad_id for user in place.roster}
+        kind = "application" if mentioned["id"].startswith("28:") else "user"
+        known_as = entra_ids.get(mentioned["id"], mentioned["id"].removeprefix("28:"))
+        nobody = dict.fromkeys(("device", "conversation", "user", "application"))
+        return {
+            "id": number,
+            "mentionText": mentioned["name"],
+            "mentioned": nobody | {kind: {"id": known_as, "displayName": mentioned["name"]}},
         }
 
     def installed(self, user: User, place: Conversation, now: datetime, action: str) -> Json:
@@ -246,6 +260,15 @@ class Shapes:
             "membersAdded" if added else "membersRemoved": members,
         }
 
+    def renamed(self, user: User, first: Conversation, channel: Channel, now: datetime) -> Json:
+        """A conversationUpdate about a channel's new name. It belongs to the team's first channel."""
+        change = {"eventType": "channelRenamed", "channel": {"id": channel.id, "name": channel.name}}
+        return self._base(user, first, None, now) | {
+            "type": "conversationUpdate",
+            "id": f"f:{uuid.uuid4()}",
+            "channelData": self._channel_data(first) | change,
+        }
+
     def _event_data(self, place: Conversation) -> Json:
         data = self._channel_data(place)
         if isinstance(channel := place.channel, Channel):
@@ -263,9 +286,42 @@ def _team(team: Team) -> Json:
     return {"id": team.id, "name": team.name, "aadGroupId": team.aad_group_id, "tenantId": team.tenant}
 
 
-def _span(index: int, name: str) -> str:
+def write_body(line: str, people: Mapping[str, str]) -> Json:
+    """The text, the HTML and the mentions of a message. `people` has an id for each `@Name`."""
+    names = "|".join(map(re.escape, sorted(people, key=len, reverse=True)))
+    pieces = re.split(f"@({names})", line) if people else [line]
+    text = pieces[0]
+    rich = html.escape(pieces[0], quote=False)
+    mentions: list[Json] = []
+    for name, words in zip(pieces[1::2], pieces[2::2], strict=True):
+        tag = f"<at>{name}</at>"
+        text += tag + words
+        rich += _span(len(mentions), name) + html.escape(words, quote=False)
+        mentions.append({"type": "mention", "mentioned": {"id": people[name], "name": name}, "text": tag})
+    return {
+        "text": "\r\n".join(row or "\xa0" for row in text.split("\n")) if text else "",
+        "attachments": [{"contentType": "text/html", "content": _write_paragraphs(rich)}],
+        "entities": mentions,
+    }
+
+
+def _span(number: int, name: str) -> str:
     kind = "http://schema.skype.com/Mention"
-    return f'<span itemscope="" itemtype="{kind}" itemid="{index}">{html.escape(name)}</span>'
+    return f'<span itemtype="{kind}" itemscope="" itemid="{number}">{html.escape(name)}</span>'
+
+
+def _write_paragraphs(rich: str) -> str:
+    rows = (_COLLAPSING.sub("&nbsp;", row or " ").replace("\xa0", "&nbsp;") for row in rich.split("\n"))
+    return "\r\n".join(f"<p>{row}</p>" for row in rows)
+
+
+def _write_menu_html(rich: str) -> str:
+    """The same HTML as the menu of a message sends it, with other elements for mentions."""
+    return _SPAN.sub(r'<at id="\1">\2</at>', rich)
+
+
+def _list_mentions(activity: Json) -> list[Json]:
+    return [entity for entity in activity.get("entities") or [] if entity["type"] == "mention"]
 
 
 def drop_channel_files(activity: Json) -> Json:
