@@ -5,7 +5,7 @@ from __future__ import annotations
 from urllib.parse import quote, urlencode
 
 from adapters.teams.api import Connector
-from adapters.teams.channels import PRIVATE, SHARED, fetch_channel, fetch_team
+from adapters.teams.channels import PRIVATE, SHARED, STANDARD, fetch_channel, fetch_team
 from adapters.teams.payloads import as_text
 from adapters.teams.reference import Reference
 from bot.ports.rosters import Entrance
@@ -22,7 +22,7 @@ async def fetch_entrance(connector: Connector, place: Reference) -> Entrance:
     client = connector.connection.place.client
     conversation = quote(place.root, safe="")
     if not place.team:
-        return Entrance(f"{client}/l/chat/{conversation}/conversations")
+        return Entrance(f"{client}/l/chat/{conversation}/conversations", is_private=True)
     team = await fetch_team(connector, place)
     channel = await fetch_channel(connector, place)
     name = channel.name or (as_text(team.get("name")) if place.root == place.team else "")
@@ -30,4 +30,4 @@ async def fetch_entrance(connector: Connector, place: Reference) -> Entrance:
     query = {"groupId": group} if group else {}
     query |= {"tenantId": place.tenant, **_FLAGS.get(channel.type, {})}
     link = f"{client}/l/channel/{conversation}/{quote(name or 'channel', safe='')}?{urlencode(query)}"
-    return Entrance(link, parent=place.team, name=name or None)
+    return Entrance(link, parent=place.team, name=name or None, is_private=channel.type != STANDARD)

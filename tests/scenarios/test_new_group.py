@@ -96,12 +96,33 @@ def test_a_channel_that_becomes_private_is_warned_too(club: Town) -> None:
     assert club.await_in_channel("This channel is private, but Committee is not", CHANNEL)
 
 
-def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None:
+def appoint_secretary_in_teams(club: Town) -> TeamsPerson:
     sam = club.newcomer("teams", name="Sam Lee")
     assert isinstance(sam, TeamsPerson)
     club.secretary.says(f"admit {club.teams.tenant}")
     sam.says("me")
     do(club.secretary, f"office {sam.mail} as secretary")
+    return sam
+
+
+def test_a_private_channel_of_teams_is_warned_too(club: Town) -> None:
+    sam = appoint_secretary_in_teams(club)
+    team = club.teams.add_team(club.teams.tenant, "Makers", sam.user)
+    board = club.teams.add_channel(team, "Board", sam.user)
+    sam.client.install(team, by=sam.user)
+    club.teams.directory.install(club.teams.app, board)
+
+    sam.says_in(board, "follow plenary")
+
+    def read_board() -> str:
+        posted = (message for message in club.teams.log.all() if message.place.channel is board)
+        return " ".join(text_of(message.seen_by(sam.user)) for message in posted)
+
+    assert until(lambda: "All members can read its updates and votes" in read_board())
+
+
+def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None:
+    sam = appoint_secretary_in_teams(club)
     ana, ben = (club.teams.add_user(club.teams.tenant, n, locale="en-GB") for n in ("Ana Ruiz", "Ben Okoro"))
     team = club.teams.add_team(club.teams.tenant, "Makers", sam.user, ana, ben)
     channel = club.teams.add_channel(team, "Pottery")
@@ -119,4 +140,5 @@ def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None
     until(lambda: find_notice("Pottery is a new working group"))
     reader.presses("Join Pottery")
     until(lambda: find_notice("2 people have joined"))
+    assert not find_notice("private")
     assert "Ana Ruiz: lead" in sam.says("show pottery")
