@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import html
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -33,7 +32,7 @@ from tests.standins.teams.markdown import read_on_desktop
 from tests.standins.teams.messages import cards_of
 from tests.standins.teams.people import Json
 from tests.standins.teams.reading import Button, _parts, filled
-from tests.standins.teams.shapes import _span
+from tests.standins.teams.shapes import write_body
 
 FILE = {"contentType": "reference", "name": "plan.pdf", "contentUrl": "https://files.example.org/plan.pdf"}
 _LINK = re.compile(r"\[((?:\\.|[^][\\])*)\]\((http[^)]*)\)")
@@ -100,7 +99,7 @@ class TeamsChat:
 
     def write(self, person: Person, line: str, channel: str, under: Message | None = None) -> Screen:
         """Some answers in threads have a file. In private, people answer by quoting."""
-        client, body = self._client, _write_body(line)
+        client, body = self._client, self._write_body(line)
         body["attachments"] += [FILE] if under and len(line) % 4 == 0 else []
         if not (
             channel
@@ -141,8 +140,11 @@ class TeamsChat:
         if line is None:
             del self._written[person]
             return self._act(person, lambda _: self._client.erase(typed))
-        body = _write_body(f"@Plenary {line}" if "<at>" in typed.activity["text"] else line)
+        body = self._write_body(f"@Plenary {line}" if "<at>" in typed.activity["text"] else line)
         return self._act(person, lambda _: self._client.edit(typed, line, activity=body))
+
+    def _write_body(self, line: str) -> Json:
+        return write_body(line, {"Plenary": self._fake.app.mri})
 
     def _send(self, person: Person, send: Callable[..., Any], *args: object) -> Any:
         outcome = self._world.wait(asyncio.to_thread(send, self._users[person], *args))
@@ -255,13 +257,6 @@ class TeamsChat:
             boxes = tuple(map(_read_box, button.inputs)) if "fields" in data else ()
             args = tuple(data.get("args", ()))
             yield Offer(action["title"], partial(press, {}), data["command"], args, style, boxes)
-
-
-def _write_body(line: str) -> Json:
-    """The text of a message, with the mention of Plenary where the line has it."""
-    rich = html.escape(line).replace("@Plenary", _span(0, "Plenary")).replace("\n", "<br>")
-    attachment = {"contentType": "text/html", "content": f"<div>{rich}</div>"}
-    return {"text": line.replace("@Plenary", "<at>Plenary</at>"), "attachments": [attachment]}
 
 
 def _read_meaning(action: Json) -> list[object]:
