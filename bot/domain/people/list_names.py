@@ -21,6 +21,8 @@ _ASIDE = re.compile(r"\([^()]*\)|^\d+[.)]\s")
 _NOT_IN_NAMES = re.compile(r"[\d@:;=#?!/|]")
 _EAST_ASIAN = re.compile("[\u3040-\u30ff\u3400-\u9fff\uac00-\ud7a3]{2}")
 """In Japanese, Chinese and Korean, a full name needs no space."""
+_AMBIGUOUS = frozenset({"family", "famille", "last"})
+"""Alone, these headings may be about a household or a date."""
 _MOST_WORDS = 7
 _NAME_HEADINGS = vocabulary.PERSON_HEADINGS | vocabulary.FIRST_NAME_HEADINGS | vocabulary.LAST_NAME_HEADINGS
 _NO_NAMES = vocabulary.COMMON_WORDS - vocabulary.ALSO_NAMES
@@ -242,6 +244,13 @@ def are_like_headings(first: Sequence[str], others: Sequence[Sequence[str]]) -> 
     has_full_names = _measure(len(cell.split()) > 1 for cell in below[0]) == 1
     has_numbers = any(_measure(not _list_words(cell) for cell in cells) == 1 for cells in below)
     return (has_full_names or has_numbers) and not (has_values or has_addresses)
+
+
+def read_part_heading(heading: str) -> str:
+    """The meaning of a heading such as “Vorname” or “Cognome”; "" if it is no part of a name."""
+    if fold_text(heading) in vocabulary.FIRST_NAME_HEADINGS:
+        return "first-name"
+    return "last-name" if fold_text(heading) in vocabulary.LAST_NAME_HEADINGS - _AMBIGUOUS else ""
 
 
 def repeats_name(cell: str, parts: str) -> bool:

@@ -10,7 +10,7 @@ from itertools import islice
 from bot.domain import tables
 from bot.domain.people.list_choices import COLUMN, FIELD, LEFT_OUT, join_cells, name_choice
 from bot.domain.people.list_lines import LONGEST_CELL, Words, find_kind, fold_role, read_cell
-from bot.domain.people.list_names import Texts, are_no_names, find_names, repeats_name
+from bot.domain.people.list_names import Texts, are_no_names, find_names, read_part_heading, repeats_name
 from bot.domain.people.mail import read_address, split_address
 from bot.domain.refusal import phrase
 from bot.domain.spelling import fold_text, quote_text
@@ -150,6 +150,8 @@ def _propose_columns(table: Table, called: Mapping[str, str], words: Words) -> t
     answers = [answer if answer in (*allowed, LEFT_OUT) else "" for answer in answers]
     guesses = _recognise(columns, table, called)
     guesses = [answer or guess for answer, guess in zip(answers, guesses, strict=True)]
+    if words.infers_names:
+        _infer_other_half(guesses, columns, answers)
     _settle_repeated_names(guesses, columns, answers, table)
     _settle_names(guesses, columns, answers, is_of_people=is_of_people)
     _drop_empty_names(guesses, columns)
@@ -219,6 +221,16 @@ def _read_tag(tag: str) -> str:
     if subject == "#contact" and "email" in attributes:
         return "mail"
     return "person" if subject == "#contact" and "name" in attributes else ""
+
+
+def _infer_other_half(guesses: list[str], columns: list[Column], answers: Sequence[str]) -> None:
+    """Recognises “Vorname” next to “Name”, which then has only the last name."""
+    if "name" not in guesses or any(answers) or not set(NAME_PARTS).isdisjoint(guesses):
+        return
+    for at, column in enumerate(columns):
+        if not guesses[at] and (part := read_part_heading(column.heading)):
+            guesses[at] = part
+            columns[at] = replace(column, is_inferred=True)
 
 
 def _settle_repeated_names(
