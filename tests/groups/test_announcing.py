@@ -114,7 +114,9 @@ def test_after_the_office_it_can_be_withdrawn_but_not_edited(club: ChatClub, nam
 
     assert club.asks(name, *split_command("edit 1 Pay your dues to me")).refused
     typed = club.last
-    assert club.asks(name, *split_command("edit 1")).refused
+    refusal = club.asks(name, *split_command("edit 1"))
+    assert refusal.refused
+    assert "withdraw" in list_commands(refusal.view)
     assert club.submits(name, form, text="Pay your dues to me").refused
     agreed = Args.from_names({"update": "1", "text": "Pay your dues to me", SURE: CONFIRMED})
     assert club.asks(name, "edit", agreed).refused

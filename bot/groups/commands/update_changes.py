@@ -82,7 +82,10 @@ def _find_editable(ctx: Context) -> Update:
     if update.withdrawn_at is not None:
         raise Refusal("Update {number} was withdrawn.", number=update.id, remedy="Write a new one instead.")
     if update.is_announcement:
-        authorise_announcing(ctx, ctx.tx.groups.get(update.group_id))
+        try:
+            authorise_announcing(ctx, ctx.tx.groups.get(update.group_id))
+        except Refusal as refusal:
+            raise refusal.offer("Withdraw", "withdraw", str(update.id)) from None
     if update.is_report:
         group = ctx.tx.groups.get(update.group_id)
         reports.find_open_meeting(ctx, group)
