@@ -75,6 +75,7 @@ def read_message(payload: Payload, ours: SlackConnection) -> Mention | None:
         _read_private_message(payload, ours)
         or _read_mentioning_message(payload, ours)
         or _read_thread_reply(payload, ours)
+        or _read_former_mention(payload, ours)
     )
 
 
@@ -115,12 +116,23 @@ def _build_report(payload: Payload, message: object, ours: SlackConnection) -> R
 def _read_mentioning_message(payload: Payload, ours: SlackConnection) -> Mention | None:
     """Slack does not always send `app_mention` too, for example if the message shares a file."""
     event = value_at(payload, "event")
-    bot = _find_our_user(payload)
     message = _find_message(event, value_at(event, "subtype"))
-    if message is None or not isinstance(bot, str) or message.get("user") in (None, bot):
-        return None
-    mentions_us = US in mark_mentions(optional_text_at(message, "text"), bot)
-    return _read_mention(payload, message, ours) if mentions_us else None
+    return _read_mention(payload, message, ours) if message and _mentions_us(payload, message) else None
+
+
+def _read_former_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
+    """An edit that removes the mention still changes the update that the message has become."""
+    event = value_at(payload, "event")
+    message = _find_message(event, value_at(event, "subtype"))
+    was_mention = _mentions_us(payload, value_at(event, "previous_message"))
+    return _read_mention(payload, message, ours) if message and was_mention else None
+
+
+def _mentions_us(payload: Payload, message: object) -> bool:
+    bot = _find_our_user(payload)
+    if not isinstance(bot, str) or value_at(message, "user") in (None, bot):
+        return False
+    return US in mark_mentions(optional_text_at(message, "text"), bot)
 
 
 def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | None:

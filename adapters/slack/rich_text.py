@@ -217,7 +217,9 @@ def _read_words(element: object, named: Mapping[str, str]) -> str:
         case {"type": "broadcast"}:
             return f"@{optional_text_at(element, 'range')}"
         case {"type": "emoji"}:
-            return replace_emoji_names(f":{optional_text_at(element, 'name')}:")
+            tone = _number_at(element, "skin_tone")
+            modifier = f":skin-tone-{tone}:" if 2 <= tone <= 6 else ""
+            return replace_emoji_names(f":{optional_text_at(element, 'name')}:{modifier}")
         case _:
             return (
                 optional_text_at(element, "text")

@@ -69,6 +69,20 @@ def test_a_mention_and_its_edit_count_once_whichever_events_come(
     assert list_texts(authors) == ["The tender is closed."]
 
 
+def test_an_edit_that_removes_the_mention_changes_the_update(stage: Town, authors: Authors) -> None:
+    message = mention(authors, "update training: The gate code is 4711.")
+
+    authors.slack.client.rewrite(message, "The gate code is on the board.")
+
+    assert list_texts(authors) == ["The gate code is on the board."]
+
+
+def test_an_emoji_keeps_its_skin_tone(stage: Town, authors: Authors) -> None:
+    mention(authors, "update training: Welcome :wave::skin-tone-3:")
+
+    assert list_texts(authors) == ["Welcome 👋🏼"]
+
+
 def test_the_second_event_is_recognised_after_a_restart(stage: Town, authors: Authors) -> None:
     seen = len(authors.slack.private())
     sent: list[Json] = []
