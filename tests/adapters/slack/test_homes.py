@@ -132,7 +132,8 @@ def test_the_teams_that_an_event_names_make_no_difference(hall: Hall) -> None:
     for number, teams in enumerate(shapes):
         for user, home in ((f"UIN{number}", "T1"), (f"WOUT{number}", "T9")):
             hall.add(user, home)
-            event = {"type": "app_mention", "user": user, "channel": "C1", "text": "me", "ts": f"{number}.1"}
+            ts = hall.here.slack.world.new_ts()
+            event = {"type": "app_mention", "user": user, "channel": "C1", "text": "me", "ts": ts}
             envelope = {"team_id": "T9", "enterprise_id": "E9", "is_ext_shared_channel": True}
 
             assert hall.here.people.event(event | teams, alter=lambda sent, more=envelope: sent | more).ok
