@@ -47,7 +47,8 @@ def test_a_workspace_that_takes_nothing_loses_nothing(stage: Town, trouble: str)
         stage.teams.directory.apps[app.id] = replace(app, password="another")
         stage.teams.expire_tokens()
     else:
-        stage.slack.fail("chat.postMessage", 1000, error=trouble, team=TEAM)
+        for method in ("chat.postMessage", "chat.update"):  # a successful edit would end the cut
+            stage.slack.fail(method, 1000, error=trouble, team=TEAM)
 
     stage.opens("training", question)
 
