@@ -79,10 +79,10 @@ SEED ?= 1
 mutate: .venv/.development
 	$(BIN)/python -P tests/mutate.py --sample $(SAMPLE) --seed $(SEED) $(ARGS)
 
-# Adds new texts to the translation catalogues, and removes unused ones.
+# Adds new texts to the translation catalogues, and removes unused ones; more than 50 only with ARGS=--delete-many.
 # It also writes the tables of docs/commands.md.
 texts: .venv/.development
-	$(BIN)/python -m tests.texts
+	$(BIN)/python -m tests.texts $(ARGS)
 	$(BIN)/python -m tests.command_reference
 
 # Writes the lock files. For the newest versions: make lock ARGS=--upgrade
