@@ -10,7 +10,7 @@ from pathlib import Path
 from sqlalchemy import create_engine
 
 from adapters.encryption.key_folder import KeyFolder
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.web import session
 from bench.ballots import TEAM, name_voter
 from bench.bulk import FIRST, grow
@@ -71,7 +71,9 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
         with engine.begin() as connection:  # a report has the updates from before its meeting
             connection.execute(meetings.update().values(starts_at=await store.read(lambda tx: tx.now)))
         engine.dispose()
-        await store.run(lambda tx: draft_minutes(tx, expect(tx.meetings.get(MEETING)), load_speeches(), None))
+        await store.run(
+            lambda tx: draft_minutes(tx, expect(tx.meetings.get(MEETING)), load_localizers(), None)
+        )
         await store.run(lambda tx: _send_round(tx, vote.id))
         readers = await store.run(lambda tx: [_sign_in(tx, number) for number in range(people)])
         chair = await store.run(lambda tx: session.begin(tx, session.Session.web(SECRETARY)))

@@ -1,6 +1,6 @@
 """Texts in each language, from gettext catalogues whose message ids are the English sentences.
 
-`Speech` is bound to one language. Placeholders may be spans, so that a translation can put a `Moment` or a
+`Localizer` is bound to one language. Placeholders may be spans, so that a translation can put a `Moment` or a
 `Person` where it belongs.
 """
 
@@ -57,7 +57,7 @@ class Label:
 
 
 @dataclass(frozen=True, slots=True)
-class Speech:
+class Localizer:
     language: views.Language
     catalogue: Catalogue
     vocabulary: Vocabulary = NO_WORDS
@@ -75,10 +75,10 @@ class Speech:
     place: Callable[[str], str] = name_zone
     """names the place of an IANA zone: “Rome”"""
     list_labels: Callable[[], Sequence[Label]] = tuple
-    for_people: Speech | None = None
+    for_people: Localizer | None = None
     """the same language for a community of people, in which no sentence speaks of organisations"""
 
-    def fit(self, community: Community) -> Speech:
+    def fit(self, community: Community) -> Localizer:
         """This language with the sentences for the community's kind of members."""
         return self.for_people if self.for_people and community.is_of_people else self
 
@@ -289,12 +289,12 @@ def _alternatives(words: str) -> tuple[str, ...]:
     return tuple([word.strip() for word in words.split("|")])
 
 
-Speeches = Callable[[views.Language], Speech]
-"""Returns the speech of a language, or of the most similar one that has a catalogue."""
+Localizers = Callable[[views.Language], Localizer]
+"""Returns the l10n of a language, or of the most similar one that has a catalogue."""
 
 
-def fit_speeches(speeches: Speeches, community: Community) -> Speeches:
-    return lambda language: speeches(language).fit(community)
+def fit_localizers(localizers: Localizers, community: Community) -> Localizers:
+    return lambda language: localizers(language).fit(community)
 
 
 def marked(message: str) -> str:

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 
 from jinja2 import Environment, nodes
 
-from adapters.text.catalogues import languages, load_speeches
+from adapters.text.catalogues import languages, load_localizers
 from bot.commands.command import Takes
 from bot.commands.parsing import NameLength, place_words
 from bot.commands.registry import Registry
@@ -38,7 +38,7 @@ def write_table() -> str:
 
     An offer is made for typed words, so that of a listed command replaces other buttons with its label.
     """
-    registry = all_commands(map(load_speeches(), languages()))
+    registry = all_commands(map(load_localizers(), languages()))
     names = dict.fromkeys(Takes, NameLength([UNKNOWN]))
     buttons = [*_list_buttons(), *_list_page_buttons(), *_list_forms(registry)]
     rows: dict[str, dict[int, dict[str, str]]] = defaultdict(lambda: defaultdict(dict))

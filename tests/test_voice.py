@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from babel.messages.catalog import Catalog
 
-from adapters.text.catalogues import languages, load_speeches
+from adapters.text.catalogues import languages, load_localizers
 from bot.service.all_commands import all_commands
 from tests import texts
 
@@ -56,8 +56,8 @@ def test_no_text_prints_a_command_in_quotation_marks() -> None:
 
 @pytest.mark.parametrize("language", languages())
 def test_every_button_fits_a_phone(language: str) -> None:
-    speech = load_speeches()(language)
-    labels = {speech.words(label) for label in _labels() if "{" not in label and label not in ALONE}
+    l10n = load_localizers()(language)
+    labels = {l10n.words(label) for label in _labels() if "{" not in label and label not in ALONE}
 
     assert len(labels) > 100
     assert {label for label in labels if len(label) > LONGEST_BUTTON} == set()

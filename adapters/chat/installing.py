@@ -14,7 +14,7 @@ from adapters.encryption.vault import Locked, Vault
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import workspaces
 from bot.people.cards.workspaces import render_greeting
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address, Messenger, Severed, Store, Transaction, Undelivered
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
@@ -92,7 +92,7 @@ class Installing:
 
     store: Store
     vault: Vault
-    speeches: Speeches
+    localizers: Localizers
     installers: Mapping[Platform, Installer]
     messengers: MutableMapping[Connection, Messenger]
     _live: dict[Connection, str] = field(default_factory=dict)
@@ -117,8 +117,8 @@ class Installing:
             workspaces.record_installation(tx, here)
             tenant = tx.tenants.get(*connection)
             admitted = tenant is not None and tenant.admitted_at is not None
-            speech = self.speeches(tx.community.languages[0]).fit(tx.community)
-            return here, render_greeting(tx, grant.name, admitted=admitted, speech=speech)
+            l10n = self.localizers(tx.community.languages[0]).fit(tx.community)
+            return here, render_greeting(tx, grant.name, admitted=admitted, l10n=l10n)
 
         installation, greeting = await self.store.run(note)
         await self.refresh()

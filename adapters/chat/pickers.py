@@ -12,7 +12,7 @@ from datetime import date
 from typing import Literal
 
 from bot.commands.seen_values import write_seen
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import DIFFERS
 from bot.views import Holds, Line
 
@@ -48,12 +48,12 @@ class Picker:
     value: str
 
 
-def list_pickers(field: Line, speech: Speech) -> list[Picker]:
+def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
     """The pickers for a value in time, which begin with that value if it is exact; none for other values."""
     parts = _split_value(field)
-    day = Picker(f"{field.name}{PICKED}", "date", speech.words("Day"), parts.get("day", ""))
-    start = Picker(f"{field.name}{_FROM}", "time", speech.words("From"), parts.get("start", ""))
-    end = Picker(f"{field.name}{_TO}", "time", speech.words("To"), parts.get("end", ""))
+    day = Picker(f"{field.name}{PICKED}", "date", l10n.words("Day"), parts.get("day", ""))
+    start = Picker(f"{field.name}{_FROM}", "time", l10n.words("From"), parts.get("start", ""))
+    end = Picker(f"{field.name}{_TO}", "time", l10n.words("To"), parts.get("end", ""))
     match field.holds:
         case "period":
             return [day, start, end]
@@ -62,15 +62,15 @@ def list_pickers(field: Line, speech: Speech) -> list[Picker]:
         case "day" if not start.value:
             return [replace(day, label=field.label)]
         case "day" | "moment":
-            return [replace(day, label=field.label), replace(start, label=speech.words("Time"))]
+            return [replace(day, label=field.label), replace(start, label=l10n.words("Time"))]
         case _:
             return []
 
 
-def build_words_line(field: Line, speech: Speech) -> Line:
+def build_words_line(field: Line, l10n: Localizer) -> Line:
     """The input below the pickers. It has the value if they cannot show it."""
     value = field.value.partition(DIFFERS)[2] if _split_value(field) else field.value
-    return replace(field, label=speech.words("Or in words"), value=value, optional=True, holds="")
+    return replace(field, label=l10n.words("Or in words"), value=value, optional=True, holds="")
 
 
 def note_shown(field: Line) -> dict[str, str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.commands.seen_values import SEEN
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import NO_OPINION, Card, Form, Ranking, Several, Style, Typed, ranking_field
 
 NO_PLACE = "-"
@@ -20,11 +20,11 @@ _MARK = ranking_field("", "")
 _MEANINGS = {NO_PLACE: "", ZERO: NO_OPINION}
 
 
-def list_places(field: Ranking, speech: Speech) -> tuple[tuple[str, str], ...]:
+def list_places(field: Ranking, l10n: Localizer) -> tuple[tuple[str, str], ...]:
     """The choices in the list for one option, as (value, label) pairs."""
     numbers = ((str(place), str(place)) for place in range(1, len(field.options) + 1))
-    opinion = ((NO_OPINION, speech.words("no opinion")),) if field.no_opinion else ()
-    return ((NO_PLACE, speech.words("no place")), *numbers, *opinion)
+    opinion = ((NO_OPINION, l10n.words("no opinion")),) if field.no_opinion else ()
+    return ((NO_PLACE, l10n.words("no place")), *numbers, *opinion)
 
 
 def get_given_places(field: Ranking) -> Mapping[str, str]:
@@ -34,8 +34,8 @@ def get_given_places(field: Ranking) -> Mapping[str, str]:
     return {value: place for value, place in field.places if place in known}
 
 
-def write_numbers_hint(field: Ranking, speech: Speech) -> str:
-    zero = speech.words("Enter 0 where you have no opinion.") if field.no_opinion else ""
+def write_numbers_hint(field: Ranking, l10n: Localizer) -> str:
+    zero = l10n.words("Enter 0 where you have no opinion.") if field.no_opinion else ""
     return " ".join(part for part in (field.hint, zero) if part.strip())
 
 
@@ -54,21 +54,17 @@ def is_ballot(form: Form) -> bool:
     return bool(form.instead) or any(isinstance(field, Several | Ranking) for field in form.inputs)
 
 
-def refer_elsewhere(form: Form, speech: Speech, platform: str) -> Card:
+def refer_elsewhere(form: Form, l10n: Localizer, platform: str) -> Card:
     """Says where to fill in a form that is too long for the platform."""
-    typed = " ".join(
-        (speech.name("verb", form.command), *(value for name, value in form.args if name != SEEN))
-    )
+    typed = " ".join((l10n.name("verb", form.command), *(value for name, value in form.args if name != SEEN)))
     command = form.instead or typed
-    too_long = speech.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
+    too_long = l10n.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
     to_type = Typed(command[:LONGEST_COMMAND])
     if not form.has_pages:
-        return speech.card(
-            form.title, too_long, speech.text("Type {command} and your answer.", command=to_type)
-        )
-    return speech.card(
+        return l10n.card(form.title, too_long, l10n.text("Type {command} and your answer.", command=to_type))
+    return l10n.card(
         form.title,
         too_long,
-        speech.text("Type {command} and your answer, or use the web.", command=to_type),
-        speech.button("Open on the web", "web", style=Style.PRIMARY),
+        l10n.text("Type {command} and your answer, or use the web.", command=to_type),
+        l10n.button("Open on the web", "web", style=Style.PRIMARY),
     )

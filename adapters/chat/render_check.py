@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.requests import Reply, Request
 from bot.service.dispatch import Dispatch
 from bot.service.handler.fallback import build_fallback
@@ -16,7 +16,7 @@ from bot.views import View
 
 
 def check_rendering(
-    dispatch: Dispatch, render: Callable[[View, Request], object], speeches: Speeches
+    dispatch: Dispatch, render: Callable[[View, Request], object], localizers: Localizers
 ) -> Dispatch:
     """Wraps `dispatch`, so that it only returns replies that `render` can handle."""
 
@@ -25,7 +25,7 @@ def check_rendering(
         try:
             render(reply.view, request)
         except Exception as error:  # noqa: BLE001 - `build_fallback` logs it
-            return build_fallback(reply, error, speeches)
+            return build_fallback(reply, error, localizers)
         return reply
 
     return dispatch_and_check

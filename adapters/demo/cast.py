@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from adapters.web.session import Session
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.requests import ConversationKey
 
 
@@ -89,7 +89,7 @@ class ChatPerson:
     """One of the cast in a conversation of a chat program; `personal` if it is private."""
 
     persona: Persona
-    speeches: Speeches
+    localizers: Localizers
     now: Callable[[], datetime]
     personal: bool
     is_ephemeral: bool

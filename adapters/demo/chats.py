@@ -12,7 +12,7 @@ from typing import Any
 from adapters.demo import slack, teams
 from adapters.demo.cast import CAST, Persona
 from bot.domain.people.people import Platform
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address
 from bot.ports.rosters import Entrance, RosterPage
 from bot.requests import ConversationKey, Hints, Reply, Request
@@ -56,9 +56,9 @@ class Message:
 class Chats:
     """The latest messages of each conversation, and open forms. Implements `Messenger` and `RosterReader`."""
 
-    def __init__(self, dispatch: Dispatch, speeches: Speeches, now: Callable[[], datetime]) -> None:
+    def __init__(self, dispatch: Dispatch, localizers: Localizers, now: Callable[[], datetime]) -> None:
         self._dispatch = dispatch
-        self._speeches = speeches
+        self._localizers = localizers
         self._now = now
         self._messages: defaultdict[str, list[Message]] = defaultdict(list)
         self.forms: dict[Chat, list[Payload]] = {}
@@ -160,15 +160,15 @@ class Chats:
 
     def _write(self, card: Card, address: Address) -> Mapping[str, Payload]:
         return {
-            Platform.SLACK.value: slack.write_message(card, address, self._speeches),
-            Platform.TEAMS.value: teams.write_message(card, address, self._speeches, self._now()),
+            Platform.SLACK.value: slack.write_message(card, address, self._localizers),
+            Platform.TEAMS.value: teams.write_message(card, address, self._localizers, self._now()),
         }
 
     def _make_person(
         self, chat: Chat, *, is_ephemeral: bool = False
     ) -> slack.SlackPerson | teams.TeamsPerson:
         person = teams.TeamsPerson if chat.program is Platform.TEAMS else slack.SlackPerson
-        return person(chat.persona, self._speeches, self._now, chat.conversation.personal, is_ephemeral)
+        return person(chat.persona, self._localizers, self._now, chat.conversation.personal, is_ephemeral)
 
     def _act(self, chat: Chat, number: int = 0) -> Dispatch:
         """Sends requests to the core as the persona, and shows public answers to everybody.

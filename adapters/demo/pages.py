@@ -29,7 +29,7 @@ from adapters.web.site import Site
 from adapters.web.visits import LANGUAGE_COOKIE, Visit, own_path, preferred_language
 from bot.domain.people.people import Platform
 from bot.facts.meetings import list_coming_meetings, read_meeting
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import plain
 
@@ -68,10 +68,10 @@ class Demo:
             response = site.redirect("/")
             site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
             return response
-        visit = replace(visit, speech=site.speeches(preferred_language(request, visit.languages)))
+        visit = replace(visit, l10n=site.localizers(preferred_language(request, visit.languages)))
         has_arrived = await self.stage.has_arrived()
         if has_arrived and seen is None:
-            await self._tour.greet(visit.speech)
+            await self._tour.greet(visit.l10n)
         version = f"{self.stage.chats.version}" if has_arrived else "moving"
         if has_arrived and seen == version:
             return Response(status_code=204)
@@ -88,7 +88,7 @@ class Demo:
         return {
             "place": place,
             "task": next(iter(self._tour.list_tasks(tx, place)), None),
-            "date": _write_date(tx, visit.speech),
+            "date": _write_date(tx, visit.l10n),
             "result": f"/votes/{VOTE}",
         }
 
@@ -97,8 +97,8 @@ class Demo:
         await site.read_form(request, visit)
         if not 0 <= place < len(STEPS):
             raise Refused(404, "the tour has no such step")
-        speech = site.speeches(preferred_language(request, visit.languages))
-        self.stage.begin(partial(self._tour.go, place, speech))
+        l10n = site.localizers(preferred_language(request, visit.languages))
+        self.stage.begin(partial(self._tour.go, place, l10n))
         return site.redirect("/")
 
     async def _show_chat(self, site: Site, request: HttpRequest) -> Response:
@@ -111,7 +111,7 @@ class Demo:
     async def _draw(self, site: Site, visit: Visit, template: str, **content: Any) -> Response:  # noqa: ANN401
         def write_time(at: str | int, persona: Persona) -> str:
             instant = datetime.fromisoformat(at) if isinstance(at, str) else datetime.fromtimestamp(at, UTC)
-            return Reader(visit.speech, persona.zone, self.stage.now).time(instant)
+            return Reader(visit.l10n, persona.zone, self.stage.now).time(instant)
 
         return await site.page(
             visit, template, people=PEOPLE, time=write_time, number_chat=number_chat,
@@ -217,10 +217,10 @@ def _find_meeting(tx: Transaction) -> datetime | None:
     return next((meeting.starts_at for meeting in list_coming_meetings(tx)), None)
 
 
-def _write_date(tx: Transaction, speech: Speech) -> str:
+def _write_date(tx: Transaction, l10n: Localizer) -> str:
     """Today, and how far away the meeting is."""
-    meeting, today = read_meeting(tx, MEETING), speech.weekday(tx.now.date())
+    meeting, today = read_meeting(tx, MEETING), l10n.weekday(tx.now.date())
     if weeks := max(round((meeting.starts_at - tx.now) / timedelta(weeks=1)), 0):
-        far = speech.count("{count} week before the meeting", "{count} weeks before the meeting", weeks)
+        far = l10n.count("{count} week before the meeting", "{count} weeks before the meeting", weeks)
         return f"{today} · {plain(far)}"
     return today

@@ -23,7 +23,7 @@ from adapters.slack.spans import Place
 from adapters.slack.workspace import Workspace
 from adapters.text.prose import read_markdown
 from bot.domain.prose import write_markdown
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address
 from bot.requests import Reply, Request
 from bot.service.dispatch import Dispatch
@@ -41,9 +41,9 @@ _CHOSEN = {
 }  # fmt: skip
 
 
-def write_message(card: Card, address: Address, speeches: Speeches) -> Payload:
+def write_message(card: Card, address: Address, localizers: Localizers) -> Payload:
     """The message that Slack receives for a card."""
-    return render_message(card, Place(address.conversation.tenant, speeches, address.zone))
+    return render_message(card, Place(address.conversation.tenant, localizers, address.zone))
 
 
 def write_editable(value: Payload | str) -> str:
@@ -71,8 +71,8 @@ class _KnownChannels(Channels):
 class _Replies(Replies):
     """Keeps what the bot would send to Slack for one person. `views` are their open modals."""
 
-    def __init__(self, workspace: Workspace, speeches: Speeches, views: list[Payload]) -> None:
-        super().__init__(workspace.connection, _NO_NETWORK, workspace.channels, speeches)
+    def __init__(self, workspace: Workspace, localizers: Localizers, views: list[Payload]) -> None:
+        super().__init__(workspace.connection, _NO_NETWORK, workspace.channels, localizers)
         self.views = views
         self.note: Payload | None = None
 
@@ -144,10 +144,12 @@ class SlackPerson(ChatPerson):
             "channel": {"id": channel}, "channel_id": channel,
             "trigger_id": secrets.token_hex(8), "response_url": "demo",
         }  # fmt: skip
-        workspace = Workspace(SlackConnection(team, "", "demo", "demo"), _NO_NETWORK, self.speeches, self.now)
+        workspace = Workspace(
+            SlackConnection(team, "", "demo", "demo"), _NO_NETWORK, self.localizers, self.now
+        )
         workspace.people = _KnownPeople(team, _NO_NETWORK, self.now)
         workspace.channels = _KnownChannels(_NO_NETWORK, self.now)
-        workspace.replies = replies = _Replies(workspace, self.speeches, list(views))
+        workspace.replies = replies = _Replies(workspace, self.localizers, list(views))
         handlers = Handlers(dispatch)
         answer = await Listeners(handlers, Limits()).answer(workspace, {**everywhere, **payload})
         await handlers.close(ANSWER_SECONDS)

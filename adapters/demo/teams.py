@@ -23,7 +23,7 @@ from adapters.teams.render import CONTENT_TYPE, render_view
 from adapters.teams.spans import Reader
 from adapters.text.prose import parse_runs
 from bot.domain.prose import Run
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address
 from bot.service.dispatch import Dispatch
 from bot.views import Card
@@ -41,14 +41,14 @@ def read_markdown(text: str) -> Sequence[tuple[Run, bool]]:
     return [(run, at % 2 == 1) for at, piece in pieces for run in parse_runs(piece)]
 
 
-def write_message(card: Card, address: Address, speeches: Speeches, now: datetime) -> Payload:
+def write_message(card: Card, address: Address, localizers: Localizers, now: datetime) -> Payload:
     """The Adaptive Card that Teams receives. People who have their own view of it are named in it."""
     is_private = address.person is not None or address.conversation.personal
     voters = tuple(user for *_, user in card.own.readers) if card.own and not is_private else None
     reader = Reader(
         address.zone, address.conversation.tenant, "" if is_private else NAME, voters, year=now.year
     )
-    return render_view(card, reader, speeches)
+    return render_view(card, reader, localizers)
 
 
 class _Connector(Connector):
@@ -114,8 +114,8 @@ class TeamsPerson(ChatPerson):
 
     def _answer(self, dispatch: Dispatch) -> tuple[Handlers, _Connector]:
         connector = _Connector(self.now)
-        messengers = {CONNECTION.app_id: TeamsMessenger(connector, self.speeches, self.now)}
-        return Handlers(dispatch, self.now, self.speeches, messengers, Profiles(self.now)), connector
+        messengers = {CONNECTION.app_id: TeamsMessenger(connector, self.localizers, self.now)}
+        return Handlers(dispatch, self.now, self.localizers, messengers, Profiles(self.now)), connector
 
     def _arrive(self, activity: Payload, mentions: Sequence[Payload] = ()) -> Arrival:
         user, tenant = self.persona.session.identity.user, {"id": self.persona.tenant}

@@ -16,7 +16,7 @@ from bot.domain.groups.updates import ReportState
 from bot.domain.people.people import Member
 from bot.facts.meetings import find_own_answer, read_meeting
 from bot.groups.cards.replies import REPLY
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 GROUP, MEETING, VOTE = "training", 2, 3
@@ -31,11 +31,11 @@ class Task:
     persona: Persona
     button: tuple[str, ...] | None
     """the marked button's command, and perhaps its last argument; None if the visitor sends that line"""
-    write: Callable[[Speech], str] | None
+    write: Callable[[Localizer], str] | None
     is_done: Callable[[Transaction, Member], object]
     choice: str = ""
     """what is chosen in advance in its form"""
-    draft: Callable[[Speech], str] | None = None
+    draft: Callable[[Localizer], str] | None = None
     """writes the text that its form suggests"""
 
 
@@ -45,8 +45,8 @@ class Step:
     tasks: tuple[Task, ...] = ()
 
 
-def _write_news(speech: Speech) -> str:
-    return speech.words("We can host a course in Goma in November.")
+def _write_news(l10n: Localizer) -> str:
+    return l10n.words("We can host a course in Goma in November.")
 
 
 def _find_group_id(tx: Transaction) -> int:
@@ -73,7 +73,7 @@ JOIN = Task(
 POST = Task(
     NEWCOMER,
     None,
-    lambda speech: f"{speech.name('verb', 'update')} {speech.words('Training:')} {_write_news(speech)}",
+    lambda l10n: f"{l10n.name('verb', 'update')} {l10n.words('Training:')} {_write_news(l10n)}",
     lambda tx, member: member.id in {update.member_id for update in tx.updates.list_latest(None, 100)},
 )
 ANSWER = Task(
@@ -81,12 +81,12 @@ ANSWER = Task(
     (REPLY,),
     None,
     _has_replied,
-    draft=lambda speech: speech.words("Thank you. We can send two trainers."),
+    draft=lambda l10n: l10n.words("Thank you. We can send two trainers."),
 )
 REPORT = Task(
     LEAD,
     ("report", GROUP),
-    lambda speech: f"report {GROUP} on track: {_write_news(speech)}",
+    lambda l10n: f"report {GROUP} on track: {_write_news(l10n)}",
     lambda tx, _: tx.updates.find_report(_find_group_id(tx), MEETING),
     ReportState.ON_TRACK,
 )
@@ -145,29 +145,29 @@ class Tour:
             and not (task.is_done(tx, member) or (task is READ and self.has_read))
         ]
 
-    async def greet(self, speech: Speech) -> None:
+    async def greet(self, l10n: Localizer) -> None:
         """Lets the two speak the visitor's language. In the first step it begins their conversations."""
-        if speech.language == self._language:
+        if l10n.language == self._language:
             return
-        self._language = speech.language
-        await self._stage.store.run(lambda tx: _set_language(tx, speech.language))
+        self._language = l10n.language
+        await self._stage.store.run(lambda tx: _set_language(tx, l10n.language))
         await self._stage.settle()
         if await self._stage.store.read(self.find_step) == 0:
             self._stage.chats.clear(chat.conversation for chat, _ in CHATS.values())
-            await self._stage.chats.say(CHATS[NEWCOMER][0], speech.name("verb", "groups"))
+            await self._stage.chats.say(CHATS[NEWCOMER][0], l10n.name("verb", "groups"))
 
-    async def go(self, place: int, speech: Speech) -> None:
+    async def go(self, place: int, l10n: Localizer) -> None:
         """Does what the visitor has skipped, and moves the clock. An earlier step begins the tour again."""
         stage = self._stage
         if place == 0 or place < await stage.store.read(self.find_step):
             await stage.rewind()
             self._language, self.has_read = "", False
-            await self.greet(speech)
+            await self.greet(l10n)
         stage.chats.forms.clear()
         for passed in range(await stage.store.read(self.find_step), place):
             for task in await stage.store.read(partial(self.list_tasks, place=passed)):
                 if task.write:
-                    await stage.play(Line(task.persona, task.write(speech)))
+                    await stage.play(Line(task.persona, task.write(l10n)))
             await stage.move(STEPS[passed + 1].at)
 
 

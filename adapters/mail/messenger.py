@@ -28,7 +28,7 @@ from adapters.text.card_text import mark_repeated
 from bot.domain.calendar_events import Invitation
 from bot.domain.people.people import Unreachable
 from bot.domain.spelling import hash_text
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address, Barred, Deferred, Gone, Severed, Throttled, Uncertain, Undelivered
 from bot.views import Card
 
@@ -66,14 +66,14 @@ class MailMessenger:
     def __init__(
         self,
         server: MailServer,
-        speeches: Speeches,
+        localizers: Localizers,
         url: str,
         origin: str,
         now: Callable[[], datetime],
         signer: Signer | None = None,
     ) -> None:
         self._server = server
-        self._speeches = speeches
+        self._localizers = localizers
         self._url = url
         self._origin = origin
         self._now = now
@@ -136,11 +136,11 @@ class MailMessenger:
 
     def message(self, address: Address, card: Card, mark: str, *, repeat: bool) -> EmailMessage:
         if repeat:
-            card = mark_repeated(card, self._speeches(card.language))
+            card = mark_repeated(card, self._localizers(card.language))
         envelope, proof = address.envelope, ""
         if self._signer and envelope.member_id:
             proof = self._signer.prove_reader(envelope.member_id, address.conversation.id)
-        writer = Writer(self._speeches, self._url, address.zone, proof)
+        writer = Writer(self._localizers, self._url, address.zone, proof)
         body_writer = replace(writer, proof="") if envelope.is_quoted else writer
         mail = body_writer.write_mail(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)

@@ -20,7 +20,7 @@ from adapters.text.directions import isolate_names
 from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_moment
 from bot import views
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports.messenger import Envelope
 
 LONGEST_SUBJECT = 200
@@ -49,7 +49,7 @@ class Mail:
 class Writer:
     """Writes cards for readers in a time zone. `url` is the address of our web pages."""
 
-    speeches: Speeches
+    localizers: Localizers
     url: str
     zone: str
     proof: str = ""
@@ -57,17 +57,17 @@ class Writer:
 
     def write_mail(self, card: views.Card, envelope: Envelope = _PLAIN) -> Mail:
         """Writes a card. The footer says why it came, and has the buttons that few people need."""
-        speech = self.speeches(card.language)
+        l10n = self.localizers(card.language)
         body = [part for part in map(_keep_usual_buttons, card.body) if part]
         rare = [button for button in card.buttons if _is_rare(button) and button.command not in _IN_FOOTER]
         links = [(button.label, self._write_link(button)) for button in rare]
         if not envelope.is_private:
-            links.append((speech.words("Fewer mails"), self._fewer_link))
-            links.append((speech.words("All messages"), f"{self.url}/messages"))
+            links.append((l10n.words("Fewer mails"), self._fewer_link))
+            links.append((l10n.words("All messages"), f"{self.url}/messages"))
         if self.proof:
-            links.append((speech.words("Stop all mails"), self.stop_link))
+            links.append((l10n.words("Stop all mails"), self.stop_link))
         reasons = [self._write_plain(reason.spans, reason.language) for reason in envelope.reasons]
-        colon = speech.words(": ")
+        colon = l10n.words(": ")
         foot = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))
         is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
         blocks = (block for element in body for block in self._write_text(element))
@@ -91,7 +91,7 @@ class Writer:
         if envelope.invitation and not envelope.invitation.event.cancelled:
             return cut_title(envelope.invitation.event.title, LONGEST_SUBJECT)
         parts = [b for a, b in pairwise(card.body) if isinstance(a, views.Divider) and _is_heading(b)]
-        named = (*parts[:1], *self.speeches(card.language).count_more(len(parts) - 1))
+        named = (*parts[:1], *self.localizers(card.language).count_more(len(parts) - 1))
         titles = [card.title, *(views.plain(part.spans) for part in named)]
         return " · ".join(cut_title(title, LONGEST_SUBJECT // len(titles)) for title in titles)
 
@@ -164,7 +164,7 @@ class Writer:
         return f"{self.url}/chat?press={quote(press, safe='')}"
 
     def _get_colon(self, language: views.Language) -> str:
-        return self.speeches(language).words(": ")
+        return self.localizers(language).words(": ")
 
     def _write_plain(self, spans: views.Spans, language: views.Language) -> str:
         return "".join(self._write_word(span, language) for span in prepare_paragraph(spans))

@@ -23,7 +23,7 @@ from adapters.program.refused_requests import keep_counting
 from adapters.program.settings import Settings
 from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import Platform
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Store
 from bot.ports.messenger import BY_MAIL, Connection
 from bot.service.dispatch import Dispatch
@@ -56,7 +56,7 @@ async def open_platforms(
     settings: Settings,
     store: Store,
     dispatch: Dispatch,
-    speeches: Speeches,
+    localizers: Localizers,
     stack: AsyncExitStack,
     clock: Callable[[], datetime] = real_now,
 ) -> Platforms:
@@ -68,7 +68,7 @@ async def open_platforms(
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"
-        messengers[BY_MAIL] = mail = MailMessenger(server, speeches, settings.url, origin, real_now, signer)
+        messengers[BY_MAIL] = mail = MailMessenger(server, localizers, settings.url, origin, real_now, signer)
         if mail.login:
             logins[BY_MAIL] = mail.login
     apps, installers, limits = [], {}, Limits()
@@ -76,7 +76,7 @@ async def open_platforms(
         if ours := settings.connections(chat):
             changes = Changes(store, chat.platform)
             app = await stack.enter_async_context(
-                chat.serve(ours, dispatch, speeches, limits, clock, changes)
+                chat.serve(ours, dispatch, localizers, limits, clock, changes)
             )
             gates[chat.route] = refused.watch(chat, app.asgi)
             messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
@@ -90,7 +90,7 @@ async def open_platforms(
             gates[chat.route] = chat.without_credentials
     installing = None
     if installers and settings.secret_keys:
-        installing = Installing(store, Vault(settings.secret_keys), speeches, installers, messengers)
+        installing = Installing(store, Vault(settings.secret_keys), localizers, installers, messengers)
     platforms = Platforms(store, apps, gates, messengers, installing, logins)
     await platforms.refresh()
     return platforms

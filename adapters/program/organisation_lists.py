@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from adapters.file_problems import place_problem, suggest_word
 from adapters.program.counts import write_count
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_choices import (
     ALL_NEW,
     COLUMN,
@@ -83,7 +83,7 @@ def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[Organis
     flags = ((ALL_NEW, options.are_all_new), (SKIP, options.skips_problems))
     chosen: Chosen = (*((a.choice, a.meaning) for a in answers), *((name, "yes") for name, on in flags if on))
     try:
-        listed = read_organisations(tx, text, load_speeches(), chosen, infers_names=True)
+        listed = read_organisations(tx, text, load_localizers(), chosen, infers_names=True)
     except ListUnclear as unclear:
         _check_columns(answers, unclear.columns)
         raise
@@ -137,7 +137,7 @@ def _check_meaning(tx: Transaction, answer: _Answer) -> _Answer:
         known = {kind.slug: kind.slug for kind in community.kinds}
         meaning = kind.slug if (kind := find_kind(community.kinds, meaning)) else meaning
     elif answer.subject == "role":
-        roles = list_role_names([load_speeches()("en")], is_of_people=community.is_of_people)
+        roles = list_role_names([load_localizers()("en")], is_of_people=community.is_of_people)
         known = {role: role for _, role in roles} | {"member": "representative"}
     elif answer.subject == LINE:
         known = {reading: reading for reading in (LOAD, HEADINGS, LEFT_OUT)}

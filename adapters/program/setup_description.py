@@ -11,7 +11,7 @@ from adapters.community import CommunityErrors, read_community
 from adapters.program.settings import SettingsErrors
 from adapters.program.setup_community import FILE, IRREGULAR, MEETINGS, RHYTHMS, NewCommunity, write_day
 from adapters.program.setup_terminal import WrongAnswer, read_choice
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain import zones
 from bot.domain.dates import find_dates
 from bot.domain.rhythm_grammar import read_repetition
@@ -27,7 +27,7 @@ def read_name(typed: str) -> str:
 
 def read_day(typed: str) -> str:
     """Returns “first Tuesday” as a rule has it: 1TU."""
-    meant = read_repetition(f"monthly {typed}", load_speeches()("en").vocabulary)
+    meant = read_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
     if not meant.rhythms or meant.place is None or meant.weekday is None:
         raise WrongAnswer("Write only the day of the month, such as “first Tuesday” or “last Friday”.")
     return write_day(meant.place, meant.weekday)
@@ -37,7 +37,7 @@ def read_hour(typed: str) -> str:
     """Returns “7pm” as 19:00."""
     now = Clock().now()
     day = f"{now.year + 1}-06-15"  # after a day, “19h” is no length of time
-    meant = find_dates(f"{day} {typed}", now, "UTC", load_speeches()("en").vocabulary)
+    meant = find_dates(f"{day} {typed}", now, "UTC", load_localizers()("en").vocabulary)
     hour = re.fullmatch(rf"{day} (\d\d:\d\d)", " ".join(meant))
     if hour is None:
         raise WrongAnswer("Write one hour without a time zone, such as 7pm, 9am or 19:30.")

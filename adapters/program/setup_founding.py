@@ -14,7 +14,7 @@ from adapters.program.settings import Settings
 from adapters.slack.platform import SLACK
 from adapters.slack.tokens import inspect_token
 from adapters.teams.platform import TEAMS
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.people.people import Platform
 from bot.people import founding, start_codes
 from bot.people.signing_in import make_code
@@ -59,7 +59,7 @@ async def found_community(settings: Settings) -> str:
         source, label = community.find(settings.community)
         founding.load_community(tx, community.read_community(source, label), source)
         link = ""
-        for member in founding.name_secretaries(tx, settings.secretary_keys(), load_speeches()):
+        for member in founding.name_secretaries(tx, settings.secretary_keys(), load_localizers()):
             if member.mail:
                 code = make_code()
                 payload = {"member": member.id, "address": member.mail}  # from then on they get mail there

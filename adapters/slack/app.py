@@ -22,7 +22,7 @@ from adapters.slack.messenger import SlackMessenger
 from adapters.slack.payloads import find_connection
 from adapters.slack.socket_mode import SocketMode
 from adapters.slack.workspace import Workspace
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.requests import Request
 from bot.service.dispatch import Dispatch
 from bot.views import View
@@ -43,7 +43,7 @@ class SlackApp:
         connections: Sequence[SlackConnection],
         dispatch: Dispatch,
         now: Callable[[], datetime],
-        speeches: Speeches,
+        localizers: Localizers,
         session: ClientSession,
         limits: Limits,
         clock: Callable[[], datetime] | None = None,
@@ -53,10 +53,10 @@ class SlackApp:
         if len({connection.team for connection in connections}) < len(connections):
             raise ValueError("two Slack connections name the same workspace")
         self.session = session
-        self._speeches = speeches
+        self._localizers = localizers
         self._clock = clock or now
         self._changes = changes
-        self.handlers = Handlers(check_rendering(dispatch, self._render_view, speeches), changes)
+        self.handlers = Handlers(check_rendering(dispatch, self._render_view, localizers), changes)
         self._listeners = Listeners(self.handlers, limits)
         self.asgi = Gate((), now, self.route)
         if client:  # its signature is valid before anybody has installed it
@@ -78,7 +78,7 @@ class SlackApp:
 
     def connect(self, connection: SlackConnection) -> SlackMessenger:
         """Serves another workspace, or a known one with a new token."""
-        workspace = Workspace(connection, self.session, self._speeches, self._clock, self._changes)
+        workspace = Workspace(connection, self.session, self._localizers, self._clock, self._changes)
         self._workspaces[connection.team] = workspace
         self.asgi.get_connections(connection.signing_secret)[connection.team] = connection
         return workspace.messenger

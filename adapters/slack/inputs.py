@@ -16,7 +16,7 @@ from adapters.slack.shortening import LONGEST_LABEL, MESSAGE, MOST_PARTS, MOST_S
 from adapters.slack.spans import NOTHING, Json, render_context, render_label, render_plain
 from adapters.text.card_text import cut_text
 from bot.domain.prose import write_markdown
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 
 LONGEST_INPUT_LABEL = 2000
@@ -31,10 +31,10 @@ MOST_CHOSEN = 100  # selected options in a list when it is shown
 MOST_LISTED = 20  # options of a ranking with lists; each list contains every place
 
 
-def is_cut(field: Input, speech: Speech) -> bool:
+def is_cut(field: Input, l10n: Localizer) -> bool:
     """Whether the input cannot hold the text to edit, so that saving it could lose a part."""
     if isinstance(field, Paragraph) and field.shaped:
-        lines = speech.prose(field.value).lines
+        lines = l10n.prose(field.value).lines
         # A text over its limit has just come from this input, and goes back to be shortened.
         return LONGEST_RICH_INPUT < len(field.value) <= field.limit or _has_too_many_parts(write_input(lines))
     return isinstance(field, Line | Paragraph) and len(field.value) > LONGEST_INPUT
@@ -60,40 +60,40 @@ def is_offered(field: Input) -> bool:
             assert_never(field)
 
 
-def predict_untouched(field: Input, speech: Speech) -> str:
+def predict_untouched(field: Input, l10n: Localizer) -> str:
     """What Slack sends for an input that nobody touches. Rich text has its own way to write a list."""
     if isinstance(field, Paragraph) and field.shaped:
-        return write_markdown(read_input(write_input(speech.prose(field.value).lines)))
+        return write_markdown(read_input(write_input(l10n.prose(field.value).lines)))
     return form_values.predict_untouched(field)
 
 
-def list_rare(form: Form, speech: Speech) -> list[Input]:
+def list_rare(form: Form, l10n: Localizer) -> list[Input]:
     """The inputs behind *More*. They are empty, because Slack sends no value of a hidden input."""
     folded = (field for field in form.inputs if form_values.is_folded(form, field))
-    return [field for field in folded if not predict_untouched(field, speech)]
+    return [field for field in folded if not predict_untouched(field, l10n)]
 
 
-def render_inputs(form: Form, speech: Speech) -> list[Json]:
+def render_inputs(form: Form, l10n: Localizer) -> list[Json]:
     """The blocks of all inputs, the rare ones last."""
-    rare = list_rare(form, speech)
+    rare = list_rare(form, l10n)
     ordered = sorted(form.inputs, key=lambda field: form_values.is_folded(form, field))
-    first = [block for field in ordered if field not in rare for block in render_input(field, speech)]
-    last = [block for field in rare for block in render_input(field, speech)]
-    more = fold_blocks(last, speech.words("More")) if last else None
+    first = [block for field in ordered if field not in rare for block in render_input(field, l10n)]
+    last = [block for field in rare for block in render_input(field, l10n)]
+    more = fold_blocks(last, l10n.words("More")) if last else None
     return [*first, more] if more else [*first, *last]
 
 
-def render_input(field: Input, speech: Speech) -> list[Json]:
+def render_input(field: Input, l10n: Localizer) -> list[Json]:
     """The blocks of an input; none for a choice without options."""
     match field:
         case Line() if field.holds:
-            chosen = [_render_block(*picker) for picker in render_pickers(field, speech)]
-            return [*chosen, *render_input(build_words_line(field, speech), speech)]
+            chosen = [_render_block(*picker) for picker in render_pickers(field, l10n)]
+            return [*chosen, *render_input(build_words_line(field, l10n), l10n)]
         case Line():
             element: Json = {"type": "plain_text_input"}
             value = field.value
         case Paragraph(shaped=True):  # a plain input takes 3,000 characters, and has no lists
-            lines = speech.prose(field.value).lines
+            lines = l10n.prose(field.value).lines
             element = {"type": "rich_text_input", **({"initial_value": write_input(lines)} if lines else {})}
             return [_render_block(field, element)]
         case Paragraph():
@@ -104,7 +104,7 @@ def render_input(field: Input, speech: Speech) -> list[Json]:
             options = _render_options(field.options)
             return [_render_block(field, _render_choice(field, options))] if options else []
         case Ranking():
-            return _render_ranking(field, speech)
+            return _render_ranking(field, l10n)
         case _:
             assert_never(field)
     if value:
@@ -166,11 +166,11 @@ def _group_options(options: list[Json]) -> Json:
     return {"option_groups": [_render_group(group) for group in groups]}
 
 
-def _render_ranking(field: Ranking, speech: Speech) -> list[Json]:
+def _render_ranking(field: Ranking, l10n: Localizer) -> list[Json]:
     """Shows a list of places for each option, or number fields if there are many options."""
     lists, places = len(field.options) <= MOST_LISTED, ranking.get_given_places(field)
-    hint = field.hint if lists else ranking.write_numbers_hint(field, speech)
-    options = _render_options(ranking.list_places(field, speech)) if lists else []
+    hint = field.hint if lists else ranking.write_numbers_hint(field, l10n)
+    options = _render_options(ranking.list_places(field, l10n)) if lists else []
     blocks = [render_label(field.label), *([render_context(hint)] if hint.strip() else [])]
     for value, label in field.options:
         place = places.get(value, ranking.NO_PLACE)

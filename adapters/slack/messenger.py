@@ -18,7 +18,7 @@ from adapters.slack.spans import Json, Place, write_channel_link
 from adapters.text.card_text import mark_repeated
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Unreachable
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address, Gone, Severed, Spoilt, Undelivered
 from bot.ports.rosters import Entrance, RosterPage
 from bot.requests import NO_PROFILE, Hints
@@ -44,15 +44,15 @@ Send = Callable[[Json], Awaitable[AsyncSlackResponse]]
 class SlackMessenger:
     """Implements `Messenger` and reads rosters, profiles and accounts. References are "channel:ts"."""
 
-    def __init__(self, connection: SlackConnection, client: AsyncWebClient, speeches: Speeches) -> None:
+    def __init__(self, connection: SlackConnection, client: AsyncWebClient, localizers: Localizers) -> None:
         self._connection = connection
         self._client = client
-        self._speeches = speeches
+        self._localizers = localizers
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Posts a message with `mark` in its metadata. Members can read it there."""
         if repeat:
-            card = mark_repeated(card, self._speeches(card.language))
+            card = mark_repeated(card, self._localizers(card.language))
         channel = address.person.user if address.person else address.conversation.id
         thread = address.under.partition(":")[2] or None
         metadata = {"event_type": EVENT_TYPE, "event_payload": {"mark": mark}}
@@ -169,7 +169,7 @@ class SlackMessenger:
     async def _send_simplified(self, card: Card, zone: str, send: Send) -> AsyncSlackResponse:
         """Sends the card. If Slack refuses it, tries again without tables and then as plain text."""
         ours = self._connection
-        place = Place(ours.team, self._speeches, zone, ours.command)
+        place = Place(ours.team, self._localizers, zone, ours.command)
         whole, worded = render_message(card, place), render_message(card, place, tables=False)
         for content in (whole, worded):
             try:

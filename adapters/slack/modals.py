@@ -36,24 +36,24 @@ def render_modal(view: View, place: Place, channel: str, step: str = "") -> Json
             return _render_modal(view, blocks, place, ModalData(channel=channel, step=step))
         case Form():
             modal = _render_form(view, place, ModalData(view.command, channel=channel, step=step))
-            speech = place.speeches(view.language)
-            return modal or render_modal(ranking.refer_elsewhere(view, speech, "Slack"), place, channel)
+            l10n = place.localizers(view.language)
+            return modal or render_modal(ranking.refer_elsewhere(view, l10n, "Slack"), place, channel)
         case _:
             assert_never(view)
 
 
 def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
     """The modal of a form; None if Slack could not show or carry all of it."""
-    speech = place.speeches(form.language)
-    inputs = render_inputs(form, speech) + render_actions(Actions(form.others), place, f"{ACTION}:others")
+    l10n = place.localizers(form.language)
+    inputs = render_inputs(form, l10n) + render_actions(Actions(form.others), place, f"{ACTION}:others")
     room = Room(VIEW.blocks - len(inputs), VIEW.characters)
     blocks = render_blocks(form.title, form.intro, form.language, place, room) + inputs
-    loses_text = any(is_cut(field, speech) for field in form.inputs)
+    loses_text = any(is_cut(field, l10n) for field in form.inputs)
     if loses_text or (ranking.is_ballot(form) and not _is_whole(form, blocks)):
         return None
-    carried = list_carried(form, lambda field: predict_untouched(field, speech))
-    carried |= {field.name: "" for field in list_rare(form, speech)}
-    data = replace(data, args=carried, needed=write_missing_errors(form.inputs, speech))
+    carried = list_carried(form, lambda field: predict_untouched(field, l10n))
+    carried |= {field.name: "" for field in list_rare(form, l10n)}
+    data = replace(data, args=carried, needed=write_missing_errors(form.inputs, l10n))
     return _render_modal(form, blocks, place, data) if fits_modal(data) else None
 
 
@@ -78,7 +78,7 @@ def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData)
         "type": "modal",
         "title": render_plain(title, LONGEST_TITLE),
         "callback_id": f"{ACTION}:{data.command}",
-        "close": render_plain(place.speeches(view.language).words("Close"), LONGEST_TITLE),
+        "close": render_plain(place.localizers(view.language).words("Close"), LONGEST_TITLE),
         "private_metadata": write_modal_data(data),
         "blocks": blocks,
         **submit,
@@ -87,7 +87,7 @@ def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData)
 
 def build_opener_card(form: Form, place: Place, command: str = "", args: tuple[str, ...] = ()) -> Card:
     """A card that replaces a form if no modal can be opened. A press on its button may open one."""
-    label = place.speeches(form.language).words("Open the form")
+    label = place.localizers(form.language).words("Open the form")
     button = Button(label, command, args, Style.PRIMARY)
     return Card(form.title, (*form.intro, Actions((button,))), form.language, is_step=True)
 

@@ -11,21 +11,21 @@ from adapters.chat.fields import optional_text_at, value_at
 from adapters.chat.pickers import PICKED, Picker, list_pickers
 from adapters.slack.fields import identifier_at
 from adapters.slack.spans import Json
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Line
 
 
-def render_pickers(field: Line, speech: Speech) -> list[tuple[Line, Json]]:
+def render_pickers(field: Line, l10n: Localizer) -> list[tuple[Line, Json]]:
     """The pickers for an input. They may stay empty, because people can also use words."""
-    pickers = list_pickers(field, speech)
+    pickers = list_pickers(field, l10n)
     only = Line(f"{field.name}{PICKED}", field.label, optional=True)
     if not pickers:
         return [(only, {"type": "users_select"})]
     if field.holds == "moment" and not pickers[0].value:  # it is exact in every time zone
         return [(only, {"type": "datetimepicker"})]
     if field.holds == "hours":
-        first = replace(pickers[0], label=speech.words("{label}, from", label=field.label))
-        pickers = [first, replace(pickers[1], label=speech.words("{label}, to", label=field.label))]
+        first = replace(pickers[0], label=l10n.words("{label}, from", label=field.label))
+        pickers = [first, replace(pickers[1], label=l10n.words("{label}, to", label=field.label))]
     return [(Line(picker.name, picker.label, optional=True), _render_picker(picker)) for picker in pickers]
 
 
@@ -36,10 +36,10 @@ def _render_picker(picker: Picker) -> Json:
     }
 
 
-def write_missing_errors(fields: tuple[object, ...], speech: Speech) -> dict[str, str]:
+def write_missing_errors(fields: tuple[object, ...], l10n: Localizer) -> dict[str, str]:
     """Errors for required inputs without a value. Slack could only require one of picker and words."""
     lines = (field for field in fields if isinstance(field, Line) and field.holds and not field.optional)
-    return {line.name: speech.words("This is needed.") for line in lines}
+    return {line.name: l10n.words("This is needed.") for line in lines}
 
 
 def read_picked(state: object) -> str | None:

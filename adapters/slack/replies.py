@@ -23,7 +23,7 @@ from adapters.slack.openers import Openers
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place
 from bot.domain.refusal import to_type
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
 from bot.sending.bounded_dict import BoundedDict
@@ -50,14 +50,14 @@ class Replies:
         connection: SlackConnection,
         session: ClientSession,
         channels: Channels,
-        speeches: Speeches,
+        localizers: Localizers,
         changes: Changes | None = None,
     ) -> None:
         self._connection = connection
         self._session = session
         self._client = make_client(session, connection.api_url, connection.bot_token)
         self._channels = channels
-        self._speeches = speeches
+        self._localizers = localizers
         self._changes = changes
         self._api_origin = URL(connection.api_url).origin()
         self.openers = Openers()
@@ -92,10 +92,10 @@ class Replies:
         kept = self._prerendered.pop(request.id, None)
         return kept[2] if kept and kept[:2] == (card, place) else render_message(card, place)
 
-    def get_speech(self, request: Request) -> Speech:
+    def get_l10n(self, request: Request) -> Localizer:
         """The language to use while the store is busy: the person's, or the last one used here."""
         language = self._spoken.get(request.identity.user) or next(reversed(self._spoken.values()), "")
-        return self._speeches(language)
+        return self._localizers(language)
 
     def render_modal(self, view: View, request: Request, step: str = "") -> Json:
         """A view as a modal that knows in which conversation it was opened, and by which step."""
@@ -286,22 +286,22 @@ class Replies:
             return Reply(self._build_invite_card(reply.view))
         if request.written:  # nobody can invite us here, but both people see the answer to a slash command
             return Reply(reply.view, public=True)
-        speech = self._speeches(reply.view.language)
-        title = speech.words("I cannot write in a conversation between two people")
-        remedy = speech.text("Ask in a channel where I am: {command}", command=to_type("poll"))
-        return Reply(Card(title, (remedy,), speech.language))
+        l10n = self._localizers(reply.view.language)
+        title = l10n.words("I cannot write in a conversation between two people")
+        remedy = l10n.text("Ask in a channel where I am: {command}", command=to_type("poll"))
+        return Reply(Card(title, (remedy,), l10n.language))
 
     def _build_invite_card(self, card: Card) -> Card:
-        speech = self._speeches(card.language)
-        invite = speech.text(
+        l10n = self._localizers(card.language)
+        invite = l10n.text(
             "Type {command} here. Until then I cannot write in this channel.",
             command=Code("/invite @Plenary"),
         )
-        return Card(speech.words("Invite me to this channel"), (invite, *card.body), card.language)
+        return Card(l10n.words("Invite me to this channel"), (invite, *card.body), card.language)
 
     def _make_place(self, request: Request) -> Place:
         ours = self._connection
-        return Place(ours.team, self._speeches, request.hints.zone or "UTC", ours.command)
+        return Place(ours.team, self._localizers, request.hints.zone or "UTC", ours.command)
 
 
 def carry_step(step: str, reply: Reply) -> str:

@@ -21,7 +21,7 @@ from adapters.text.prose import LONGEST_URL
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
 from bot.domain.zones import name_zone
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
 Json = dict[str, Any]
@@ -45,7 +45,7 @@ class Place:
     """The workspace in which a card appears, and the time zone for plain text."""
 
     team: str
-    speeches: Speeches
+    localizers: Localizers
     zone: str = "UTC"
     command: str = COMMAND
 
@@ -55,7 +55,7 @@ class Place:
 
     def colon(self, language: Language) -> str:
         """The separator between a label and its value."""
-        return self.speeches(language).words(": ")
+        return self.localizers(language).words(": ")
 
 
 def format_instant(at: datetime, zone: str) -> str:

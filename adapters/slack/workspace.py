@@ -14,7 +14,7 @@ from adapters.slack.channels import Channels
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.people import People
 from adapters.slack.replies import Replies
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 
 
 class Workspace:
@@ -24,13 +24,13 @@ class Workspace:
         self,
         connection: SlackConnection,
         session: ClientSession,
-        speeches: Speeches,
+        localizers: Localizers,
         now: Callable[[], datetime],
         changes: Changes | None = None,
     ) -> None:
         client = make_client(session, connection.api_url, connection.bot_token)
         self.connection = connection
-        self.messenger = SlackMessenger(connection, client, speeches)
+        self.messenger = SlackMessenger(connection, client, localizers)
         self.people = People(connection.team, client, now)
         self.channels = Channels(client, now)
-        self.replies = Replies(connection, session, self.channels, speeches, changes)
+        self.replies = Replies(connection, session, self.channels, localizers, changes)

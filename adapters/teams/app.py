@@ -22,7 +22,7 @@ from adapters.teams.messenger import Bots, TeamsMessenger
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.teams.tokens import Tokens
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Messenger
 from bot.service.dispatch import Dispatch
 
@@ -41,7 +41,7 @@ class TeamsApp:
         connections: Sequence[TeamsConnection],
         dispatch: Dispatch,
         now: Callable[[], datetime],
-        words: Speeches,
+        words: Localizers,
         session: aiohttp.ClientSession,
         limits: Limits,
         clock: Callable[[], datetime] | None = None,

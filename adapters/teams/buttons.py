@@ -14,7 +14,7 @@ from adapters.teams.lines import Block
 from adapters.teams.spans import Reader
 from adapters.text.card_text import cut_text
 from adapters.text.directions import isolate_names
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Actions, Button, Element, Fields, Form, Own, Style, plain
 
 MOST_ACTIONS = 6  # in a row; Teams hides further ones
@@ -89,14 +89,14 @@ def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog:
     return tuple(_render_row(*row) for row in rows if row)
 
 
-def render_menu(actions: Actions, number: int, speech: Speech, *, dialog: bool) -> Block:
+def render_menu(actions: Actions, number: int, l10n: Localizer, *, dialog: bool) -> Block:
     """One menu of buttons, and a button that sends the choice."""
     name = f"{MENU}{number}"
     values, data = _describe_menu(actions.buttons)
     choices = [(value, button.label) for value, button in zip(values, actions.buttons, strict=True)]
-    needed = {"isRequired": True, "errorMessage": speech.words("This is needed.")}
+    needed = {"isRequired": True, "errorMessage": l10n.words("This is needed.")}
     menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")
-    send = _render_sending({"title": speech.words("Send")}, {**data, MENU: name}, dialog=dialog)
+    send = _render_sending({"title": l10n.words("Send")}, {**data, MENU: name}, dialog=dialog)
     columns = [
         {"type": "Column", "width": "stretch", "items": [menu]},
         {
@@ -118,9 +118,9 @@ def _describe_menu(buttons: Sequence[Button]) -> tuple[list[str], Block]:
     return list(whole), {"command": first.command, CHOICES: whole}
 
 
-def render_submit(form: Form, speech: Speech, *, dialog: bool) -> Block:
+def render_submit(form: Form, l10n: Localizer, *, dialog: bool) -> Block:
     """The row with the button that sends a form, and the form's other buttons."""
-    fields = {**list_carried(form), **list_defaults(form, speech)}
+    fields = {**list_carried(form), **list_defaults(form, l10n)}
     data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
     action = {"title": cut_text(form.submit.strip(), LONGEST_LABEL) or "…", "style": _STYLES[Style.PRIMARY]}
     others = (_render_button(b, cut_text(b.label, LONGEST_LABEL), dialog=dialog) for b in form.others)

@@ -13,7 +13,7 @@ from adapters.teams.reference import PERSONAL
 from adapters.teams.render import CONTENT_TYPE
 from adapters.teams.typed_text import read_chosen
 from bot.domain.titled_links import spell_out_lines
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Gone, Undelivered
 from bot.views import Card, Form
 
@@ -60,7 +60,7 @@ async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dic
         "link": _read_link(message),
     }
     if await _is_absent(arrival, handlers):
-        dialog = write_dialog(arrival, _ask_to_install(fields, handlers.get_speech(arrival)), handlers)
+        dialog = write_dialog(arrival, _ask_to_install(fields, handlers.get_l10n(arrival)), handlers)
         card = dialog["task"]["value"]["card"]["content"]
         card["body"][-1]["actions"][0]["data"]["msteams"] = {"justInTimeInstall": True}
         return dialog
@@ -87,13 +87,13 @@ async def _is_absent(arrival: Arrival, handlers: Handlers) -> bool:
     return False
 
 
-def _ask_to_install(fields: dict[str, str], speech: Speech) -> Form:
+def _ask_to_install(fields: dict[str, str], l10n: Localizer) -> Form:
     return Form(
-        speech.words("Add me to this conversation first."),
+        l10n.words("Add me to this conversation first."),
         PUT,
         (),
-        speech.words("Add"),
-        speech.language,
+        l10n.words("Add"),
+        l10n.language,
         tuple(fields.items()),
     )
 

@@ -14,7 +14,7 @@ from adapters.teams.lines import Block, render_heading
 from adapters.teams.markdown import can_escape, write_line
 from adapters.teams.spans import SpanWriter
 from bot.domain.prose import Run
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 
 FEW_CHOICES = 3
@@ -25,17 +25,17 @@ FOLDED = "folded"
 _DIRECTORY = {"type": "Data.Query", "dataset": "graph.microsoft.com/users"}
 
 
-def render_inputs(form: Form, writer: SpanWriter, speech: Speech) -> list[Block]:
+def render_inputs(form: Form, writer: SpanWriter, l10n: Localizer) -> list[Block]:
     ranked = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
     lists = sum(len(field.options) ** 2 for field in ranked) <= MOST_PLACES
-    inputs = _Inputs(writer, speech, lists=lists)
+    inputs = _Inputs(writer, l10n, lists=lists)
     rare = [field for field in form.inputs if is_folded(form, field)]
     blocks = [block for field in form.inputs if field not in rare for block in inputs.render(field)]
     if not rare:
         return blocks
     toggle = {
         "type": "Action.ToggleVisibility",
-        "title": speech.words("More"),
+        "title": l10n.words("More"),
         "targetElements": [FOLDED],
     }
     items = [block for field in rare for block in inputs.render(field)]
@@ -43,7 +43,7 @@ def render_inputs(form: Form, writer: SpanWriter, speech: Speech) -> list[Block]
     return [*blocks, {"type": "ActionSet", "actions": [toggle]}, folded]
 
 
-def list_defaults(form: Form, speech: Speech) -> dict[str, str]:
+def list_defaults(form: Form, l10n: Localizer) -> dict[str, str]:
     """Default values for a submitted form, because some clients leave out empty inputs."""
     fields: dict[str, str] = {}
     for field in form.inputs:
@@ -52,22 +52,22 @@ def list_defaults(form: Form, speech: Speech) -> dict[str, str]:
         else:
             fields[field.name] = ""
         if isinstance(field, Line):
-            fields |= {picker.name: "" for picker in list_pickers(field, speech)}
+            fields |= {picker.name: "" for picker in list_pickers(field, l10n)}
     return fields
 
 
 class _Inputs:
     """Renders the inputs of a form. `lists` says whether there is space for lists of places."""
 
-    def __init__(self, writer: SpanWriter, speech: Speech, *, lists: bool) -> None:
+    def __init__(self, writer: SpanWriter, l10n: Localizer, *, lists: bool) -> None:
         self._writer = writer
-        self._speech = speech
+        self._l10n = l10n
         self._lists = lists
 
     def render(self, field: Input) -> list[Block]:
         match field:
             case Line() if field.holds:
-                return [self._render_pickers(field), *self.render(build_words_line(field, self._speech))]
+                return [self._render_pickers(field), *self.render(build_words_line(field, self._l10n))]
             case Line():
                 # An input of one line would lose the line breaks of a stored text.
                 shape = {"isMultiline": True} if "\n" in field.value else {}
@@ -98,7 +98,7 @@ class _Inputs:
     def _render_pickers(self, field: Line) -> Block:
         """The pickers of a value, next to each other. They may stay empty, because people can use words."""
         columns = []
-        for picker in list_pickers(field, self._speech):
+        for picker in list_pickers(field, self._l10n):
             item = {
                 "type": f"Input.{picker.kind.title()}",
                 "id": f"{INPUT}{picker.name}",
@@ -117,14 +117,12 @@ class _Inputs:
         if field.hint:
             block["placeholder"] = field.hint
         if not field.optional:
-            block |= {"isRequired": True, "errorMessage": self._speech.words("This is needed.")}
+            block |= {"isRequired": True, "errorMessage": self._l10n.words("This is needed.")}
         return block
 
     def _render_hint(self, words: str) -> list[Block]:
         return (
-            self._writer.render_paragraphs((words,), self._speech.language, {"isSubtle": True})
-            if words
-            else []
+            self._writer.render_paragraphs((words,), self._l10n.language, {"isSubtle": True}) if words else []
         )
 
     def _render_ranking(self, field: Ranking) -> list[Block]:
@@ -135,10 +133,10 @@ class _Inputs:
         """
         lists, places = self._lists and field.no_opinion, ranking.get_given_places(field)
         blocks = [
-            *render_heading(self._writer.list_runs((field.label,), self._speech.language), "Medium"),
-            *self._render_hint(field.hint if lists else ranking.write_numbers_hint(field, self._speech)),
+            *render_heading(self._writer.list_runs((field.label,), self._l10n.language), "Medium"),
+            *self._render_hint(field.hint if lists else ranking.write_numbers_hint(field, self._l10n)),
         ]
-        offered = ranking.list_places(field, self._speech) if lists else ()
+        offered = ranking.list_places(field, self._l10n) if lists else ()
         for value, label in field.options:
             block = {"id": f"{INPUT}{ranking_field(field.name, value)}", "label": label or value or " "}
             place = places.get(value, ranking.NO_PLACE)

@@ -13,8 +13,8 @@ from zipfile import ZIP_STORED, ZipFile
 
 from adapters.files import write_zip
 from adapters.teams import NAME
-from adapters.text.catalogues import SOURCE, languages, load_speeches
-from bot.phrases import Speech, marked
+from adapters.text.catalogues import SOURCE, languages, load_localizers
+from bot.phrases import Localizer, marked
 
 FILES = ("manifest.json", "color.png", "outline.png")
 TEXTS = {
@@ -61,8 +61,8 @@ def write_package(
         _add_slash_commands(manifest)
     contents["manifest.json"] = _write_json(manifest)
     for language in manifest["localizationInfo"]["additionalLanguages"]:
-        speech = load_speeches()(language["languageTag"])
-        contents[language["file"]] = _write_json(_translate(manifest, speech))
+        l10n = load_localizers()(language["languageTag"])
+        contents[language["file"]] = _write_json(_translate(manifest, l10n))
     # Not compressed, because the result would depend on the compressor's version.
     return write_zip(contents, ZIP_STORED)
 
@@ -128,25 +128,25 @@ def _add_slash_commands(manifest: dict[str, Any]) -> None:
         menu["triggers"] = ["mention", "slash"]
 
 
-def _translate(manifest: dict[str, Any], speech: Speech) -> dict[str, str]:
+def _translate(manifest: dict[str, Any], l10n: Localizer) -> dict[str, str]:
     """Returns the manifest's texts in another language."""
     schema = _SCHEMA.format(version=manifest["manifestVersion"], kind="Localization.schema")
     texts = {"$schema": schema, "name.short": manifest["name"]["short"]}
-    texts |= {key: speech.words(TEXTS[key]) for key in TEXTS}
+    texts |= {key: l10n.words(TEXTS[key]) for key in TEXTS}
     texts["name.full"] = texts["name.full"].replace(NAME, texts["name.short"])
     for i, menu in enumerate(manifest["bots"][0]["commandLists"]):
         for j, command in enumerate(menu["commands"]):
             place = f"bots[0].commandLists[{i}].commands[{j}]"
-            texts[f"{place}.title"] = speech.name("verb", command["title"])
-            texts[f"{place}.description"] = speech.words(command["description"])
+            texts[f"{place}.title"] = l10n.name("verb", command["title"])
+            texts[f"{place}.description"] = l10n.words(command["description"])
     for i, command in enumerate(manifest["composeExtensions"][0]["commands"]):
         place = f"composeExtensions[0].commands[{i}]"
         parameters = {
             f"{place}.parameters[{j}]": field for j, field in enumerate(command.get("parameters", ()))
         }
         for key, named in {place: command, **parameters}.items():
-            texts[f"{key}.title"] = speech.words(named["title"])
-            texts[f"{key}.description"] = speech.words(named["description"])
+            texts[f"{key}.title"] = l10n.words(named["title"])
+            texts[f"{key}.description"] = l10n.words(named["description"])
     return texts
 
 

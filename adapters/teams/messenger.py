@@ -23,7 +23,7 @@ from adapters.teams.spans import Reader
 from adapters.text.card_text import mark_repeated
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Address, Deferred, Gone, Spoilt, Uncertain, Undelivered
 from bot.ports.rosters import Entrance, RosterPage
 from bot.sending.bounded_dict import BoundedDict
@@ -36,12 +36,12 @@ MOST_CHATS = 10_000  # private chats that we remember, so that we create each on
 class TeamsMessenger:
     """Posts and edits the messages of one bot."""
 
-    def __init__(self, connector: Connector, speeches: Speeches, now: Callable[[], datetime]) -> None:
+    def __init__(self, connector: Connector, localizers: Localizers, now: Callable[[], datetime]) -> None:
         self.people = People(connector, now)
         self.channels = Channels(connector, now)
         self._connector = connector
         self._connection = connector.connection
-        self._speeches = speeches
+        self._localizers = localizers
         self._now = now
         self._chats = BoundedDict[IdentityKey, str](MOST_CHATS)
         self._without_targeted: set[str] = set()
@@ -50,7 +50,7 @@ class TeamsMessenger:
         """Posts a card and returns its reference. A repeated card says so, because we cannot find `mark`."""
         target = await self._find_target(address)
         if repeat:
-            card = mark_repeated(card, self._speeches(card.language))
+            card = mark_repeated(card, self._localizers(card.language))
         activity = self.write_activity(card, await self._find_reader(address, target, card))
         try:
             message = await self.send(target, activity)
@@ -105,7 +105,7 @@ class TeamsMessenger:
 
     def write_activity(self, view: View, reader: Reader) -> dict[str, Any]:
         """The activity that shows a view. It only has a card, because Teams would split text and card."""
-        attachment = {"contentType": CONTENT_TYPE, "content": render_view(view, reader, self._speeches)}
+        attachment = {"contentType": CONTENT_TYPE, "content": render_view(view, reader, self._localizers)}
         return {"type": "message", "summary": summarise_view(view), "attachments": [attachment]}
 
     async def send(self, target: Reference, activity: dict[str, Any]) -> str:

@@ -16,7 +16,7 @@ from adapters.microsoft import Login
 from adapters.teams import TeamsConnection, tokens
 from adapters.teams.app import TeamsApp
 from bot.domain.people.people import Platform
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Undelivered
 from bot.service.diagnosis.problems import Finding, Problem, Success
 from bot.service.dispatch import Dispatch
@@ -26,7 +26,7 @@ from bot.service.dispatch import Dispatch
 async def _serve(
     bots: Sequence[TeamsConnection],
     dispatch: Dispatch,
-    words: Speeches,
+    words: Localizers,
     limits: Limits,
     clock: Callable[[], datetime],
     changes: Changes,

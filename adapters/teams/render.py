@@ -24,7 +24,7 @@ from adapters.teams.shortening import shorten_view
 from adapters.teams.spans import Reader, SpanWriter, is_valid_link
 from adapters.teams.tables import write_table
 from adapters.text.card_text import cut_text, cut_title
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.views import (
     Actions,
     Button,
@@ -56,15 +56,15 @@ BAR = 10  # characters of the longest bar, which fits next to a short label on a
 _LOOKS: dict[Style, Block] = {Style.MUTED: {"isSubtle": True}, Style.DANGER: {"weight": "Bolder"}}
 
 
-def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool = False) -> Block:
+def render_view(view: View, reader: Reader, localizers: Localizers, *, dialog: bool = False) -> Block:
     """Renders a view as an Adaptive Card. If it is too long for Teams, shortens it and says so."""
-    speech = speeches(view.language)
+    l10n = localizers(view.language)
 
     def render(view: View, *, shortened: bool = False) -> Block:
-        card = _CardRenderer(reader, speech, dialog, is_compact=False).render(view, shortened=shortened)
+        card = _CardRenderer(reader, l10n, dialog, is_compact=False).render(view, shortened=shortened)
         if _fits(card):
             return card
-        return _CardRenderer(reader, speech, dialog, is_compact=True).render(view, shortened=shortened)
+        return _CardRenderer(reader, l10n, dialog, is_compact=True).render(view, shortened=shortened)
 
     if isinstance(view, Card) and view.brief:
         view = replace(view, body=view.brief)
@@ -74,7 +74,7 @@ def render_view(view: View, reader: Reader, speeches: Speeches, *, dialog: bool 
             view = shorter
             card = render(shorter, shortened=True)
         elif isinstance(view, Form):
-            view = ranking.refer_elsewhere(view, speech, "Teams")
+            view = ranking.refer_elsewhere(view, l10n, "Teams")
             card = render(view)
         else:
             return render(Card(view.title, (), view.language), shortened=True)
@@ -99,11 +99,11 @@ def _render_title(text: str) -> tuple[Block, ...]:
 class _CardRenderer:
     """Renders one card. A compact one writes members' tables as lines, which take far fewer bytes."""
 
-    def __init__(self, reader: Reader, speech: Speech, dialog: bool, *, is_compact: bool) -> None:
+    def __init__(self, reader: Reader, l10n: Localizer, dialog: bool, *, is_compact: bool) -> None:
         self._is_compact = is_compact
         self._reader = reader
         self._writer = SpanWriter(reader)
-        self._speech = speech
+        self._l10n = l10n
         self._dialog = dialog
         self._menus = 0
 
@@ -119,9 +119,7 @@ class _CardRenderer:
         if isinstance(view, Form):
             body += self._render_form(view)
         if shortened:
-            body += self._render_text(
-                self._speech.text("Too long for Teams: the end is missing.", Style.MUTED)
-            )
+            body += self._render_text(self._l10n.text("Too long for Teams: the end is missing.", Style.MUTED))
         if self._reader.crowded:
             body = buttons.mark_refreshed(body, self._reader)
         if self._reader.step:
@@ -138,10 +136,10 @@ class _CardRenderer:
         }
 
     def _render_form(self, form: Form) -> list[Block]:
-        inputs = render_inputs(form, self._writer, self._speech)
-        if look := name_look(form, self._speech):
+        inputs = render_inputs(form, self._writer, self._l10n)
+        if look := name_look(form, self._l10n):
             form = replace(form, submit=look, args=(*form.args, (LOOK, "1")))
-        return [*inputs, buttons.render_submit(form, self._speech, dialog=self._dialog)]
+        return [*inputs, buttons.render_submit(form, self._l10n, dialog=self._dialog)]
 
     def _render_elements(self, elements: Sequence[Element]) -> list[Block]:
         body: list[Block] = []
@@ -164,13 +162,13 @@ class _CardRenderer:
             self._menus += 1
             lines = [actions.above] if actions.above else []
             rows: Sequence[Block] = [
-                buttons.render_menu(actions, self._menus, self._speech, dialog=self._dialog)
+                buttons.render_menu(actions, self._menus, self._l10n, dialog=self._dialog)
             ]
         else:
             titles, lines = buttons.fit_labels(actions.buttons, among)
             rows = buttons.render_rows(actions.buttons, tuple(titles), dialog=self._dialog)
         return [
-            *(block for line in lines for block in self._render_text(self._speech.paragraph(line))),
+            *(block for line in lines for block in self._render_text(self._l10n.paragraph(line))),
             *rows,
         ]
 

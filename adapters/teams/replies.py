@@ -21,7 +21,7 @@ from adapters.teams.payloads import Arrival
 from adapters.teams.reference import PERSONAL, Posted, Reference
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from bot.phrases import Speeches, marked
+from bot.phrases import Localizers, marked
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
 from bot.sending.bounded_dict import BoundedDict
@@ -50,10 +50,10 @@ class Replies:
     """Shows replies to the senders of activities. `messengers` are by app id."""
 
     def __init__(
-        self, messengers: Mapping[str, TeamsMessenger], speeches: Speeches, changes: Changes | None = None
+        self, messengers: Mapping[str, TeamsMessenger], localizers: Localizers, changes: Changes | None = None
     ) -> None:
         self._messengers = messengers
-        self._speeches = speeches
+        self._localizers = localizers
         self._changes = changes
         self._answer_ids = BoundedDict[str, str](MOST)
         self.proposals = OpenProposals()
@@ -69,11 +69,11 @@ class Replies:
     ) -> Block:
         """A view as a card that only the sender sees."""
         reader = replace(self._make_reader(arrival), crowded=crowded, step=step)
-        return render_view(view, reader, self._speeches, dialog=dialog)
+        return render_view(view, reader, self._localizers, dialog=dialog)
 
     def render_shared(self, arrival: Arrival, card: Card) -> Block:
         """A card that its sender shows to others. Each reader's client asks for the current one."""
-        content = render_view(card, replace(self._make_reader(arrival), voters=()), self._speeches)
+        content = render_view(card, replace(self._make_reader(arrival), voters=()), self._localizers)
         content.get("refresh", {}).pop("userIds", None)  # Teams then refreshes it for up to sixty people
         return content
 
@@ -157,8 +157,8 @@ class Replies:
 
     def point_to_answer(self, reply: Reply) -> Card:
         """What to say next to a pressed button, if the answer is in the same conversation."""
-        speech = self._speeches(reply.view.language)
-        return speech.card(speech.words("See my new message."))
+        l10n = self._localizers(reply.view.language)
+        return l10n.card(l10n.words("See my new message."))
 
     async def settle(self, arrival: Arrival, step: str, reply: Reply) -> None:
         """Edits the message of a step. Teams forgets the card in the answer to a press at the next reload."""
@@ -214,8 +214,8 @@ class Replies:
         return self.get_messenger(arrival).write_activity(view, reader)
 
     def _write_note(self, arrival: Arrival, reply: Reply, sentence: str) -> tuple[Reference, Block]:
-        speech = self._speeches(reply.view.language)
-        return arrival.thread, self._write(arrival, speech.card(speech.words(sentence)))
+        l10n = self._localizers(reply.view.language)
+        return arrival.thread, self._write(arrival, l10n.card(l10n.words(sentence)))
 
     async def _write_privately(self, arrival: Arrival, view: View) -> tuple[Reference, Block]:
         messenger = self.get_messenger(arrival)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from adapters.text.directions import has_names, isolate_names, isolate_spans
 from adapters.text.prose import find_addresses
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Card, Link, Span, Spans, Strong, plain
 
 
@@ -63,6 +63,6 @@ def cut_title(title: str, most: int) -> str:
     return cut_text(isolate_names(" ".join(title.split())), most)
 
 
-def mark_repeated(card: Card, speech: Speech) -> Card:
+def mark_repeated(card: Card, l10n: Localizer) -> Card:
     """Says in the title that the message was sent before, because notifications only show the title."""
-    return replace(card, title=f"{speech.words('The same message again')}: {card.title}")
+    return replace(card, title=f"{l10n.words('The same message again')}: {card.title}")

@@ -16,7 +16,7 @@ from adapters.text.po_files import Translation, read_plural_rule, read_translati
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
-from bot.phrases import Label, Speech, Speeches
+from bot.phrases import Label, Localizer, Localizers
 from bot.views import Language
 
 SOURCE = "en"
@@ -31,8 +31,8 @@ def languages() -> tuple[Language, ...]:
 
 
 @cache
-def load_speeches() -> Speeches:
-    """Returns a function that finds the speech for a language tag.
+def load_localizers() -> Localizers:
+    """Returns a function that finds the l10n for a language tag.
 
     If no language matches exactly, it ignores the region, and then falls back to English.
     """
@@ -43,7 +43,7 @@ def load_speeches() -> Speeches:
         source = file.read_text("utf-8")
         plural_rule = read_plural_rule(source)
         translations = list(read_translations(source))
-        speech = Speech(
+        l10n = Localizer(
             language,
             Texts(plural_rule, translations),
             join_vocabularies(own[language], *(own[other] for other in own if other != language)),
@@ -57,16 +57,16 @@ def load_speeches() -> Speeches:
             _read_labels,
         )
         reworded = Texts(plural_rule, translations + _read_people_wording(language))
-        for_people = replace(speech, catalogue=reworded)
-        shipped[language] = replace(speech, for_people=for_people)
+        for_people = replace(l10n, catalogue=reworded)
+        shipped[language] = replace(l10n, for_people=for_people)
 
-    def find_speech(language: Language) -> Speech:
+    def find_l10n(language: Language) -> Localizer:
         if language in shipped:
             return shipped[language]
         primary = language.replace("_", "-").partition("-")[0].casefold()
         return shipped.get(primary) or shipped[SOURCE]
 
-    return find_speech
+    return find_l10n
 
 
 def _find_files() -> dict[Language, Traversable]:

@@ -55,7 +55,7 @@ from adapters.web.pages.error import make_handlers
 from adapters.web.retrying import RetryingStore, retry_requests
 from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
 from adapters.web.slow_lane import SlowLane
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
 from bot.service.messages.button_check import FindRefused
@@ -81,7 +81,7 @@ class WebApp:
         self,
         store: Store,
         dispatch: Dispatch,
-        speeches: Speeches,
+        localizers: Localizers,
         url: str,
         board_for: BoardFor,
         demo: Demo | None = None,
@@ -98,7 +98,7 @@ class WebApp:
             store=patient_store,
             lane=SlowLane(patient_store),
             dispatch=retry_requests(dispatch),
-            speeches=speeches,
+            localizers=localizers,
             url=url,
             board=board_for,
             demo=demo,

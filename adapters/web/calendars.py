@@ -66,8 +66,8 @@ def routes(site: Site) -> list[Route]:
 
 def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
-    speech = site.speeches(tx.community.languages[0]).fit(tx.community)
-    return choose_name(tx.community.names, speech.language), calendar_feeds.list_public(tx, speech, visit.url)
+    l10n = site.localizers(tx.community.languages[0]).fit(tx.community)
+    return choose_name(tx.community.names, l10n.language), calendar_feeds.list_public(tx, l10n, visit.url)
 
 
 def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
@@ -77,9 +77,9 @@ def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
         return None
     member = tx.people.member(member_id)
     sees = any(_sees(tx, member, identity.key) for identity in tx.accounts.of_member(member.id))
-    speech = site.speeches(member.language).fit(tx.community)
-    name = choose_name(tx.community.names, speech.language)
-    return f"{name}, {member.name}", calendar_feeds.list_own(tx, member, speech, site.url, sees=sees)
+    l10n = site.localizers(member.language).fit(tx.community)
+    name = choose_name(tx.community.names, l10n.language)
+    return f"{name}, {member.name}", calendar_feeds.list_own(tx, member, l10n, site.url, sees=sees)
 
 
 def _sees(tx: Transaction, member: Member, key: IdentityKey) -> bool:
@@ -91,7 +91,7 @@ def _build_meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    events = calendar_feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
+    events = calendar_feeds.list_events(tx, meeting, visit.l10n, visit.url, link=visit.sees)
     return "", events
 
 
@@ -99,7 +99,7 @@ def _build_call(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     call = tx.calls.get(number)
     if call is None:
         return None
-    return "", [calls.build_event(tx, call, visit.speech, visit.url)]
+    return "", [calls.build_event(tx, call, visit.l10n, visit.url)]
 
 
 def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
@@ -107,7 +107,7 @@ def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(session.meeting_id) if session else None
     if session is None or meeting is None:
         return None
-    events = calendar_feeds.list_events(tx, meeting, visit.speech, visit.url, link=visit.sees)
+    events = calendar_feeds.list_events(tx, meeting, visit.l10n, visit.url, link=visit.sees)
     return "", [event for event in events if event.uid == session.uid]
 
 

@@ -8,14 +8,14 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from bot.phrases import Speech
+from bot.phrases import Localizer
 
 LONGEST_NAME = 150
 """Bytes of a title in the name of a file. File systems allow 255 in all."""
 
 
-def say_missing_font(speech: Speech) -> str:
-    return speech.words(
+def say_missing_font(l10n: Localizer) -> str:
+    return l10n.words(
         "This PDF shows boxes for some characters, because the server has no font for them. "
         "You can read them on the page or in the Word file."
     )

@@ -68,7 +68,7 @@ def _draw_desk(tx: Transaction, visit: Visit, last: PageState) -> PageState | No
     if not visit.runs:
         return None
     sendings = share(tx, count_recent_sendings)
-    keys = [key for key, _ in describe_progress(sendings, visit.speech)]
+    keys = [key for key, _ in describe_progress(sendings, visit.l10n)]
     return PageState(last.shown, keys, is_eager=True, is_sending=any(one.under_way for one in sendings))
 
 
@@ -119,21 +119,19 @@ def _render(tx: Transaction, site: Site, template: str, page: Content, visit: Vi
 
 def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole: bool) -> Count | None:
     """The count with this key, if it still exists. A long list of names is only read if it `is_whole`."""
-    speech = visit.speech
+    l10n = visit.l10n
     match key.split("-"):
         case ["room", number]:
-            return hall.describe_gathering(tx, read_meeting(tx, int(number)), speech)
+            return hall.describe_gathering(tx, read_meeting(tx, int(number)), l10n)
         case ["names", number]:
             held = read_meeting(tx, int(number))
             if not is_whole and share(tx, count_present, held).here > hall.FEW:
                 return None
-            names = share(tx, render_attendance, held, speech, names=True)
+            names = share(tx, render_attendance, held, l10n, names=True)
             return {"html": site.make_renderer(visit).elements(tuple(names), 3)}
         case [number] if number.isdigit():
             vote = find_open_vote(tx, int(number))
-            return (
-                describe_turnout(tx, vote, speech) if vote and vote.rule.kind is not Kind.CONSENSUS else None
-            )
+            return describe_turnout(tx, vote, l10n) if vote and vote.rule.kind is not Kind.CONSENSUS else None
         case _:
-            words = dict(describe_progress(share(tx, count_recent_sendings), speech))
+            words = dict(describe_progress(share(tx, count_recent_sendings), l10n))
             return {"said": words[key]} if key in words else None

@@ -48,12 +48,12 @@ def _read_places(order: str) -> Iterator[tuple[str, str]]:
 
 def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
     """Shows a refusal next to the input that it names or quotes. Empty inputs get a short text."""
-    speech, refused = reader.speech, reply.view
+    l10n, refused = reader.l10n, reply.view
     if isinstance(refused, views.Card) and not reply.refused:  # the form was not sent yet
         return Fault({}, (views.Text((views.Strong(refused.title),), refused.language), *refused.body))
     empty = [field.name for field in form.inputs if not field.optional and is_empty(field)]
     if empty and reply.about in ("", *empty):
-        return Fault(dict.fromkeys(empty, speech.words("This is missing.")), ())
+        return Fault(dict.fromkeys(empty, l10n.words("This is missing.")), ())
     if not isinstance(refused, views.Card):
         return Fault({}, ())
     cause = views.Text((views.Strong(refused.title),), refused.language)
@@ -61,7 +61,7 @@ def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
     for field in form.inputs:
         value = "" if isinstance(field, views.Ranking | views.Several) else field.value.strip()
         in_title = bool(value and re.search(rf"[“«]\s?{re.escape(value)}\s?[”»]", refused.title))
-        is_about = field.name == reply.about and refused.title != speech.words("That did not work")
+        is_about = field.name == reply.about and refused.title != l10n.words("That did not work")
         quoted = len(value) > 1 and any(value in text.spans for text in texts)
         if in_title or quoted or field.name == reply.about:
             # There is no room for buttons next to an input.

@@ -23,7 +23,7 @@ from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_near
 from adapters.web.live_parts import name_parts
 from bot import views
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_look
 
 MOST_RANKS = 7
@@ -66,7 +66,7 @@ class Keys:
 
 @dataclass(frozen=True, slots=True)
 class Reader:
-    speech: Speech
+    l10n: Localizer
     zone: str
     now: datetime | None = None
 
@@ -76,7 +76,7 @@ class Reader:
 
     @property
     def language(self) -> views.Language:
-        return self.speech.language
+        return self.l10n.language
 
 
 class Renderer:
@@ -239,7 +239,7 @@ class Renderer:
         at_once = sum(1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons))
         return self._call(
             "actions", buttons=described[: at_once or None], folded=described[at_once:] if at_once else (),
-            more=self._reader.speech.words("More"), keys=self.keys, root=self._root, kind=kind,
+            more=self._reader.l10n.words("More"), keys=self.keys, root=self._root, kind=kind,
             labelled_by=labelled_by, form_id=self._form_id,
             reason=reason,
         )  # fmt: skip
@@ -309,8 +309,8 @@ class Renderer:
             level=level,
             root=self._root,
             fill=self.fill(),
-            look=name_look(form, self._reader.speech),
-            words=self._reader.speech.words,
+            look=name_look(form, self._reader.l10n),
+            words=self._reader.l10n.words,
         )
 
     def inputs(self, form: views.Form, wrong: Mapping[str, str]) -> list[tuple[str, str]]:
@@ -335,20 +335,20 @@ class Renderer:
             case views.Choice():
                 return self._call("choice", **shared)
             case views.Several():
-                return self._call("several", **shared, words=self._reader.speech.words)
+                return self._call("several", **shared, words=self._reader.l10n.words)
             case views.Ranking():
                 return self._render_ranking(field, shared)
             case _:
                 assert_never(field)
 
     def _render_line(self, field: views.Line, shared: dict[str, Any], *, is_whole: bool) -> str:
-        speech = self._reader.speech
+        l10n = self._reader.l10n
         if is_whole:
             picker = _PICKERS.get(field.holds)
             fits = picker and (not field.value or picker[1].fullmatch(field.value))
             return self._call("line", **shared, picker=picker[0] if picker and fits else "")
-        if pickers := list_pickers(field, speech):
-            return self._call("times", **shared, pickers=pickers, typed=build_words_line(field, speech))
+        if pickers := list_pickers(field, l10n):
+            return self._call("times", **shared, pickers=pickers, typed=build_words_line(field, l10n))
         is_listed = field.value in ("", *dict(self.people))
         if field.holds == "person" and self.people and (is_listed or not shared["wrong"]):
             known = () if is_listed else ((field.value, field.value),)
@@ -364,12 +364,12 @@ class Renderer:
             (views.ranking_field(name, value), label or value, places.get(value, ""))
             for value, label in field.options
         ]
-        words = self._reader.speech.words
+        words = self._reader.l10n.words
         macro = "ranking" if len(rows) <= MOST_RANKS else "long_ranking"
         return self._call(macro, **shared, rows=rows, no_opinion=views.NO_OPINION, words=words)
 
     def _word_optional(self, field: views.Input) -> str:
-        return self._reader.speech.words("optional") if field.optional else ""
+        return self._reader.l10n.words("optional") if field.optional else ""
 
     def _render_span(self, span: views.Span) -> str:
         match span:

@@ -18,7 +18,7 @@ from adapters.web.session import Session
 from bot.commands.access import Asker, find_actor
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args, Hints, Request
 from bot.views import Spans, Strong
@@ -33,7 +33,7 @@ LANGUAGE_COOKIE = "plenary-language"
 class Audience:
     """Readers who get the same content. It has nothing about a single person, so they can share it."""
 
-    speech: Speech
+    l10n: Localizer
     languages: tuple[str, ...]
     sees: bool
     runs: bool
@@ -44,7 +44,7 @@ class Audience:
 class Visit:
     """The reader of a page. `token` is the browser's, or a new one; members always have a `session`."""
 
-    speech: Speech
+    l10n: Localizer
     zone: str
     languages: tuple[str, ...]
     community: str
@@ -79,32 +79,32 @@ class Visit:
 
     @property
     def reader(self) -> Reader:
-        return Reader(self.speech, self.zone, self.now)
+        return Reader(self.l10n, self.zone, self.now)
 
     @property
     def audience(self) -> Audience:
-        return Audience(self.speech, self.languages, self.sees, self.runs, self.leads)
+        return Audience(self.l10n, self.languages, self.sees, self.runs, self.leads)
 
     @property
     def anonymous(self) -> Visit:
         """Any reader with the same language and zone. What is built for them can be shared."""
-        common = (self.speech, self.zone, self.languages, self.community, self.operator, self.url)
+        common = (self.l10n, self.zone, self.languages, self.community, self.operator, self.url)
         return Visit(*common, token="", path="", sees=self.sees, now=self.now)
 
     @property
     def clock(self) -> str:
         """The name of the reader's time zone, for example “Panama”."""
-        return self.speech.place(self.zone)
+        return self.l10n.place(self.zone)
 
     def describe_time_left(self, until: datetime, now: datetime) -> Spans:
-        left = format_length(until - now, self.speech.language)
-        at = format_near(until, self.zone, self.speech.language)
-        return self.speech.say("{time} left, until {at}", time=Strong(left), at=at)
+        left = format_length(until - now, self.l10n.language)
+        at = format_near(until, self.zone, self.l10n.language)
+        return self.l10n.say("{time} left, until {at}", time=Strong(left), at=at)
 
     def request(self, key: str, command: str, args: Args) -> Request:
         """A request that the reader makes with a form. `key` identifies the form."""
         signed_in = expect(self.session)
-        hints = Hints(locale=self.speech.language)
+        hints = Hints(locale=self.l10n.language)
         request = Request(key, signed_in.identity, signed_in.conversation, command, args, hints=hints)
         has_chat_account = signed_in.identity.platform is not Platform.WEB  # only in the demo
         return replace(request, in_chat=False) if has_chat_account and args.pressed else request

@@ -18,12 +18,12 @@ _LONGEST_DAY = 6
 
 def find_days(ctx: Context, words: str) -> list[str]:
     """The days that the words can mean, as in “2027-03-25”. Empty if they say more: “to Friday”."""
-    known = ctx.speech.vocabulary
+    known = ctx.l10n.vocabulary
     texts = split_texts(words)
     edges = (known.find_number("around", text) for text in (*texts[:1], *texts[-1:]))
     if set(edges) != {None} or known.words("ending").intersection(texts):
         return []
-    meant, remark = read_date(words, ctx.now, ctx.member.zone, known, ctx.speech.zones_of, None)
+    meant, remark = read_date(words, ctx.now, ctx.member.zone, known, ctx.l10n.zones_of, None)
     return [day for day in meant if ISO_DATE.fullmatch(day) and not remark]
 
 

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.domain.counting.figures import Contest
 from bot.domain.votes.votes import Vote
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.timers import Occurrences
 from bot.ports.votes import Seals
@@ -39,7 +39,7 @@ class DueTimer:
     at: datetime
     seals: Seals
     after: AfterVote
-    speeches: Speeches
+    localizers: Localizers
     occurrences: Occurrences
 
 

@@ -115,7 +115,7 @@ class Fitter:
             args,
             self.registry.keywords,
             self.names,
-            vocabulary=self.ctx.speech.vocabulary,
+            vocabulary=self.ctx.l10n.vocabulary,
             measure_day=partial(measure_day, self.ctx),
         )
 
@@ -163,20 +163,16 @@ class Fitter:
             case Takes.PERSON:
                 return self._is_person(words)
             case Takes.TEXT if param.shaped:  # “update training please” has no text
-                courtesy = ctx.speech.vocabulary.blank_phrases(
-                    "courtesy", split_texts(words[:LONGEST_PHRASE])
-                )
+                courtesy = ctx.l10n.vocabulary.blank_phrases("courtesy", split_texts(words[:LONGEST_PHRASE]))
                 return any(courtesy) or not courtesy
             case Takes.HOURS:
-                return bool(read_hours(words, ctx.speech.vocabulary))
+                return bool(read_hours(words, ctx.l10n.vocabulary))
             case Takes.ZONE:
-                is_zone = len(words) <= LONGEST_PHRASE and bool(
-                    find_zones(words, ctx.now, ctx.speech.zones_of)
-                )
+                is_zone = len(words) <= LONGEST_PHRASE and bool(find_zones(words, ctx.now, ctx.l10n.zones_of))
                 return is_zone and not any(map(self.find_dates, words.split()))  # “I'm in Paris tomorrow”
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.after)):
                 # An option can be typed in any language of the community.
-                readers = (replace(ctx, speech=ctx.speeches(code)) for code in ctx.tx.community.languages)
+                readers = (replace(ctx, l10n=ctx.localizers(code)) for code in ctx.tx.community.languages)
                 options = chain.from_iterable(map(param.options, chain([ctx], readers)))
                 return fold_text(words) in map(fold_text, chain.from_iterable(options))
             case _:
@@ -197,7 +193,7 @@ class Fitter:
 
     def is_first_day(self, words: str) -> bool:
         """Whether it is a first day and not a last one: “from Friday”."""
-        texts, known = split_texts(words), self.ctx.speech.vocabulary
+        texts, known = split_texts(words), self.ctx.l10n.vocabulary
         return not known.words("beginning").isdisjoint(texts) and known.words("ending").isdisjoint(texts)
 
     def _is_group(self, words: str, command: Command) -> bool:
@@ -206,12 +202,12 @@ class Fitter:
             return True
         match = find_group(words.split(), self.ctx.tx.groups.all())
         has_text = any(param.takes in FREE for param in command.params)
-        is_slight = self.ctx.speech.vocabulary.is_slight(fold_text(words), in_text=has_text)
+        is_slight = self.ctx.l10n.vocabulary.is_slight(fold_text(words), in_text=has_text)
         return " " not in words and not is_slight and bool(match.group or match.several)
 
     def _is_person(self, words: str) -> bool:
         """Whether it can name somebody. “Keep vote 12 open” and “confirm my seat at the table” do not."""
-        tokens, small = fold_text(words).split(), self.ctx.speech.vocabulary.words("small")
+        tokens, small = fold_text(words).split(), self.ctx.l10n.vocabulary.words("small")
         is_prose = (len(tokens) > 1 and tokens[0] in small) or sum(map(str.islower, words.split())) > 3
         is_sentence = is_prose and not self.ctx.tx.people.find_by_name(words)
         return not (is_sentence or any(map(str.isdecimal, tokens)))
@@ -221,6 +217,6 @@ class Fitter:
 
     def find_dates(self, words: str, *, moves: bool = False) -> tuple[str, ...]:
         """The dates that the words can mean. “A week earlier” is one only if it `moves` something."""
-        ctx, speech = self.ctx, self.ctx.speech
+        ctx, l10n = self.ctx, self.ctx.l10n
         planned = ctx.now + timedelta(days=365) if moves else None
-        return find_dates(words, ctx.now, ctx.member.zone, speech.vocabulary, speech.zones_of, planned)
+        return find_dates(words, ctx.now, ctx.member.zone, l10n.vocabulary, l10n.zones_of, planned)

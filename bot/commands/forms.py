@@ -18,7 +18,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Args
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
@@ -26,12 +26,12 @@ _DAY = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")
 _ENDS_WITH_HOUR = re.compile(r"\d:\d\d$")
 
 
-def name_form(command: Command, speech: Speech) -> str:
-    return speech.words(command.title or command.summary)
+def name_form(command: Command, l10n: Localizer) -> str:
+    return l10n.words(command.title or command.summary)
 
 
-def name_act(command: Command, speech: Speech) -> str:
-    return speech.words(command.submit or command.title or command.summary)
+def name_act(command: Command, l10n: Localizer) -> str:
+    return l10n.words(command.submit or command.title or command.summary)
 
 
 def read_saved(ctx: Context) -> Saved | None:
@@ -70,7 +70,7 @@ def _name_clock(ctx: Context, field: Input) -> Input:
     param = next((param for param in ctx.command.params if param.name == field.name), None)
     if param is None or not isinstance(field, Line) or not _is_own_hour(param, field.value):
         return field
-    clock = ctx.speech.words("Your time: {zone}.", zone=ctx.speech.place(ctx.member.zone))
+    clock = ctx.l10n.words("Your time: {zone}.", zone=ctx.l10n.place(ctx.member.zone))
     return replace(field, hint=f"{clock} {field.hint}".strip())
 
 
@@ -100,10 +100,10 @@ def build_form(
     goes_on = bool(unknown and (inputs or command.form or command.stored))
     hidden = (*keys, *([(EDIT, "yes")] if goes_on else ()))
     return Form(
-        name_form(command, ctx.speech),
+        name_form(command, ctx.l10n),
         command.name,
         tuple(_build_input(ctx, param, prefilled.get(param.name, "")) for param in params),
-        ctx.speech.words("Go on") if goes_on else name_act(command, ctx.speech),
+        ctx.l10n.words("Go on") if goes_on else name_act(command, ctx.l10n),
         ctx.language,
         args=(*hidden, *([(stamps.FIELD, vote)] if vote != prefilled["vote"] else ())),
         intro=intro,
@@ -124,27 +124,25 @@ def describe_values(ctx: Context, values: Mapping[str, Value]) -> Iterator[Eleme
     given = [param for param in ctx.command.params if values.get(param.name) and param.name != "yes"]
     short = [param for param in given if not _has_lines(param)]
     if short:
-        yield ctx.speech.fields(
-            (ctx.speech.words(p.label), _name_value(ctx, p, values[p.name])) for p in short
-        )
+        yield ctx.l10n.fields((ctx.l10n.words(p.label), _name_value(ctx, p, values[p.name])) for p in short)
     for param in given:
         if param not in short:
             text = str(values[param.name])
-            yield ctx.speech.prose(text) if param.shaped else ctx.speech.paragraph(text)
+            yield ctx.l10n.prose(text) if param.shaped else ctx.l10n.paragraph(text)
 
 
 def _name_value(ctx: Context, param: Param, value: Value) -> str:
     if not isinstance(value, str):
         return value.title_in(ctx.language) if isinstance(value, Group) else value.name
     if param.takes is Takes.FLAG:
-        return ctx.speech.words("yes")
+        return ctx.l10n.words("yes")
     if param.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN) and (
         day := _DAY.fullmatch(ctx.exact.get(param.name, value))
     ):
         with suppress(ValueError):
             named = date.fromisoformat(day[1])
-            write = ctx.speech.weekday if named.year == ctx.now.year else ctx.speech.day
-            place = f" ({ctx.speech.place(ctx.member.zone)})" if _is_own_hour(param, day[2]) else ""
+            write = ctx.l10n.weekday if named.year == ctx.now.year else ctx.l10n.day
+            place = f" ({ctx.l10n.place(ctx.member.zone)})" if _is_own_hour(param, day[2]) else ""
             return f"{write(named)}{day[2]}{place}"
     return dict(param.options(ctx) if param.options else ()).get(value, stamps.drop_stamp(value))
 
@@ -156,8 +154,8 @@ def _is_own_hour(param: Param, value: str) -> bool:
 
 
 def _build_input(ctx: Context, param: Param, value: str) -> Input:
-    label = ctx.speech.words(param.label)
-    hint = ctx.speech.words(param.hint) if param.hint else ""
+    label = ctx.l10n.words(param.label)
+    hint = ctx.l10n.words(param.hint) if param.hint else ""
     options = _list_options(ctx, param)
     if options and (param.several or param.takes is Takes.FLAG):  # a box can be emptied again
         return Several(param.name, label, options, tuple(value.split(",")), hint, param.optional)
@@ -193,14 +191,14 @@ def _list_options(ctx: Context, param: Param) -> tuple[tuple[str, str], ...]:
     if param.takes is Takes.GROUP:
         return tuple((g.slug, g.name_in(ctx.language)) for g in ctx.tx.groups.all())
     if param.takes is Takes.FLAG:
-        return ((param.after, ctx.speech.words(param.label)),)
+        return ((param.after, ctx.l10n.words(param.label)),)
     return ()
 
 
 def ask_for_one_group(ctx: Context, command: Command, slugs: Collection[str]) -> Refusal:
-    refusal, speech = Refusal("I can do this for one at a time.", remedy="Which do you mean?"), ctx.speech
+    refusal, l10n = Refusal("I can do this for one at a time.", remedy="Which do you mean?"), ctx.l10n
     for group in (group for group in ctx.tx.groups.all() if group.slug in slugs):
-        label = f"{speech.name('verb', command.name).capitalize()} {group.name_in(speech.language)}"
+        label = f"{l10n.name('verb', command.name).capitalize()} {group.name_in(l10n.language)}"
         args = Args.from_names({"group": group.slug}).to_button()
         refusal.offer(phrase("{name}", name=label), command.name, *args)
     return refusal

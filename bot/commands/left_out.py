@@ -57,7 +57,7 @@ def carry_left_out(ctx: Context) -> dict[str, str]:
     """The value for the button of a proposal, whose answer takes the place of the proposal and its notes."""
     remains = _find_remains(ctx, ctx.words.values())
     names = ", ".join((*remains.lost_texts, *remains.lost_files))
-    return {LEFT_OUT: ctx.speech.excerpt(names, LONGEST_CARRIED)} if names else {}
+    return {LEFT_OUT: ctx.l10n.excerpt(names, LONGEST_CARRIED)} if names else {}
 
 
 def _list_kept(ctx: Context, reply: Reply) -> Iterable[str]:
@@ -77,13 +77,13 @@ def _write_notes(ctx: Context, remains: Remains, *, is_refused: bool) -> Iterato
         files = ", ".join(remains.linked_files)
         yield ctx.muted("I keep only a link to {files}. Others may need access to open it.", files=files)
     if remains.lost_files:
-        yield ctx.speech.text("I store no files, so I left out {files}.", files=", ".join(remains.lost_files))
+        yield ctx.l10n.text("I store no files, so I left out {files}.", files=", ".join(remains.lost_files))
     if remains.lost_texts:
         yield say_left_out(ctx, remains.lost_texts)
 
 
 def say_left_out(ctx: Context, parts: Iterable[str]) -> Text:
-    return ctx.speech.text("I cannot keep everything here, so I left out {parts}.", parts=", ".join(parts))
+    return ctx.l10n.text("I cannot keep everything here, so I left out {parts}.", parts=", ".join(parts))
 
 
 def _find_remains(ctx: Context, values: Iterable[str]) -> Remains:
@@ -93,7 +93,7 @@ def _find_remains(ctx: Context, values: Iterable[str]) -> Remains:
         return Remains([], [], carried)
     kept = "\n".join(values)
     linked = [file for file in written.files if file.url and file.url in kept]
-    lost = [file.text or ctx.speech.words("an attachment") for file in written.files if file not in linked]
+    lost = [file.text or ctx.l10n.words("an attachment") for file in written.files if file not in linked]
     return Remains([file.text for file in linked], lost, [*carried, *_name_lost_texts(ctx, written, kept)])
 
 
@@ -101,14 +101,14 @@ def _name_lost_texts(ctx: Context, written: Written, kept: str) -> Iterator[str]
     parts = (part for line in written.lines for _, part in split_at_links(line))
     for link in dict.fromkeys(filter(has_title, parts)):
         if link.url.removeprefix("mailto:") not in kept:
-            yield ctx.speech.words("the link {link}", link=spell_out(link))
+            yield ctx.l10n.words("the link {link}", link=spell_out(link))
     added = list_additions(written, align(written)) if len(written.lines) > 1 else ()
     rows = tuple(line for line in written.lines if line.is_row)
     others = tuple(line for line in added if not line.is_row)
     if not _has_words(kept, rows[1:] or rows):  # a typed command may be in the first row
-        yield ctx.speech.words("the table “{words}”", words=_quote(ctx, rows))
+        yield ctx.l10n.words("the table “{words}”", words=_quote(ctx, rows))
     if not _has_words(kept, others):
-        yield ctx.speech.words("the text “{words}”", words=_quote(ctx, others))
+        yield ctx.l10n.words("the text “{words}”", words=_quote(ctx, others))
 
 
 def _has_words(text: str, lines: Lines) -> bool:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from bot.commands.command import Command
 from bot.commands.parsing import place_words
 from bot.domain.spelling import fold_text
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Args
 
 
@@ -42,7 +42,11 @@ class Meaning:
 
 
 def match_meaning(
-    meaning: Meaning, command: Command, args: Args, keywords: Mapping[str, str], speeches: Sequence[Speech]
+    meaning: Meaning,
+    command: Command,
+    args: Args,
+    keywords: Mapping[str, str],
+    localizers: Sequence[Localizer],
 ) -> Args | None:
     """The arguments for `command`, or None if they do not mean it. They match again if they are resent."""
     words = _find_words(meaning, args)
@@ -50,7 +54,7 @@ def match_meaning(
         return None
     values, left = place_words(command, words, keywords, {})
     shapes = meaning.shapes.items()
-    if left or not all(_has_shape(values.get(name, ""), shape, speeches) for name, shape in shapes):
+    if left or not all(_has_shape(values.get(name, ""), shape, localizers) for name, shape in shapes):
         return None
     return Args.from_form({**args.fields, **values}) if args.fields else args
 
@@ -64,8 +68,8 @@ def _find_words(meaning: Meaning, args: Args) -> Args:
     return Args.from_button(*fields.get(meaning.field, "").split()) if meaning.field else Args()
 
 
-def _has_shape(value: str, shape: str | OneOf, speeches: Sequence[Speech]) -> bool:
+def _has_shape(value: str, shape: str | OneOf, localizers: Sequence[Localizer]) -> bool:
     if isinstance(shape, str):
         return re.fullmatch(shape, value) is not None
-    names = (name for speech in speeches for key in shape.keys for name in speech.names(shape.context, key))
+    names = (name for l10n in localizers for key in shape.keys for name in l10n.names(shape.context, key))
     return fold_text(value) in map(fold_text, (*shape.keys, *names))

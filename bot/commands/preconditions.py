@@ -127,5 +127,5 @@ def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusa
 
 
 def _build_empty_refusal(ctx: Context, kind: type[Refusal]) -> Refusal:
-    title = ctx.speech.words(ctx.command.title or ctx.command.summary)
+    title = ctx.l10n.words(ctx.command.title or ctx.command.summary)
     return kind(marked("There is nothing to choose for “{label}” right now"), label=title)

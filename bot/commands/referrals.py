@@ -22,4 +22,4 @@ def refer_to_secretariat(ctx: Context, refusal: Refusal) -> Refusal:
         return refusal
     refusal.remedy = phrase("In the secretariat: {names}.", names=names)
     values = " · ".join(filter(None, ctx.words.values()))
-    return offer_secretariat(refusal, f"{name_form(ctx.command, ctx.speech)}: {values}" if values else "")
+    return offer_secretariat(refusal, f"{name_form(ctx.command, ctx.l10n)}: {values}" if values else "")

@@ -26,11 +26,11 @@ _RHYTHMS = {
 
 
 def list_rhythms(ctx: Context) -> list[tuple[str, str]]:
-    return [(value, ctx.speech.words(label)) for value, label in _RHYTHMS.items()]
+    return [(value, ctx.l10n.words(label)) for value, label in _RHYTHMS.items()]
 
 
 def _list_weekdays(ctx: Context) -> list[tuple[str, str]]:
-    names = ctx.speech.vocabulary.weekdays[:7]  # French goes on with « lundi en 8 »
+    names = ctx.l10n.vocabulary.weekdays[:7]  # French goes on with « lundi en 8 »
     return [(str(number), name.capitalize()) for number, name in enumerate(names)]
 
 
@@ -47,5 +47,5 @@ def write_rhythm(rhythm: Rhythm, first: date) -> dict[str, str]:
 
 def read_rhythm(ctx: Context) -> Repetition:
     """What the two menus say."""
-    repetition = read_repetition(read_option(ctx, HOW_OFTEN), ctx.speech.vocabulary)
+    repetition = read_repetition(read_option(ctx, HOW_OFTEN), ctx.l10n.vocabulary)
     return replace(repetition, weekday=int(read_option(ctx, WEEKDAY)))

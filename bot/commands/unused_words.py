@@ -45,7 +45,7 @@ def split_leftovers(
         if param.takes in _SPLITTERS and values.get(param.name):
             kept[param.name], rest = _SPLITTERS[param.takes](ctx, values[param.name])
             rests.append(rest)
-    blank = ctx.speech.vocabulary.blank_phrases
+    blank = ctx.l10n.vocabulary.blank_phrases
     return kept, " ".join(rest for rest in rests if any(blank("courtesy", split_texts(rest))))
 
 
@@ -71,7 +71,7 @@ def _split_group(ctx: Context, words: str) -> Split:
     if match.group is None:
         return words, ""
     names = (word for name in match.group.entry.list_names() for word in split_texts(name))
-    known = ctx.speech.vocabulary.words("group", "small").union(names)
+    known = ctx.l10n.vocabulary.words("group", "small").union(names)
     return (words, "") if known.issuperset(split_texts(rest)) else (" ".join(tokens[: match.taken]), rest)
 
 
@@ -90,12 +90,12 @@ def _split_person(ctx: Context, words: str) -> Split:
 
 def _split_zone(ctx: Context, words: str) -> Split:
     """After a city there may only be its country: “Nairobi, Kenya”."""
-    tokens, zones_of = words.split(), ctx.speech.zones_of
+    tokens, zones_of = words.split(), ctx.l10n.zones_of
     meant = find_zones(words, ctx.now, zones_of)
     for length in range(1, len(tokens) if len(meant) == 1 else 0):
         city, rest = " ".join(tokens[:length]).rstrip(","), " ".join(tokens[length:]).strip("(). ")
         if find_zones(city, ctx.now, zones_of) == meant:
-            around = ctx.speech.vocabulary.words("clock").issuperset(split_texts(rest))
+            around = ctx.l10n.vocabulary.words("clock").issuperset(split_texts(rest))
             is_part = around or zones_of(rest) or rest.casefold() in meant[0].casefold()
             return (words, "") if is_part else (city, rest)
     return words, ""

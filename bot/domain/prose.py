@@ -1,6 +1,6 @@
 """Text that keeps its shape: lines, headings, lists, tables, emphasis and links. It is stored as Markdown.
 
-This module writes that Markdown and shortens the lines. `Speech.prose` reads it.
+This module writes that Markdown and shortens the lines. `Localizer.prose` reads it.
 """
 
 from __future__ import annotations

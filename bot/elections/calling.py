@@ -24,7 +24,7 @@ from bot.facts.agenda import suggest_items
 from bot.facts.audience import list_people_in
 from bot.facts.elections import find_voting_group
 from bot.facts.prompts import tell
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.views import Spans
 
@@ -72,7 +72,7 @@ def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> 
 
 def add_item(ctx: Context, meeting: Meeting, office: str) -> Item:
     suggest_items(ctx.tx, meeting.id)  # an agenda that begins with a typed item gets no usual ones
-    title = ctx.speeches(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
+    title = ctx.localizers(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
     minutes = USUAL_MINUTES[SourceKind.VOTE]
     item = ctx.tx.agenda.propose(meeting.id, title, ItemKind.DECISION, ctx.member.id, minutes=minutes)
     return ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED)
@@ -89,16 +89,16 @@ def start_election(
     office: str | None = None,
     item: Item | None = None,
 ) -> Reply:
-    def ask(speech: Speech) -> Spans:
+    def ask(l10n: Localizer) -> Spans:
         if office:
-            return speech.say("Whom do you elect as {office}?", office=office)
-        body = group.name_in(speech.language)
-        names = summarise_seats(ctx.tx, seats, speech)
+            return l10n.say("Whom do you elect as {office}?", office=office)
+        body = group.name_in(l10n.language)
+        names = summarise_seats(ctx.tx, seats, l10n)
         if len(seats) == 1:
-            return speech.say("Who takes this seat of {body}: {seat}?", body=body, seat=names)
+            return l10n.say("Who takes this seat of {body}: {seat}?", body=body, seat=names)
         if len(seats) > MOST_NAMED:
-            return speech.say("Who takes these {number} seats of {body}?", number=len(seats), body=body)
-        return speech.say(
+            return l10n.say("Who takes these {number} seats of {body}?", number=len(seats), body=body)
+        return l10n.say(
             "Who takes these {number} seats of {body}: {seats}?", number=len(seats), body=body, seats=names
         )
 
@@ -107,7 +107,7 @@ def start_election(
         seats,
         profile.slug,
         expect(profile.election),
-        say_in_each(ctx.tx.community.languages, ctx.speeches, ask),
+        say_in_each(ctx.tx.community.languages, ctx.localizers, ask),
         ctx.member.id,
         closes_at,
         meeting.id if meeting else None,
@@ -117,21 +117,21 @@ def start_election(
     plan_close(ctx.tx, election)
     _announce(ctx, election)
     ctx.log("election-called", Key.ELECTION.of(election.id), seats=",".join(seats), profile=profile.slug)
-    closes = ctx.speech.text("Nominations close {at}.", at=closes_at)
+    closes = ctx.l10n.text("Nominations close {at}.", at=closes_at)
     ctx.propose(
-        ctx.speech.words("Call an election?"),
-        ctx.speech.paragraph(*ask(ctx.speech)),
-        *(render_overview(ctx.tx, election, ctx.speech) if office else [closes]),
-        yes=ctx.speech.words("Call the election"),
+        ctx.l10n.words("Call an election?"),
+        ctx.l10n.paragraph(*ask(ctx.l10n)),
+        *(render_overview(ctx.tx, election, ctx.l10n) if office else [closes]),
+        yes=ctx.l10n.words("Call the election"),
     )
     return ctx.show(
-        name_election(ctx.tx, election, ctx.speech),
-        ctx.speech.text("The election is called. Everybody can stand or nominate.")
+        name_election(ctx.tx, election, ctx.l10n),
+        ctx.l10n.text("The election is called. Everybody can stand or nominate.")
         if office
-        else ctx.speech.text(
+        else ctx.l10n.text(
             "The election is called. Any confirmed person may nominate until {at}.", at=closes_at
         ),
-        *candidates.render_sheet(ctx.tx, election, ctx.member, ctx.speech),
+        *candidates.render_sheet(ctx.tx, election, ctx.member, ctx.l10n),
     )
 
 

@@ -36,7 +36,7 @@ from bot.elections.timing import close_with_meeting, find_close, list_elections_
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
 from bot.facts.prompts import list_secretary_ids, tell
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.ports.votes import Seals
@@ -45,7 +45,7 @@ from bot.votes.opening import open_vote, schedule_vote
 from bot.votes.options import yes_no_options
 
 
-def close_nominations(tx: Transaction, election_id: int, speeches: Speeches, seals: Seals) -> None:
+def close_nominations(tx: Transaction, election_id: int, localizers: Localizers, seals: Seals) -> None:
     """Closes nominations if their time is over, and otherwise waits for it."""
     election = tx.elections.lock(election_id)
     if election is None or election.state is not ElectionState.NOMINATING:
@@ -54,25 +54,25 @@ def close_nominations(tx: Transaction, election_id: int, speeches: Speeches, sea
         plan_close(tx, election)
         return
     opens = tx.community.runs_itself if election.item_id else election.office is not None
-    end_nominations(tx, election, speeches, seals, opens=opens)
+    end_nominations(tx, election, localizers, seals, opens=opens)
 
 
-def hold_at_item(tx: Transaction, item: Item, speeches: Speeches, seals: Seals) -> None:
+def hold_at_item(tx: Transaction, item: Item, localizers: Localizers, seals: Seals) -> None:
     """Ends the nominations of the election whose item the room has just reached."""
     for election in list_elections_at_items(tx, item.meeting_id):
         if election.item_id == item.id:
             tx.elections.set_close(election.id, tx.now)
-            close_nominations(tx, election.id, speeches, seals)
+            close_nominations(tx, election.id, localizers, seals)
 
 
 def end_nominations(
-    tx: Transaction, election: Election, speeches: Speeches, seals: Seals, *, opens: bool
+    tx: Transaction, election: Election, localizers: Localizers, seals: Seals, *, opens: bool
 ) -> None:
     """Drafts the vote, perhaps `opens` it, and tells candidates with too few seconders."""
     tx.elections.set_close(election.id, min(election.closes_at, tx.now))
     tx.elections.set_state(election.id, ElectionState.VOTING)
     key = Key.ELECTION.of(election.id)
-    standing_ids = continue_election(tx, election, speeches, scheduled=False)
+    standing_ids = continue_election(tx, election, localizers, scheduled=False)
     for candidate in tx.elections.candidates(election.id):
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
@@ -84,7 +84,7 @@ def end_nominations(
 
 
 def continue_election(
-    tx: Transaction, election: Election, speeches: Speeches, *, scheduled: bool
+    tx: Transaction, election: Election, localizers: Localizers, *, scheduled: bool
 ) -> frozenset[int]:
     """Declares the candidates elected or drafts their vote, and returns the ids of those who stand."""
     standing = _assign_keys(tx, election)
@@ -102,7 +102,7 @@ def continue_election(
                 _draft_vote(
                     tx,
                     election,
-                    _build_confirmation(tx, election, candidate, speeches),
+                    _build_confirmation(tx, election, candidate, localizers),
                     scheduled,
                     candidate.id,
                 )
@@ -140,25 +140,25 @@ def _name_option(tx: Transaction, candidate: Candidate) -> str:
 
 
 def _build_confirmation(
-    tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches
+    tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
 ) -> Rule:
 
-    def ask(speech: Speech) -> Spans:
-        return speech.say(
+    def ask(l10n: Localizer) -> Spans:
+        return l10n.say(
             "Shall {candidate}, who is unopposed, take a seat of {body}? ({seats})",
             candidate=facts.name_candidate(tx, candidate),
             body=tx.groups.get(election.group_id),
-            seats=name_seats(tx, election.seats, speech),
+            seats=name_seats(tx, election.seats, l10n),
         )
 
-    question = say_in_each(tx.community.languages, speeches, ask)
-    options = yes_no_options(tx.community.languages, speeches)
+    question = say_in_each(tx.community.languages, localizers, ask)
+    options = yes_no_options(tx.community.languages, localizers)
     return replace(draft_rule(_read_profile(tx, election), question, options, 1), kind=Kind.MOTION)
 
 
-def say_in_each(languages: Sequence[str], speeches: Speeches, say: Callable[[Speech], Spans]) -> Names:
-    spoken = {speech.language: speech for speech in map(speeches, languages)}
-    return tuple((language, plain(say(speech))) for language, speech in spoken.items())
+def say_in_each(languages: Sequence[str], localizers: Localizers, say: Callable[[Localizer], Spans]) -> Names:
+    spoken = {l10n.language: l10n for l10n in map(localizers, languages)}
+    return tuple((language, plain(say(l10n))) for language, l10n in spoken.items())
 
 
 def _read_profile(tx: Transaction, election: Election) -> Profile:
@@ -213,13 +213,15 @@ def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> 
     tx.log.append("vote-voided", Key.VOTE.of(vote.id), details, actor_id)
 
 
-def withdraw_candidate(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> bool:
+def withdraw_candidate(
+    tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
+) -> bool:
     """Withdraws a candidate. Returns whether they leave the ballot, which is fixed once the vote opens."""
     early = facts.may_still_change(tx, election)
     key = {"key": ""} if early else {}
     tx.elections.change(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key)
     if election.state is ElectionState.VOTING:
-        _redraft_without(tx, election, candidate, speeches)
+        _redraft_without(tx, election, candidate, localizers)
         for vote in facts.list_current_votes(tx, election):
             follow_withdrawal(tx, election, vote.id)
     elif facts.awaits_terms(tx, election):
@@ -240,16 +242,18 @@ def report_answer(tx: Transaction, election: Election, candidate: Candidate, con
     tell(tx, key, NOMINEE_ANSWERED, candidate.id, readers, candidate.seat)
 
 
-def leave_elections(tx: Transaction, member_id: int, speeches: Speeches) -> None:
+def leave_elections(tx: Transaction, member_id: int, localizers: Localizers) -> None:
     for candidate in tx.elections.of_member(member_id):
         election = tx.elections.lock(candidate.election_id)
         if election is None or candidate.consent not in STANDING:
             continue
         if election.state in UNDER_WAY or (candidate.seat and facts.awaits_terms(tx, election)):
-            withdraw_candidate(tx, election, candidate, speeches)
+            withdraw_candidate(tx, election, candidate, localizers)
 
 
-def _redraft_without(tx: Transaction, election: Election, candidate: Candidate, speeches: Speeches) -> None:
+def _redraft_without(
+    tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
+) -> None:
     if facts.list_counted_votes(tx, election):
         return  # a run-off keeps its options, also as a draft
     votes = facts.list_current_votes(tx, election)
@@ -266,12 +270,12 @@ def _redraft_without(tx: Transaction, election: Election, candidate: Candidate, 
             settle_election(tx, election)
     elif drafts:
         scheduled = any(vote.state is VoteState.SCHEDULED for vote in drafts)
-        continue_election(tx, election, speeches, scheduled=scheduled)
+        continue_election(tx, election, localizers, scheduled=scheduled)
 
 
 ELECTION_TIMERS: Steps = {
     TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations(
-        due.tx, due.subject_id, due.speeches, due.seals
+        due.tx, due.subject_id, due.localizers, due.seals
     ),
     TimerKind.TERMS_BEGIN: lambda due: seat_winners(due.tx, due.subject_id, due.seals),
     TimerKind.TERM_ENDING: lambda due: remind_of_term(due.tx, due.subject_id),

@@ -21,7 +21,7 @@ from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Disclosure, Result, Vote
 from bot.facts.people import name_with_organisation
 from bot.facts.votes import find_disclosure, find_shown_figures
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 
@@ -210,15 +210,15 @@ def name_candidate(tx: Transaction, candidate: candidates.Candidate) -> str:
     return name_with_organisation(tx, candidate.member_id, candidate.organisation_id)
 
 
-def name_seat(tx: Transaction, slug: str, speech: Speech) -> str:
+def name_seat(tx: Transaction, slug: str, l10n: Localizer) -> str:
     """What a seat is called, also once the file does not name it any more."""
     entry = tx.seats.find_entry(slug)
-    return choose_name(entry.names, speech.language) if entry else slug
+    return choose_name(entry.names, l10n.language) if entry else slug
 
 
-def name_held_seats(tx: Transaction, member_id: int, speech: Speech) -> str:
+def name_held_seats(tx: Transaction, member_id: int, l10n: Localizer) -> str:
     held = (seat for seat in tx.seats.of_member(member_id) if seat.holder_id == member_id)
-    return ", ".join(name_seat(tx, seat.slug, speech) for seat in held)
+    return ", ".join(name_seat(tx, seat.slug, l10n) for seat in held)
 
 
 def list_contested_seats(tx: Transaction) -> set[str]:

@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Unit, Vote, VoteState
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 
@@ -24,25 +24,25 @@ def list_mandates_held(tx: Transaction, member_id: int) -> Sequence[Delegation]:
     return tx.delegations.of_member(member_id) if has_organisations(tx) else ()
 
 
-def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, speech: Speech) -> str:
+def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
     """Where an organisation votes."""
     if organisation.votes:
-        return speech.words("votes in groups and at the meeting")
+        return l10n.words("votes in groups and at the meeting")
     if tx.community.has_group_vote(organisation):
-        return speech.words("votes in groups only")
-    return speech.words("has no vote")
+        return l10n.words("votes in groups only")
+    return l10n.words("has no vote")
 
 
-def describe_class(tx: Transaction, organisation: Organisation | OrganisationRow, speech: Speech) -> str:
+def describe_class(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
     """“NGO · votes in groups only”."""
-    name = choose_name(tx.community.kind(organisation.kind).names, speech.language)
-    return f"{name} · {name_voting_rights(tx, organisation, speech)}"
+    name = choose_name(tx.community.kind(organisation.kind).names, l10n.language)
+    return f"{name} · {name_voting_rights(tx, organisation, l10n)}"
 
 
-def list_classes(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
+def list_classes(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
     """The classes of the community, each with its description."""
     rows = (OrganisationRow("", kind.slug, kind.votes) for kind in tx.community.kinds)
-    return [(row.kind, describe_class(tx, row, speech)) for row in rows]
+    return [(row.kind, describe_class(tx, row, l10n)) for row in rows]
 
 
 def list_related(tx: Transaction, organisation: Organisation) -> tuple[Organisation, ...]:

@@ -9,7 +9,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Delegation, Place, find_places
 from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.people import Tenant
 from bot.views import Person, Spans, Strong
@@ -40,15 +40,15 @@ def find_voted_for(tx: Transaction, member: Member) -> Organisation | None:
     return next((o for o in mandated if tx.community.has_group_vote(o) and not o.is_person), None)
 
 
-def describe_affiliation(tx: Transaction, member: Member, speech: Speech) -> Spans:
+def describe_affiliation(tx: Transaction, member: Member, l10n: Localizer) -> Spans:
     """For whom a confirmed member works or votes, and where."""
     voted_for = find_voted_for(tx, member)
     name = Strong((voted_for or tx.organisations.get(expect(member.organisation_id))).name)
     if voted_for is None:
-        return speech.say("You work for {organisation}.", organisation=name)
+        return l10n.say("You work for {organisation}.", organisation=name)
     if voted_for.votes:
-        return speech.say("You vote for {organisation}.", organisation=name)
-    return speech.say("You vote for {organisation}, in groups only.", organisation=name)
+        return l10n.say("You vote for {organisation}.", organisation=name)
+    return l10n.say("You vote for {organisation}, in groups only.", organisation=name)
 
 
 def has_a_vote(tx: Transaction, member: Member, organisation: Organisation) -> bool:
@@ -119,9 +119,9 @@ def name_account(tx: Transaction, key: IdentityKey) -> str:
     return f"{platform} ({tenant.name})" if tenant and tenant.name else platform
 
 
-def name_own_organisation(tx: Transaction, member: Member, speech: Speech) -> str:
+def name_own_organisation(tx: Transaction, member: Member, l10n: Localizer) -> str:
     if member.organisation_id is None:
-        return speech.words("no organisation yet")
+        return l10n.words("no organisation yet")
     return tx.organisations.get(member.organisation_id).name
 
 
@@ -131,13 +131,11 @@ def name_organisation(tx: Transaction, organisation_id: int | None) -> str:
     return "" if organisation is None or organisation.is_person else organisation.name
 
 
-def name_in_document(member: Member, speech: Speech) -> str:
+def name_in_document(member: Member, l10n: Localizer) -> str:
     """A person's name in a text that is passed on, which must not give away their mail address."""
     if member.has_name:
         return member.name
-    return (
-        speech.words("the secretariat") if "secretary" in member.community_roles else speech.words("a member")
-    )
+    return l10n.words("the secretariat") if "secretary" in member.community_roles else l10n.words("a member")
 
 
 def name_with_organisation(tx: Transaction, member_id: int, organisation_id: int | None) -> str:

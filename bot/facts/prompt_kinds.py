@@ -15,13 +15,13 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Text
 
 History = Mapping[int, Sequence[datetime]]
 """When members got reminders about a deadline, oldest first."""
-Render = Callable[[Transaction, Prompt, Member, Speech, str], Card | None]
+Render = Callable[[Transaction, Prompt, Member, Localizer, str], Card | None]
 """Builds a card for the reader of a prompt. The last argument is the address of our pages."""
 
 _ANY_TOPIC = marked("A notice")
@@ -45,7 +45,7 @@ class PromptKind:
     It must not quote a member's text, which can be hidden or withdrawn later."""
     looks_back: bool = False
     """whether it is about the past. Once sent, it need only follow words that are removed or edited"""
-    topic: str | Callable[[Transaction, Prompt, Speech], str] = _ANY_TOPIC
+    topic: str | Callable[[Transaction, Prompt, Localizer], str] = _ANY_TOPIC
     """the title of an old message that has no card any more"""
     right: Action = Action.SEE
     """what its reader must be allowed whenever it is sent or drawn again. `Action.HELP` means anybody"""
@@ -79,11 +79,11 @@ class PromptKind:
     """builds the mail for people who were invited and never came; without it they get nothing.
 
     Its last argument is the link of their fresh invitation, which leads on to the path that is appended."""
-    why: str | Callable[[Transaction, Prompt, Member, Speech], Text] | None = None
+    why: str | Callable[[Transaction, Prompt, Member, Localizer], Text] | None = None
     """says why its reader gets it, in a mail's footer and after *Why?*. Every `Reminder` needs it"""
-    calendar: Callable[[Transaction, Prompt, Speech, str], Sequence[Event]] | None = None
+    calendar: Callable[[Transaction, Prompt, Localizer, str], Sequence[Event]] | None = None
     """lists the events that it is about. Its mail takes the invitation to one along, if that is due"""
-    by_mail: Callable[[Transaction, Prompt, Member, Card, Speech, str], Card] | None = None
+    by_mail: Callable[[Transaction, Prompt, Member, Card, Localizer, str], Card] | None = None
     """adapts its card for a mail, which has a subject and more room"""
     writer: Callable[[Transaction, Prompt], Member] | None = None
     """finds the member whose words it passes on, and who gets replies to its mail. It must not `wait`"""
@@ -114,14 +114,14 @@ class PromptKind:
     def find_due_time(self, tx: Transaction, prompt: Prompt) -> datetime:
         return self.due(tx, prompt) if self.due else prompt.deadline
 
-    def name_topic(self, tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-        return speech.words(self.topic) if isinstance(self.topic, str) else self.topic(tx, prompt, speech)
+    def name_topic(self, tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
+        return l10n.words(self.topic) if isinstance(self.topic, str) else self.topic(tx, prompt, l10n)
 
-    def explain(self, tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text | None:
+    def explain(self, tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Text | None:
         """Says why a member gets the message; None if the kind gives no reason."""
         if isinstance(self.why, str):
-            return speech.text(self.why)
-        return self.why(tx, prompt, member, speech) if self.why else None
+            return l10n.text(self.why)
+        return self.why(tx, prompt, member, l10n) if self.why else None
 
 
 @dataclass(frozen=True, slots=True)

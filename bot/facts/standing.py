@@ -32,7 +32,7 @@ from bot.domain.profiles import Body, Secrecy
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts.organisations import has_organisations
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Style, Text
 
@@ -177,18 +177,18 @@ def list_disclosed_votes(tx: Transaction, engagements: Iterable[Engagement]) -> 
     )
 
 
-def describe_last_act(engagement: Engagement, speech: Speech) -> Spans:
+def describe_last_act(engagement: Engagement, l10n: Localizer) -> Spans:
     if not engagement.acts:
-        return speech.say("It has no recent update, vote or meeting.")
+        return l10n.say("It has no recent update, vote or meeting.")
     last = engagement.acts[-1]
-    return speech.say("Its latest activity: {deed}, {at}.", deed=speech.name("deed", last.deed), at=last.at)
+    return l10n.say("Its latest activity: {deed}, {at}.", deed=l10n.name("deed", last.deed), at=last.at)
 
 
-def explain_standing(tx: Transaction, engagement: Engagement, speech: Speech) -> tuple[Text, ...]:
+def explain_standing(tx: Transaction, engagement: Engagement, l10n: Localizer) -> tuple[Text, ...]:
     """Explains a standing: who set it, until when it lasts, or what the organisation did last."""
     if override := find_override(engagement, tx.now):
         return (
-            speech.text(
+            l10n.text(
                 "{person} has decided this until {at}: {reason}",
                 person=Strong(tx.people.member(expect(override.member_id)).name),
                 at=override.until or tx.now,
@@ -197,5 +197,5 @@ def explain_standing(tx: Transaction, engagement: Engagement, speech: Speech) ->
         )
     if find_standing(tx, engagement) is Standing.ACTIVE:
         at = find_lapse_time(engagement, tx.community.standing)
-        return (speech.text("Its latest activity counts until {at}.", Style.MUTED, at=at),)
-    return (speech.paragraph(*describe_last_act(engagement, speech)),)
+        return (l10n.text("Its latest activity counts until {at}.", Style.MUTED, at=at),)
+    return (l10n.paragraph(*describe_last_act(engagement, l10n)),)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.prompts.desk import Need
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Button, Element, Spans, Style
 
 MOST_NAMES = 4
@@ -26,14 +26,14 @@ class Task:
     meeting_id: int | None = None
     """the meeting whose page also shows it"""
 
-    def say_deadline(self, now: datetime, speech: Speech) -> Spans:
+    def say_deadline(self, now: datetime, l10n: Localizer) -> Spans:
         if self.until is None:
             return ()
         if self.need is Need.REPORTS:
-            return speech.say("Reports due {at}", at=self.until)
+            return l10n.say("Reports due {at}", at=self.until)
         if self.until <= now:
-            return speech.say("It was due {at}", at=self.until)
-        return speech.say("Until {at}", at=self.until)
+            return l10n.say("It was due {at}", at=self.until)
+        return l10n.say("Until {at}", at=self.until)
 
     def highlight(self) -> Task:
         """The same task with its first button filled."""
@@ -41,5 +41,5 @@ class Task:
         return replace(self, buttons=(*filled, *self.buttons[1:]))
 
 
-def join_names(names: Sequence[str], speech: Speech, most: int = MOST_NAMES) -> Spans:
-    return (speech.join_some(names[:most], len(names)),)
+def join_names(names: Sequence[str], l10n: Localizer, most: int = MOST_NAMES) -> Spans:
+    return (l10n.join_some(names[:most], len(names)),)

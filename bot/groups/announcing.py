@@ -19,18 +19,18 @@ from bot.facts.channels import list_outside_channels, show_in_channels
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import NEWS_FOR, tell
 from bot.groups.cards.updates import render_announcement
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card
 
 
-def _render_sent(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    return render_announcement(tx, expect(tx.updates.get(prompt.subject_id)), speech)
+def _render_sent(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
+    return render_announcement(tx, expect(tx.updates.get(prompt.subject_id)), l10n)
 
 
-def _render_new(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def _render_new(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card | None:
     update = expect(tx.updates.get(prompt.subject_id))
-    return None if update.withdrawn_at else render_announcement(tx, update, speech)
+    return None if update.withdrawn_at else render_announcement(tx, update, l10n)
 
 
 ANNOUNCED = PromptKind(

@@ -33,7 +33,7 @@ MOST_OFFERED = 60
 def describe_calls(ctx: Context, calls: Iterable[Call]) -> list[tuple[str, str]]:
     """Calls as the options of a form."""
     return [
-        (write_call(call), cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.speech)) for call in calls
+        (write_call(call), cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.l10n)) for call in calls
     ]
 
 
@@ -131,9 +131,9 @@ def build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "call" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     call = find_call(ctx)
-    name = cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.speech)
+    name = cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.l10n)
     params, shown = prepare_inputs(ctx, values, call)
-    return build_form(ctx, replace(ctx.command, params=tuple(params)), shown, (ctx.speech.paragraph(name),))
+    return build_form(ctx, replace(ctx.command, params=tuple(params)), shown, (ctx.l10n.paragraph(name),))
 
 
 def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_changed: bool = False) -> Reply:
@@ -141,17 +141,17 @@ def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_cha
     series = ctx.tx.calls.get_series(call.series_id)
     was = (before or call).starts_at
     outdated = find_differences(list_call_facts(before or call), list_call_facts(call))
-    buttons = (*cards.list_buttons(call, ctx.now, ctx.speech)[:1], *list_changes(ctx, call))
+    buttons = (*cards.list_buttons(call, ctx.now, ctx.l10n)[:1], *list_changes(ctx, call))
     return ctx.show(
-        ctx.speech.words("Changed: {group} call", group=group)
+        ctx.l10n.words("Changed: {group} call", group=group)
         if is_changed or (before and before != call)
-        else ctx.speech.words("Planned: {group} call", group=group),
-        cards.describe_call(call, ctx.speech),
+        else ctx.l10n.words("Planned: {group} call", group=group),
+        cards.describe_call(call, ctx.l10n),
         ctx.muted("Before, it was {was}.", was=was) if was != call.starts_at else None,
-        *describe_changes(outdated, call, ctx.speech),
+        *describe_changes(outdated, call, ctx.l10n),
         None if call.link else ctx.muted("It has no link yet."),
         Actions(buttons),
-        describe_pattern(series, ctx.speech) if series else None,
+        describe_pattern(series, ctx.l10n) if series else None,
         *(list_series_changes(ctx, call) if series else ()),
     )
 

@@ -36,7 +36,7 @@ _LONGEST_TIME = 12
 def _list_rhythms(ctx: Context, first: date | None = None) -> list[tuple[str, str]]:
     """The rhythms that can begin on a day, as the options of a form."""
     fitting = (rhythm for rhythm in Rhythm if first is None or fit_rhythm(rhythm, first) is rhythm)
-    return [(rhythm.value, label_rhythm(rhythm, first, ctx.speech)) for rhythm in fitting]
+    return [(rhythm.value, label_rhythm(rhythm, first, ctx.l10n)) for rhythm in fitting]
 
 
 DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="By your own clock", moves=True)
@@ -80,7 +80,7 @@ def _read_repetition(ctx: Context) -> Repetition | None:
     words = ctx.text("repeat")
     if words in ("", ONCE):
         return None
-    repetition = read_repetition(words, ctx.speech.vocabulary)
+    repetition = read_repetition(words, ctx.l10n.vocabulary)
     if repetition.has_end:
         refusal = Refusal("A series has no last day.", remedy="Leave it out, and cancel the rest later.")
         raise _offer_form(ctx, refusal)
@@ -109,7 +109,7 @@ def _fill_form(ctx: Context) -> tuple[str, ...]:
 def _offer_rhythms(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
     for rhythm in repetition.rhythms:
         day = replace(repetition, rhythms=(rhythm,)).find_first_day(ctx.now.date())
-        label = label_rhythm(rhythm, None if repetition.place is None else day, ctx.speech)
+        label = label_rhythm(rhythm, None if repetition.place is None else day, ctx.l10n)
         _offer_value(ctx, refusal, label, repetition.write(rhythm))
     return refusal
 
@@ -129,11 +129,11 @@ def ask_about_topic(ctx: Context) -> None:
 
 
 def _ask_whether_repeated(ctx: Context, topic: str) -> None:
-    vocabulary = ctx.speech.vocabulary
+    vocabulary = ctx.l10n.vocabulary
     words = " ".join(topic[place.start : place.stop] for place in find_rhythms(topic, vocabulary))
     if words or vocabulary.blank_phrases("rhythm every", split_texts(topic))[:1] == [None]:
         refusal = Refusal("Does the call repeat? Its topic says “{words}”.", words=words or topic)
-        _offer_value(ctx, refusal, ctx.speech.words("Once"), ONCE)
+        _offer_value(ctx, refusal, ctx.l10n.words("Once"), ONCE)
         repetition = read_repetition(words, vocabulary)
         raise _offer_rhythms(ctx, refusal, repetition) if repetition.rhythms else _offer_form(ctx, refusal)
 
@@ -145,7 +145,7 @@ def _add_day(ctx: Context, repetition: Repetition, before: Call | None) -> str:
 
     def find_times(day: date) -> tuple[str, ...]:
         line = f"{day} {split_period(words).start}"
-        return find_dates(line, ctx.now, zone, ctx.speech.vocabulary, ctx.speech.zones_of)
+        return find_dates(line, ctx.now, zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
 
     day = repetition.find_first_day(to_local(before.starts_at if before else ctx.now, zone).date())
     # Words with a day of their own cannot fit two days. These are a week ahead, where no hour is past.
@@ -160,7 +160,7 @@ def _add_day(ctx: Context, repetition: Repetition, before: Call | None) -> str:
 def _read_time(ctx: Context, before: Call | None) -> CallTime:
     zone = ctx.member.zone
     with name_parameter("lasts"):
-        words = shorten_units(ctx.text("lasts"), ctx.speech.vocabulary)
+        words = shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary)
         lasts = read_length(words) if words else None
     if before and ctx.text("date") in ("", write_period(before.starts_at, before.ends_at, zone)):
         return CallTime(before.starts_at, lasts, before.zone)
@@ -195,14 +195,14 @@ def _read_start(ctx: Context, words: str) -> datetime:
 
 def _is_time(ctx: Context, words: str) -> bool:
     start = split_period(words).start
-    meant = find_dates(start, ctx.now, ctx.member.zone, ctx.speech.vocabulary, ctx.speech.zones_of)
+    meant = find_dates(start, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
     return any(":" in one for one in meant)
 
 
 def _ask_about_monthly_day(ctx: Context) -> None:
     """Asks whether “the second Tuesday 10:00” is one call or a series."""
     words = ctx.words.get("date", "")
-    found = split_monthly_day(words, ctx.speech.vocabulary)
+    found = split_monthly_day(words, ctx.l10n.vocabulary)
     if found is None:
         return
     repetition, hour = found
@@ -210,7 +210,7 @@ def _ask_about_monthly_day(ctx: Context) -> None:
     if _is_time(ctx, f"{day} {hour}"):
         dated = replace(ctx, words={**ctx.words, "date": f"{day} {hour}"})
         refusal = _offer_rhythms(dated, Refusal("What does “{words}” mean?", words=words), repetition)
-        _offer_value(dated, refusal, ctx.speech.words("Only on {day}", day=ctx.speech.weekday(day)), ONCE)
+        _offer_value(dated, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), ONCE)
         raise refusal
 
 
@@ -221,7 +221,7 @@ def _ask_about_last_words(ctx: Context) -> None:
     length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
     if length is None:
         return
-    small = ctx.speech.vocabulary.words("small")
+    small = ctx.l10n.vocabulary.words("small")
     while length > 1 and words[length - 1] in small:  # “19:30 in the back room”
         length -= 1
     topic = " ".join(words[length:])
@@ -260,7 +260,7 @@ def prepare_inputs(
 ) -> tuple[list[Param], Mapping[str, str]]:
     """The parameters and values of a call's form. Words that cannot be read stay as they were typed."""
     shown = {name: complete_address(text) if name == "link" else text for name, text in values.items()}
-    repetition = read_repetition(values.get("repeat", ""), ctx.speech.vocabulary)
+    repetition = read_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
     is_readable = bool(repetition.rhythms) and repetition.is_clear
     if is_readable and repetition.weekday is None:
         shown["repeat"] = repetition.rhythms[0].value
@@ -279,7 +279,7 @@ def prepare_inputs(
                 shown["repeat"] = time.rhythm.value
     options = _list_rhythms(ctx, first)
     if has_once:
-        options.insert(0, (ONCE, ctx.speech.words("Once")))
+        options.insert(0, (ONCE, ctx.l10n.words("Once")))
         shown["repeat"] = shown.get("repeat") or ONCE
     if (words := shown.get("repeat")) and words not in dict(options):
         options.insert(0, (words, words))

@@ -13,7 +13,7 @@ from bot.facts.groups import list_lead_ids, list_member_ids
 from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
 from bot.groups.cards import call_news
 from bot.groups.cards import calls as cards
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.views import Text
@@ -109,15 +109,15 @@ def _list_leads(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Rec
             yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
 
 
-def _name_topic(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+def _name_topic(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
     call = tx.calls.get(prompt.subject_id)
-    return cards.name_call(tx, call, speech) if call else speech.words("A notice")
+    return cards.name_call(tx, call, l10n) if call else l10n.words("A notice")
 
 
-def _explain(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+def _explain(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
     call = tx.calls.get(prompt.subject_id)
     group = tx.groups.get(call.group_id) if call else tx.groups.plenary
-    return speech.text("You get this because you take part in {community}.", community=group)
+    return l10n.text("You get this because you take part in {community}.", community=group)
 
 
 CALL_NEWS = PromptKind(

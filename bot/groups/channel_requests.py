@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.ports.people import Conversation
 from bot.views import Card, Style
@@ -77,14 +77,14 @@ def _find_channel(tx: Transaction, prompt: Prompt) -> Conversation | None:
     return tx.conversations.get_by_id(ChannelRequest.load(prompt).channel_id)
 
 
-def _name_channel(channel: Conversation, prompt: Prompt, speech: Speech) -> str:
+def _name_channel(channel: Conversation, prompt: Prompt, l10n: Localizer) -> str:
     platform = channel.key.platform.value.capitalize()
     name = ChannelRequest.load(prompt).channel_name
-    return f"{name} ({platform})" if name else speech.words("a {platform} channel", platform=platform)
+    return f"{name} ({platform})" if name else l10n.words("a {platform} channel", platform=platform)
 
 
 def _render_request(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     channel = _find_channel(tx, prompt)
@@ -92,40 +92,38 @@ def _render_request(
     if channel is None or asker is None or channel.follows == group.id:
         return None
     before = tx.groups.get(channel.follows) if channel.follows else None
-    return speech.card(
-        speech.words(
-            "Show {group} in {channel}?", group=group, channel=_name_channel(channel, prompt, speech)
-        ),
-        speech.text(
+    return l10n.card(
+        l10n.words("Show {group} in {channel}?", group=group, channel=_name_channel(channel, prompt, l10n)),
+        l10n.text(
             "{person} asks for this. Everybody there could read the group’s news, calls and votes.",
             person=asker.name,
         ),
-        speech.text("{group} would no longer appear there.", group=before) if before else None,
-        speech.button("Show it there", "allow-channel", group.slug, str(channel.id), style=Style.PRIMARY),
+        l10n.text("{group} would no longer appear there.", group=before) if before else None,
+        l10n.button("Show it there", "allow-channel", group.slug, str(channel.id), style=Style.PRIMARY),
     )
 
 
 def render_allowed(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """None unless the channel shows the group."""
     group = tx.groups.get(prompt.subject_id)
     channel = _find_channel(tx, prompt)
     if channel is None or channel.follows != group.id:
         return None
-    name = _name_channel(channel, prompt, speech)
-    return speech.card(
-        speech.words("{group} now appears in {channel}", group=group, channel=name),
-        speech.text("The channel gets the group’s news, calls and votes."),
-        speech.button("Stop showing it", "unfollow", group.slug, str(channel.id)),
+    name = _name_channel(channel, prompt, l10n)
+    return l10n.card(
+        l10n.words("{group} now appears in {channel}", group=group, channel=name),
+        l10n.text("The channel gets the group’s news, calls and votes."),
+        l10n.button("Stop showing it", "unfollow", group.slug, str(channel.id)),
     )
 
 
-def _render_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
-    ended = speech.card(
-        speech.words("Request for a channel"), speech.text("There is no open request for this channel.")
+def _render_over(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card:
+    ended = l10n.card(
+        l10n.words("Request for a channel"), l10n.text("There is no open request for this channel.")
     )
-    return render_allowed(tx, prompt, member, speech, url) or ended
+    return render_allowed(tx, prompt, member, l10n, url) or ended
 
 
 _TOPIC = marked("Request for a channel")

@@ -14,7 +14,7 @@ from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
 from bot.facts.update_buttons import offer_update
 from bot.groups.cards.updates import name_update_topic, render_content, render_preview
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Style
 
@@ -29,7 +29,7 @@ def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, aske
 
 
 def _render_suggestion(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     draft = tx.update_drafts.get(prompt.subject_id)
     own = list_postable_groups(tx, member)
@@ -38,20 +38,20 @@ def _render_suggestion(
     asker, _, suggested = prompt.unit.partition(" ")
     groups = [group for group in own if str(group.id) == suggested] or own
     person = tx.people.member(int(asker)).name
-    note = speech.text("{person} suggests your message as an update.", Style.MUTED, person=person)
-    decline = speech.button("Do not post", "drop-preview", str(draft.id))
-    is_copy = speech.text("I post a copy. Editing the message will not change it.", Style.MUTED)
-    return render_preview(draft, groups, speech, note, is_copy, decline)
+    note = l10n.text("{person} suggests your message as an update.", Style.MUTED, person=person)
+    decline = l10n.button("Do not post", "drop-preview", str(draft.id))
+    is_copy = l10n.text("I post a copy. Editing the message will not change it.", Style.MUTED)
+    return render_preview(draft, groups, l10n, note, is_copy, decline)
 
 
-def _render_answered(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def _render_answered(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     draft = tx.update_drafts.get(prompt.subject_id)
     update = tx.updates.get(draft.update_id) if draft and draft.update_id else None
     if update is None:
-        return speech.card(speech.words("Not posted"))
+        return l10n.card(l10n.words("Not posted"))
     if update.withdrawn_at is not None:
-        return speech.card(speech.words("No longer posted"), *render_content(tx, update, speech))
-    return speech.card(speech.words("Posted to {group}", group=tx.groups.get(update.group_id)))
+        return l10n.card(l10n.words("No longer posted"), *render_content(tx, update, l10n))
+    return l10n.card(l10n.words("Posted to {group}", group=tx.groups.get(update.group_id)))
 
 
 SUGGESTED = PromptKind(
@@ -64,18 +64,18 @@ SUGGESTED = PromptKind(
 
 
 def _render_deleted(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     update = tx.updates.get(prompt.subject_id)
     if update is None:
         return None
     group = tx.groups.get(update.group_id)
     if update.withdrawn_at is None:
-        return speech.card(speech.words("Your update in {group} is back", group=group))
-    return speech.card(
-        speech.words("Your update in {group} is withdrawn", group=group),
-        speech.text("You have deleted the message that it came from."),
-        offer_update(tx, member, group, speech),
+        return l10n.card(l10n.words("Your update in {group} is back", group=group))
+    return l10n.card(
+        l10n.words("Your update in {group} is withdrawn", group=group),
+        l10n.text("You have deleted the message that it came from."),
+        offer_update(tx, member, group, l10n),
     )
 
 

@@ -37,7 +37,7 @@ def build_translations(ctx: Context, name: str, values: Mapping[str, str]) -> tu
     return tuple(
         Line(
             field,
-            ctx.speech.words(_LABELS[name], language=ctx.speech.name("language", code)),
+            ctx.l10n.words(_LABELS[name], language=ctx.l10n.name("language", code)),
             values.get(field, ""),
             optional=True,
         )

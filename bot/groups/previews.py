@@ -41,7 +41,7 @@ def preview_text(ctx: Context, text: str, objective: str) -> Reply:
         return _await_confirmation(ctx, _keep_text(ctx, text))
     list_destinations(ctx, group)  # it may refuse, and a button is only tried up to its first change
     if asked := [one for one in list_awaiting_news(ctx.tx, ctx.member) if group in (None, one)]:
-        return _preview_answer(ctx, text, group, cards.offer_no_news(asked, ctx.speech), objective)
+        return _preview_answer(ctx, text, group, cards.offer_no_news(asked, ctx.l10n), objective)
     draft = _keep_text(ctx, text)
     return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, text), objective=objective)
 
@@ -65,14 +65,14 @@ def _preview_answer(ctx: Context, text: str, group: Group | None, no_news: Butto
 
 def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     """`offer_waiting_text` proposes the text once its writer is confirmed."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
-    card = speech.card(
-        speech.words("You can post this once you are confirmed"),
-        speech.prose(draft.text),
-        speech.paragraph(*speech.phrase(reason)),
+    card = l10n.card(
+        l10n.words("You can post this once you are confirmed"),
+        l10n.prose(draft.text),
+        l10n.paragraph(*l10n.phrase(reason)),
         ctx.muted("I keep your latest text, and offer it to you then."),
-        offer_confirmation(ctx.tx, ctx.member, speech),
+        offer_confirmation(ctx.tx, ctx.member, l10n),
     )
     return Reply(card, is_question=True)
 
@@ -113,7 +113,7 @@ def _render_draft(
     return cards.render_preview(
         draft,
         groups,
-        ctx.speech,
+        ctx.l10n,
         _count_readers(ctx, groups[0]) if len(groups) == 1 and draft.is_question else None,
         _name_next_group(ctx, draft, group),
         ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None,
@@ -129,7 +129,7 @@ def _count_readers(ctx: Context, group: Group) -> Text | None:
     others = people if must_join(ctx, group) else people - 1
     if not others:
         return None
-    return ctx.speech.count_text(
+    return ctx.l10n.count_text(
         "{count} person reads it. You get their replies.",
         "{count} people read it. You get their replies.",
         others,

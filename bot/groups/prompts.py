@@ -49,7 +49,7 @@ from bot.groups.cards.roles import (
     render_vacancy_over,
 )
 from bot.groups.news_requests import REQUEST_KIND
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Text
 
@@ -111,12 +111,12 @@ def _find_report_deadline(tx: Transaction, prompt: Prompt) -> datetime:
     return meeting_facts.find_report_deadline(tx, meeting) if meeting else prompt.deadline
 
 
-def _name_report(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return speech.words("{group}’s report", group=tx.groups.get(prompt.subject_id))
+def _name_report(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
+    return l10n.words("{group}’s report", group=tx.groups.get(prompt.subject_id))
 
 
-def _explain_report(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
-    return speech.text(
+def _explain_report(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
+    return l10n.text(
         "{group} had no report yet. I ask its leads first, and others after two reminders.",
         group=tx.groups.get(prompt.subject_id),
     )
@@ -181,9 +181,9 @@ NEWS_ASKED = PromptKind(
 )
 
 
-def _name_reporting_group(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
+def _name_reporting_group(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
     report = expect(tx.updates.get(prompt.subject_id))
-    return speech.words("{group}’s report", group=tx.groups.get(report.group_id))
+    return l10n.words("{group}’s report", group=tx.groups.get(report.group_id))
 
 
 REPORT_TROUBLE = PromptKind(
@@ -227,8 +227,8 @@ def _list_renewals(tx: Transaction) -> Iterator[Deadline]:
             yield Deadline(group.id, BEGINNING_OF_TIME, over_at)
 
 
-def _explain_mandate(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
-    return speech.text(
+def _explain_mandate(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
+    return l10n.text(
         "The mandate of {group} is to be reviewed or renewed. I ask its leads; after two "
         "unanswered reminders, others too.",
         group=tx.groups.get(prompt.subject_id),
@@ -301,8 +301,8 @@ REST = PromptKind(
 )
 
 
-def _name_group(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return tx.groups.get(prompt.subject_id).title_in(speech.language)
+def _name_group(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
+    return tx.groups.get(prompt.subject_id).title_in(l10n.language)
 
 
 MANDATE_ADOPTED = PromptKind(

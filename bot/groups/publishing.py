@@ -99,8 +99,8 @@ def keep_draft(
     """Stores the draft of a report. It asks before it discards a draft that is not `known` to the sender."""
     ctx.tx.groups.lock(group.id)
     if lost := [saved for saved in _list_lost(ctx, group, meeting, content, known) if saved.is_draft]:
-        title = ctx.speech.words("Replace the draft of {group}’s report?", group=group)
-        _confirm_loss(ctx, group, lost, content, title, ctx.speech.words("Replace the draft"))
+        title = ctx.l10n.words("Replace the draft of {group}’s report?", group=group)
+        _confirm_loss(ctx, group, lost, content, title, ctx.l10n.words("Replace the draft"))
     ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
 
 
@@ -112,16 +112,16 @@ def _list_lost(
 
 
 def _confirm_sending(ctx: Context, group: Group, lost: Sequence[SavedReport], content: ReportContent) -> None:
-    speech = ctx.speech
+    l10n = ctx.l10n
     if not all(saved.is_draft for saved in lost):
-        title = speech.words("Replace {group}’s report?", group=group)
-        yes = speech.words("Replace the report")
+        title = l10n.words("Replace {group}’s report?", group=group)
+        yes = l10n.words("Replace the report")
     elif not content.is_nothing:
-        title = speech.words("Send this instead of {group}’s draft?", group=group)
-        yes = speech.words("Send the report")
+        title = l10n.words("Send this instead of {group}’s draft?", group=group)
+        yes = l10n.words("Send the report")
     else:
-        title = speech.words("Delete {group}’s draft and report nothing?", group=group)
-        yes = speech.words("Delete the draft")
+        title = l10n.words("Delete {group}’s draft and report nothing?", group=group)
+        yes = l10n.words("Delete the draft")
     _confirm_loss(ctx, group, lost, content, title, yes)
 
 
@@ -136,9 +136,9 @@ def _confirm_loss(
     ctx.exact[_REPLACED] = digest
     ctx.confirm(
         title,
-        *(part for saved in lost for part in render_saved(ctx.tx, saved, ctx.speech)),
-        ctx.speech.text("It would become:"),
-        *render_content(content, ctx.speech),
+        *(part for saved in lost for part in render_saved(ctx.tx, saved, ctx.l10n)),
+        ctx.l10n.text("It would become:"),
+        *render_content(content, ctx.l10n),
         ctx.button("Finish the report", "report", group.slug, form=True),
         yes=yes,
         erases=True,
@@ -163,9 +163,9 @@ def send_report(
     if lost := _list_lost(ctx, group, meeting, content, () if content.is_nothing else known):
         _confirm_sending(ctx, group, lost, content)
     ctx.propose(
-        ctx.speech.words("Send {group}’s report?", group=group),
-        *render_content(content, ctx.speech),
-        yes=ctx.speech.words("Send the report"),
+        ctx.l10n.words("Send {group}’s report?", group=group),
+        *render_content(content, ctx.l10n),
+        yes=ctx.l10n.words("Send the report"),
     )
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)

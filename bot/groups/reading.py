@@ -91,5 +91,5 @@ def _list_answerable(ctx: Context) -> list[Update]:
 def _name_reply(ctx: Context, update: Update, updates: list[Update]) -> str:
     """An update is called by its author, or by its first words if they have written several."""
     if sum(one.member_id == update.member_id for one in updates) > 1:
-        return ctx.speech.words("Reply to “{words}”", words=shorten_update(update, _FIRST_WORDS, ctx.speech))
-    return ctx.speech.words("Reply to {person}", person=ctx.tx.people.member(update.member_id).name)
+        return ctx.l10n.words("Reply to “{words}”", words=shorten_update(update, _FIRST_WORDS, ctx.l10n))
+    return ctx.l10n.words("Reply to {person}", person=ctx.tx.people.member(update.member_id).name)

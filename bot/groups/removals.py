@@ -5,14 +5,14 @@ from __future__ import annotations
 from bot.domain.high_water import Removal
 from bot.domain.keys import Key
 from bot.groups.publishing import name_removal
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.votes.closing import withdraw_poll
 from bot.votes.remarks import hide_remark, withdraw_remark
 
 
-def remove_again(tx: Transaction, removed: frozenset[Removal], speeches: Speeches) -> None:
-    reason = speeches(tx.community.languages[0]).words("the reason was lost when a backup was restored")
+def remove_again(tx: Transaction, removed: frozenset[Removal], localizers: Localizers) -> None:
+    reason = localizers(tx.community.languages[0]).words("the reason was lost when a backup was restored")
     for kind, number, is_hidden in sorted(removed - tx.removals.list_all()):
         if kind == Key.UPDATE:
             _remove_update(tx, number, reason if is_hidden else None)

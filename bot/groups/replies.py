@@ -25,7 +25,7 @@ TOGETHER = timedelta(minutes=10)
 REPLIED = PromptKind(
     "replied",
     cards.render_replied,
-    afterwards=lambda _tx, _prompt, _member, speech, _url: render_gone(speech),
+    afterwards=lambda _tx, _prompt, _member, l10n, _url: render_gone(l10n),
     why=marked("You wrote this update, or replied to it."),
 )
 REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden, topic=marked("Your reply was hidden"))

@@ -19,7 +19,7 @@ from bot.facts.update_buttons import offer_update
 from bot.groups import prompts
 from bot.groups.cards import updates as cards
 from bot.groups.news_schedules import NEWS_SCHEDULED
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Style
 
@@ -92,7 +92,7 @@ def _plan_question(tx: Transaction, draft: UpdateDraft, due_at: datetime, about:
 
 
 def _render_unposted(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """The proposal again, unless the member has answered, dropped the text or written another."""
     draft = tx.update_drafts.find_latest(member.id)
@@ -101,16 +101,16 @@ def _render_unposted(
     own = list_postable_groups(tx, member)
     if prompt.unit == _CONFIRMED:
         groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
-        decline = speech.button("Do not post", "drop-preview", str(draft.id))
+        decline = l10n.button("Do not post", "drop-preview", str(draft.id))
     else:
         groups = list_awaiting_news(tx, member) if tx.now < prompt.deadline else ()
-        decline = cards.offer_no_news(groups, speech)
-    note = speech.text("This is not posted yet.", Style.MUTED)
-    return cards.render_preview(draft, groups, speech, note, decline, is_joining=not own) if groups else None
+        decline = cards.offer_no_news(groups, l10n)
+    note = l10n.text("This is not posted yet.", Style.MUTED)
+    return cards.render_preview(draft, groups, l10n, note, decline, is_joining=not own) if groups else None
 
 
-def _render_over(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
-    return speech.card(speech.words("This question is settled"), offer_update(tx, member, None, speech))
+def _render_over(tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
+    return l10n.card(l10n.words("This question is settled"), offer_update(tx, member, None, l10n))
 
 
 UNPOSTED = PromptKind(

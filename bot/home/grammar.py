@@ -16,7 +16,7 @@ from bot.domain.policy import Action, can_be_allowed
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES
 from bot.facts.agenda import list_agenda_items
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.votes.choosers import choose_vote
 
 
@@ -51,13 +51,13 @@ def _list_items(ctx: Context) -> list[tuple[str, str]]:
     """The items of the next meeting, by the numbers that its agenda shows."""
     meeting = ctx.tx.meetings.next() if ctx.is_allowed(Action.SEE) else None
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
-    return [(str(place), name_item(ctx.tx, item, ctx.speech)) for place, item in enumerate(items, 1)]
+    return [(str(place), name_item(ctx.tx, item, ctx.l10n)) for place, item in enumerate(items, 1)]
 
 
 def _list_last_meeting(ctx: Context) -> list[tuple[str, str]]:
     """Before the first meeting it lists the next, so that the refusal can say when that begins."""
     meeting = ctx.tx.meetings.last() or ctx.tx.meetings.next()
-    return [(str(meeting.id), ctx.speech.title(meeting))] if meeting else []
+    return [(str(meeting.id), ctx.l10n.title(meeting))] if meeting else []
 
 
 _OPEN_VOTES = choose_vote(*LIVE_STATES).options
@@ -161,7 +161,7 @@ def list_usable(ctx: Context, first: Route) -> list[Route]:
     return own + list_usable(ctx, first.otherwise) if first.otherwise else own
 
 
-def write_line(noun: str, verb: Verb, route: Route, group: str, speech: Speech) -> str:
+def write_line(noun: str, verb: Verb, route: Route, group: str, l10n: Localizer) -> str:
     """An example that can be typed after `/wg`."""
-    sample = speech.words(route.sample, group=group) if route.sample else ""
-    return f"{speech.name('noun', noun)} {speech.name('noun verb', verb)} {sample}".strip()
+    sample = l10n.words(route.sample, group=group) if route.sample else ""
+    return f"{l10n.name('noun', noun)} {l10n.name('noun verb', verb)} {sample}".strip()

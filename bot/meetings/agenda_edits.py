@@ -11,7 +11,7 @@ from bot.domain.meetings.agenda import Item, check_item_title, check_minutes
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text, read_number
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 ROWS = "rows"
@@ -53,9 +53,9 @@ class Edits:
     """by the input's name"""
 
 
-def write_title(tx: Transaction, item: Item, speech: Speech) -> str:
+def write_title(tx: Transaction, item: Item, l10n: Localizer) -> str:
     """An item's name as an input can hold it. A vote's question may have several lines."""
-    return _join_words(name_item(tx, item, speech))
+    return _join_words(name_item(tx, item, l10n))
 
 
 def write_rows(titles: Mapping[Item, str]) -> str:
@@ -79,7 +79,7 @@ def list_new_rows(fields: Mapping[str, str]) -> Iterator[tuple[int, str]]:
             yield int(row[1]), key
 
 
-def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str], speech: Speech) -> Edits:
+def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str], l10n: Localizer) -> Edits:
     edits = Edits()
     by_id = {item.id: item for item in items}
     for row in read_rows(fields):
@@ -89,7 +89,7 @@ def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str]
         if name in fields and _digest(title) != row.digest:
             edits.touched.add(name)
             with _note_fault(edits, name):
-                _read_title(edits, row, _require_item(item, title), title, tx, speech)
+                _read_title(edits, row, _require_item(item, title), title, tx, l10n)
         name = f"m{row.id}"
         minutes = fields.get(name, row.minutes).strip()
         if minutes != row.minutes:
@@ -105,8 +105,8 @@ def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str]
     return edits
 
 
-def _read_title(edits: Edits, row: Row, item: Item, title: str, tx: Transaction, speech: Speech) -> None:
-    stored = write_title(tx, item, speech)
+def _read_title(edits: Edits, row: Row, item: Item, title: str, tx: Transaction, l10n: Localizer) -> None:
+    stored = write_title(tx, item, l10n)
     if title == stored:
         return
     if _digest(stored) != row.digest:

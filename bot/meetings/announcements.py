@@ -38,7 +38,7 @@ from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.sign_ups import render_registration_over
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.meetings.routine import PUBLISH_NOTICE
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -82,9 +82,9 @@ def _list_coming(tx: Transaction, deadline: Deadline, rule: PromptRule, _history
     return list_recipients(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 
 
-def _render_eve(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def _render_eve(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     meeting = find_unmoved_meeting(tx, prompt)
-    return cards.render_eve(tx, meeting, member, speech) if meeting else None
+    return cards.render_eve(tx, meeting, member, l10n) if meeting else None
 
 
 EVE = Reminder(
@@ -114,29 +114,29 @@ def _list_online(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipi
 
 
 def _render_coming_session(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     """None once the session has begun: after an outage the message is left out."""
     session = tx.sessions.get(prompt.subject_id)
     if session is None or session.dropped_at or not tx.now < session.starts_at == prompt.deadline:
         return None
     is_online = find_own_answer(tx, read_meeting(tx, session.meeting_id), member) is Attendance.ONLINE
-    return _render_session(tx, prompt, member, speech, url) if is_online else None
+    return _render_session(tx, prompt, member, l10n, url) if is_online else None
 
 
 def _render_session(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     session = tx.sessions.get(prompt.subject_id)
     if session is None:
         return None
-    return cards.render_session(tx, session, member, speech, has_moved=session.starts_at != prompt.deadline)
+    return cards.render_session(tx, session, member, l10n, has_moved=session.starts_at != prompt.deadline)
 
 
-def render_session_notice(tx: Transaction, session: Session, key: str, speech: Speech) -> Card:
+def render_session_notice(tx: Transaction, session: Session, key: str, l10n: Localizer) -> Card:
     """What the channel's message with this key says now."""
     has_moved = not key.endswith(write_stamp(session.starts_at))
-    return cards.render_session(tx, session, None, speech, has_moved=has_moved)
+    return cards.render_session(tx, session, None, l10n, has_moved=has_moved)
 
 
 def _build_session_key(_tx: Transaction, deadline: Deadline) -> str:
@@ -189,17 +189,17 @@ def _list_outcome_readers(tx: Transaction, deadline: Deadline, *_: object) -> li
 
 
 def _render_due_outcome(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     at = facts.find_outcome_time(tx, read_meeting(tx, prompt.subject_id))
     is_due = at <= tx.now and prompt.unit == write_stamp(at)
-    return _render_outcome(tx, prompt, member, speech, url) if is_due else None
+    return _render_outcome(tx, prompt, member, l10n, url) if is_due else None
 
 
 def _render_outcome(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
-    return cards.render_outcome(tx, read_meeting(tx, prompt.subject_id), member, speech)
+    return cards.render_outcome(tx, read_meeting(tx, prompt.subject_id), member, l10n)
 
 
 def _is_outcome_of(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:

@@ -12,7 +12,7 @@ from bot.facts.audience import list_recipients
 from bot.facts.briefing import AGAIN, NOW
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.prompt_kinds import PromptKind, Recipient
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.views import Text
@@ -42,12 +42,12 @@ def find_unmoved_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:
     return meeting if meeting.dropped_at is None and tx.now < meeting.starts_at == prompt.deadline else None
 
 
-def explain_coming(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
+def explain_coming(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Text:
     if member.id in list_attendees(tx, read_meeting(tx, prompt.subject_id), member.organisation_id or 0):
-        return speech.text("You get this because you have signed up.")
-    return speech.text("Everybody gets this unless they have said that they are not coming.")
+        return l10n.text("You get this because you have signed up.")
+    return l10n.text("Everybody gets this unless they have said that they are not coming.")
 
 
-def explain_delegate(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech) -> Text:
+def explain_delegate(tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer) -> Text:
     name = tx.organisations.get(member.organisation_id).name if member.organisation_id else "—"
-    return speech.text("You get this because you speak for {organisation}.", organisation=name)
+    return l10n.text("You get this because you speak for {organisation}.", organisation=name)

@@ -18,7 +18,7 @@ from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_unt
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.changes import render_current
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -60,7 +60,7 @@ def _has_briefing(
 
 
 def _render_due_briefing(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     meeting = find_unmoved_meeting(tx, prompt)
     latest = find_round(tx, meeting) if meeting else None
@@ -70,19 +70,19 @@ def _render_due_briefing(
         return None
     if _has_briefing(tx, meeting, member, latest.since, BRIEFING_NOW, BRIEFING_AGAIN):
         return None
-    return render_briefing(tx, meeting, speech, prompt.due_at)
+    return render_briefing(tx, meeting, l10n, prompt.due_at)
 
 
 def _render_briefing(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     meeting = read_meeting(tx, prompt.subject_id)
-    return None if meeting.dropped_at else render_briefing(tx, meeting, speech, prompt.due_at)
+    return None if meeting.dropped_at else render_briefing(tx, meeting, l10n, prompt.due_at)
 
 
-def _render_old_briefing(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card:
-    briefing = _render_briefing(tx, prompt, member, speech, url)
-    return briefing or render_current(read_meeting(tx, prompt.subject_id), speech)
+def _render_old_briefing(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card:
+    briefing = _render_briefing(tx, prompt, member, l10n, url)
+    return briefing or render_current(read_meeting(tx, prompt.subject_id), l10n)
 
 
 _TOPIC = marked("Briefing")

@@ -14,7 +14,7 @@ from bot.facts.changes import find_telling_time
 from bot.facts.prompt_kinds import PromptKind
 from bot.meetings.calendar_entries import Difference, list_all_differences, list_differences
 from bot.meetings.cards.calendar_invitations import build_invitation, render_invitation
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -31,12 +31,12 @@ def find_difference(tx: Transaction, prompt: Prompt, member: Member) -> Differen
     return next((one for one in list_differences(tx, member) if one.entry.uid == read_uid(prompt)), None)
 
 
-def _render(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
+def _render(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
     difference = find_difference(tx, prompt, member)
     if difference is None:
         return None
-    event = build_invitation(tx, difference, member, speech, url).event
-    return render_invitation(tx, difference, event, member.zone, speech)
+    event = build_invitation(tx, difference, member, l10n, url).event
+    return render_invitation(tx, difference, event, member.zone, l10n)
 
 
 CALENDAR_INVITATION = PromptKind(

@@ -28,7 +28,7 @@ from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_ev
 from bot.meetings.cards.changes import render_change, render_current, render_invited_change
 from bot.meetings.cards.rescheduling import render_open_at_move
 from bot.meetings.prompts import REGISTRATION
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Card
@@ -52,22 +52,24 @@ def _read_change(tx: Transaction, prompt: Prompt) -> tuple[int, Facts]:
     return prompt.subject_id, read_heard(prompt)
 
 
-def _render_change(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def _render_change(
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
+) -> Card | None:
     meeting_id, heard = _read_change(tx, prompt)
-    return render_change(tx, read_meeting(tx, meeting_id), heard, member, speech)
+    return render_change(tx, read_meeting(tx, meeting_id), heard, member, l10n)
 
 
 def _render_for_invited(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, invitation: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, invitation: str
 ) -> Card | None:
     return render_invited_change(
-        tx, read_meeting(tx, prompt.subject_id), read_heard(prompt), speech, invitation
+        tx, read_meeting(tx, prompt.subject_id), read_heard(prompt), l10n, invitation
     )
 
 
-def _render_current(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def _render_current(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     meeting_id, _ = _read_change(tx, prompt)
-    return render_current(read_meeting(tx, meeting_id), speech)
+    return render_current(read_meeting(tx, meeting_id), l10n)
 
 
 MEETING_CHANGED = PromptKind(

@@ -26,18 +26,18 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     """Where the room is. A chat offers what the chair's desk does."""
     item = read_progress(ctx.tx, meeting).now
     if item and ctx.request.args.pressed and not ctx.in_chat:  # the page has the rest
-        title = ctx.speech.words("Now: {title}", title=name_item(ctx.tx, item, ctx.speech))
+        title = ctx.l10n.words("Now: {title}", title=name_item(ctx.tx, item, ctx.l10n))
         return ctx.show(title, *_render_unopposed(ctx, meeting, item))
-    buttons = list(build_next_buttons(ctx.tx, meeting, ctx.speech))
+    buttons = list(build_next_buttons(ctx.tx, meeting, ctx.l10n))
     if item and ctx.in_chat:
         buttons += (
             ctx.button("Add a note", "discussion", str(item.id), form=True),
             ctx.button("Give an action", "item-action", str(item.id), form=True),
-            *build_question_buttons(ctx.tx, ctx.actor, item, ctx.speech),
+            *build_question_buttons(ctx.tx, ctx.actor, item, ctx.l10n),
         )
     return ctx.done(
         "Now in the room",
-        *render_progress(ctx.tx, meeting, ctx.speech),
+        *render_progress(ctx.tx, meeting, ctx.l10n),
         *(_render_unopposed(ctx, meeting, item) if item else ()),
         Actions(tuple(buttons)),
         ctx.button("Record a decision", "decide", str(meeting.id)),
@@ -48,7 +48,7 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
 def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Text]:
     for winner in list_unopposed(ctx.tx, meeting):
         if expect(ctx.tx.elections.get(winner.election_id)).item_id == item.id:
-            yield ctx.speech.paragraph(*say_seat(ctx.tx, winner, ctx.speech))
+            yield ctx.l10n.paragraph(*say_seat(ctx.tx, winner, ctx.l10n))
 
 
 def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply:
@@ -58,20 +58,20 @@ def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply
     if item is None or not isinstance(card, Card):
         return reply
     meeting = read_meeting(ctx.tx, item.meeting_id)
-    name = name_item(ctx.tx, item, ctx.speech)
+    name = name_item(ctx.tx, item, ctx.l10n)
     steps = (
-        *build_next_buttons(ctx.tx, meeting, ctx.speech, names_item=True),
+        *build_next_buttons(ctx.tx, meeting, ctx.l10n, names_item=True),
         ctx.button("Add a note", "discussion", str(item.id), form=True),
-        *build_question_buttons(ctx.tx, ctx.actor, item, ctx.speech),
+        *build_question_buttons(ctx.tx, ctx.actor, item, ctx.l10n),
     )
     title = card.title
     rows = [part for part in card.body if isinstance(part, Actions)]
     body = [part for part in card.body if part not in rows]
     if item.id == noted_id:
         number = [other.id for other in list_agenda_items(ctx.tx, meeting)].index(item.id) + 1
-        title = ctx.speech.words("Noted under {number}. {title}", number=number, title=name)
+        title = ctx.l10n.words("Noted under {number}. {title}", number=number, title=name)
     else:
-        body.append(ctx.speech.text("Now: {title}", title=Strong(name)))
+        body.append(ctx.l10n.text("Now: {title}", title=Strong(name)))
     # It is no step any more, because the chair presses several of its buttons.
     return replace(reply, view=replace(card, title=title, body=(*body, Actions(steps), *rows), is_step=False))
 

@@ -22,7 +22,7 @@ from bot.meetings.cards.sign_ups import (
 )
 from bot.minutes.cards.actions import render_action_over, render_due_action
 from bot.minutes.prompts import ACTION_GIVEN, ACTION_TOPIC
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Text
 
@@ -75,8 +75,8 @@ def _list_due_actions(tx: Transaction) -> Iterator[Deadline]:
             yield Deadline(action.id, action.given_at, action.due_at)
 
 
-def _explain_action(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech) -> Text:
-    return speech.text("This action is yours and was still open.")
+def _explain_action(_tx: Transaction, _prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
+    return l10n.text("This action is yours and was still open.")
 
 
 ACTION_DUE = Reminder(

@@ -52,6 +52,6 @@ def read_note(typed: str, line: Line) -> Reading | None:
 def find_marked_note(typed: str, line: Line) -> str:
     """The text after “note:”, or "". In each language, that word ends the label of the button."""
     opening, _, text = typed.partition(":")
-    labels = (split_texts(speech.words("Add a note")) for speech in line.fitter.registry.speeches)
+    labels = (split_texts(l10n.words("Add a note")) for l10n in line.fitter.registry.localizers)
     is_note = any(split_texts(opening) in (label, label[-1:]) for label in labels)
     return text.strip() if is_note else ""

@@ -28,7 +28,7 @@ def confirm_move(
     ctx: Context, meeting: Meeting, title: str, name: str, was: datetime, becomes: datetime, yes: str
 ) -> None:
     """Asks before `name` gets another time, if anybody has signed up for the meeting."""
-    change = describe_move(name, was, becomes, ctx.speech)
+    change = describe_move(name, was, becomes, ctx.l10n)
     ctx.propose(title, change, yes=yes)
     if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
         ctx.confirm(title, change, yes=yes)

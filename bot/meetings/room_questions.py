@@ -21,7 +21,7 @@ from bot.domain.votes.quorum import Gathering
 from bot.facts.hall import list_room_profiles
 from bot.facts.quorum import count_present
 from bot.facts.votes import list_plenary_units
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Args, Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
 from bot.votes.new_votes import find_usual_profile, list_profiles
@@ -50,31 +50,31 @@ class RoomQuestion:
 
 def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
     """The proposal to open the vote, or a reply that says why the room cannot decide yet."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     if ctx.tx.community.is_of_people:
         gathering = count_present(ctx.tx, question.meeting)
         if gathering.missing:
             needed = _render_needed(ctx, question.meeting, gathering)
-            return _offer_ways_on(ctx, question, _name_shortage(gathering, speech), needed)
+            return _offer_ways_on(ctx, question, _name_shortage(gathering, l10n), needed)
     units = list_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
     if not units:
-        return _offer_ways_on(ctx, question, speech.words("Nobody is marked as there"))
-    names = speech.join_some([unit.name for unit in units[:MOST_NAMED]], len(units))
+        return _offer_ways_on(ctx, question, l10n.words("Nobody is marked as there"))
+    names = l10n.join_some([unit.name for unit in units[:MOST_NAMED]], len(units))
     return Proposal(
-        speech.count_words("Ask {count} voter?", "Ask {count} voters?", len(units)),
+        l10n.count_words("Ask {count} voter?", "Ask {count} voters?", len(units)),
         (
-            *_quote_question(question, speech),
-            speech.text("I will ask {names}.", names=names),
+            *_quote_question(question, l10n),
+            l10n.text("I will ask {names}.", names=names),
             _offer_roll_call(ctx, question, Style.NORMAL),
         ),
-        speech.words("Open the vote"),
+        l10n.words("Open the vote"),
     )
 
 
-def _name_shortage(gathering: Gathering, speech: Speech) -> str:
+def _name_shortage(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.here:
-        return speech.words("Nobody is marked as there")
-    return speech.count_words(
+        return l10n.words("Nobody is marked as there")
+    return l10n.count_words(
         "Only {count} of {all} members is marked as there",
         "Only {count} of {all} members are marked as there",
         gathering.here,
@@ -83,27 +83,27 @@ def _name_shortage(gathering: Gathering, speech: Speech) -> str:
 
 
 def _render_needed(ctx: Context, meeting: Meeting, gathering: Gathering) -> Text:
-    needed = ctx.speech.say("The meeting needs {number} to decide.", number=gathering.needed)
+    needed = ctx.l10n.say("The meeting needs {number} to decide.", number=gathering.needed)
     count = len(list_plenary_units(ctx.tx, Roll.SIGNED_UP, meeting.id))
-    signed_up = ctx.speech.count("{count} has signed up.", "{count} have signed up.", count) if count else ()
-    return ctx.speech.paragraph(*join_sentences(needed, signed_up))
+    signed_up = ctx.l10n.count("{count} has signed up.", "{count} have signed up.", count) if count else ()
+    return ctx.l10n.paragraph(*join_sentences(needed, signed_up))
 
 
-def _quote_question(question: RoomQuestion, speech: Speech) -> Iterator[Text]:
-    yield speech.paragraph(Strong(question.values["question"]))
+def _quote_question(question: RoomQuestion, l10n: Localizer) -> Iterator[Text]:
+    yield l10n.paragraph(Strong(question.values["question"]))
     if options := question.values.get("options"):
-        yield speech.paragraph(" · ".join(options.splitlines()))
+        yield l10n.paragraph(" · ".join(options.splitlines()))
     if is_secret(question.profile):
-        yield speech.text("It is secret.")
+        yield l10n.text("It is secret.")
     if question.values.get(TWO_THIRDS.name):
-        yield speech.text("It needs two thirds.")
+        yield l10n.text("It needs two thirds.")
 
 
 def _offer_ways_on(ctx: Context, question: RoomQuestion, title: str, *reasons: Text) -> Reply:
     again = ctx.button("Ask the room", "ask-room", *Args.from_form(question.button_values).to_button())
-    card = ctx.speech.card(
+    card = ctx.l10n.card(
         title,
-        *_quote_question(question, ctx.speech),
+        *_quote_question(question, ctx.l10n),
         *reasons,
         _offer_roll_call(ctx, question, Style.PRIMARY),
         None if ctx.is_allowed(Action.ADMINISTER) else again,
@@ -155,7 +155,7 @@ def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) ->
     if isinstance(preview, Reply):
         return Reply(preview.view).as_step()
     notes = (replace(line, style=Style.MUTED) for line in marks)
-    card = ctx.speech.card(preview.title, _build_open_button(ctx, preview, values), *preview.body, *notes)
+    card = ctx.l10n.card(preview.title, _build_open_button(ctx, preview, values), *preview.body, *notes)
     return Reply(card).as_step()
 
 

@@ -145,7 +145,7 @@ def _make_final(due: DueTimer) -> None:
 
 def _draft(due: DueTimer) -> None:
     if _is_due(due.tx, Routine.DRAFT, due.subject_id):
-        draft_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.speeches, None)
+        draft_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.localizers, None)
         due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.DRAFT.value})
         ask_secretariat(due.tx, due.subject_id, "drafted")
 
@@ -153,7 +153,7 @@ def _draft(due: DueTimer) -> None:
 def _publish(due: DueTimer) -> None:
     due.tx.groups.lock(due.tx.groups.plenary.id)
     if _is_due(due.tx, Routine.PUBLISH, due.subject_id):
-        publish_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.speeches, None)
+        publish_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.localizers, None)
         due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.PUBLISH.value})
 
 

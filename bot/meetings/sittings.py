@@ -49,7 +49,7 @@ def _read_end(
     ctx: Context, before: Sitting, starts_at: datetime, zone: str, length: timedelta | None
 ) -> datetime:
     if ctx.text("lasts"):
-        return starts_at + read_length(shorten_units(ctx.text("lasts"), ctx.speech.vocabulary))
+        return starts_at + read_length(shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary))
     if length is None:
         return starts_at + (before.ends_at - before.starts_at)
     stored = to_local(before.ends_at, before.zone) - to_local(before.starts_at, before.zone)

@@ -13,35 +13,35 @@ from bot.minutes.content import Content, read_content
 from bot.minutes.earlier_drafts import list_earlier_texts
 from bot.minutes.replaced_parts import drop_reports, find_replacement
 from bot.minutes.texts import Texts
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card
 
 
-def read_texts(tx: Transaction, meeting_id: int, minutes: Minutes | None, speech: Speech) -> Texts:
-    return Texts(tx, meeting_id, list_earlier_texts(tx, minutes, speech))
+def read_texts(tx: Transaction, meeting_id: int, minutes: Minutes | None, l10n: Localizer) -> Texts:
+    return Texts(tx, meeting_id, list_earlier_texts(tx, minutes, l10n))
 
 
 def draft_content(
-    tx: Transaction, meeting: Meeting, minutes: Minutes | None, speeches: Iterable[Speech]
+    tx: Transaction, meeting: Meeting, minutes: Minutes | None, localizers: Iterable[Localizer]
 ) -> Content:
-    """The minutes as they are now, in the languages of `speeches`."""
-    spoken = tuple(speeches)
+    """The minutes as they are now, in the languages of `localizers`."""
+    spoken = tuple(localizers)
     texts = read_texts(tx, meeting.id, minutes, spoken[0])
     withdrawn = [report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at]
     parts: dict[Part, list[Card]] = {part: [] for part in Part}
     replaced = set()
-    for speech in spoken:
+    for l10n in spoken:
         for part in Part:
-            card = render_minutes_part(tx, meeting, part, texts, speech)
-            if replacement := find_replacement(texts, part, card, speech):
-                card = drop_reports(texts, replacement, withdrawn, speech)
-                replaced.add((part, speech.language))
+            card = render_minutes_part(tx, meeting, part, texts, l10n)
+            if replacement := find_replacement(texts, part, card, l10n):
+                card = drop_reports(texts, replacement, withdrawn, l10n)
+                replaced.add((part, l10n.language))
             parts[part].append(card)
     return Content(
         parts,
         {},
-        [render_outcomes(tx, meeting, speech) for speech in spoken],
+        [render_outcomes(tx, meeting, l10n) for l10n in spoken],
         list_results(tx, meeting),
         _find_overturned_call(tx, minutes) if minutes else None,
         list_entry_versions(tx, meeting),

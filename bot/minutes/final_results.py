@@ -17,15 +17,15 @@ from bot.minutes.cards.summary import Outcome, Summary, read_summary, replace_su
 from bot.minutes.cards.votes import list_plain_votes, render_seats, say_tally
 from bot.minutes.content import Content
 from bot.minutes.sections import Section, join_sections, read_heading, split_sections
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Card, Link, Person, Span, Spans, Strong, Table, Text, plain
 
 
-def mark_final(tx: Transaction, meeting: Meeting, content: Content, speeches: Speeches) -> Content:
+def mark_final(tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers) -> Content:
     """All results of the meeting must be final. The other words stay as they are stored."""
     editors = {
-        card.language: _Editor(tx, meeting, expect(read_summary(card)), speeches(card.language))
+        card.language: _Editor(tx, meeting, expect(read_summary(card)), localizers(card.language))
         for card in content.outcomes
     }
     parts = dict(content.parts)
@@ -43,13 +43,13 @@ def mark_final(tx: Transaction, meeting: Meeting, content: Content, speeches: Sp
 class _Editor:
     """Edits the results in one language."""
 
-    def __init__(self, tx: Transaction, meeting: Meeting, summary: Summary, speech: Speech) -> None:
+    def __init__(self, tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer) -> None:
         self._tx = tx
         self._summary = summary
-        self._speech = speech
-        self._caveats = (speech.words("Not final yet."), speech.words("The result is challenged."))
+        self._l10n = l10n
+        self._caveats = (l10n.words("Not final yet."), l10n.words("The result is challenged."))
         self._endorsed = dict(_list_endorsed(tx, meeting, summary))
-        self._elections = _find_elections(tx, meeting, summary, speech)
+        self._elections = _find_elections(tx, meeting, summary, l10n)
 
     def edit_text(self, text: str) -> str:
         for caveat in self._caveats:
@@ -80,33 +80,33 @@ class _Editor:
         for span in spans:
             if span in self._caveats and kept[-1:] == [" "]:
                 kept.pop()
-            elif name in self._endorsed and span == Strong(self._speech.words("Passed")):
-                kept.append(Strong(self._speech.words("Endorsed")))
+            elif name in self._endorsed and span == Strong(self._l10n.words("Passed")):
+                kept.append(Strong(self._l10n.words("Endorsed")))
             else:
                 kept.append(span)
         return tuple(kept)
 
     def _edit_vote(self, name: str, outcome: Outcome) -> Outcome:
         result = self._edit_result(name, outcome.result)
-        lead = self._speech.words("Endorsement of {subject}", subject="")
+        lead = self._l10n.words("Endorsement of {subject}", subject="")
         topic = plain(outcome.statement)
         if name not in self._endorsed or not topic.startswith(lead):
             return replace(outcome, result=result)
-        statement = self._speech.say("The meeting endorsed {subject}.", subject=topic.removeprefix(lead))
-        tally = say_tally(self._tx, self._endorsed[name], self._speech)
+        statement = self._l10n.say("The meeting endorsed {subject}.", subject=topic.removeprefix(lead))
+        tally = say_tally(self._tx, self._endorsed[name], self._l10n)
         return replace(outcome, result=tally or result, statement=statement)
 
     def _edit_elections(self) -> Mapping[str, Outcome]:
         outcomes = dict(self._summary.elections)
         for name, election in dict(self._elections).items():
             stored = outcomes[name].result
-            elected = say_elected(self._tx, election, self._speech)
+            elected = say_elected(self._tx, election, self._l10n)
             if stored[:1] != elected[:1] or _count_people(stored) != _count_people(elected):
                 outcomes[name] = replace(outcomes[name], result=elected)
         return outcomes
 
     def _fill_seats(self, section: Section, election: Election) -> Section:
-        seats = render_seats(self._tx, election, self._speech)
+        seats = render_seats(self._tx, election, self._l10n)
         match section:
             case [heading, Table() as stored, *rest] if len(stored.rows) == len(seats.rows):
                 rows = tuple(
@@ -132,11 +132,11 @@ def _list_endorsed(tx: Transaction, meeting: Meeting, summary: Summary) -> Itera
 
 
 def _find_elections(
-    tx: Transaction, meeting: Meeting, summary: Summary, speech: Speech
+    tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer
 ) -> list[tuple[str, Election]]:
     """The elections with their stored names. Their order decides if it can, because names can change."""
     elections = list_minuted_elections(tx, meeting)
     if len(elections) == len(summary.elections):
         return list(zip(summary.elections, elections, strict=True))
-    named = ((name_election(tx, election, speech), election) for election in elections)
+    named = ((name_election(tx, election, l10n), election) for election in elections)
     return [(name, election) for name, election in named if name in summary.elections]

@@ -22,7 +22,7 @@ from bot.minutes.cards.parts import (
     write_item_heading,
 )
 from bot.minutes.texts import Kind, Original, Texts
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 NEW_ITEM = "new-item"
@@ -46,44 +46,44 @@ class Passage:
         return [original for original in (*self.own, *self.outcomes) if original.text and original.language]
 
 
-def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> list[Passage]:
+def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> list[Passage]:
     """A part that was replaced as a whole is one passage, in place of its items or reports."""
     passages: list[Passage] = []
     if not texts.find_part(Part.AGENDA):
         items = (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting))
-        passages += (_describe_item(tx, one, texts, speech) for one in items)
-        passages.append(_describe_new_item(passages, speech))
+        passages += (_describe_item(tx, one, texts, l10n) for one in items)
+        passages.append(_describe_new_item(passages, l10n))
     if not texts.find_part(Part.UPDATES):
         for report in list_other_reports(tx, meeting):
-            name = speech.words("Report of {group}", group=tx.groups.get(report.group_id))
+            name = l10n.words("Report of {group}", group=tx.groups.get(report.group_id))
             passages.append(Passage(Kind.REPORT.of(report.id), name, [*texts.list_report_texts([report])]))
     for part in Part:
         if original := texts.find_part(part):
-            passages.append(Passage(original.key, speech.words(TITLES[part]), [original]))
+            passages.append(Passage(original.key, l10n.words(TITLES[part]), [original]))
     placed = {outcome for passage in passages for outcome in passage.outcomes}
     outcomes = _list_outcomes(list_decisions(tx, meeting), tx.actions.of_meeting(meeting.id), texts)
     others = [outcome for outcome in outcomes if outcome not in placed]
-    passages.append(Passage("outcomes", speech.words("Other decisions and actions"), outcomes=others))
+    passages.append(Passage("outcomes", l10n.words("Other decisions and actions"), outcomes=others))
     return [passage for passage in passages if passage.own or passage.outcomes]
 
 
-def _describe_item(tx: Transaction, minuted: MinutedItem, texts: Texts, speech: Speech) -> Passage:
+def _describe_item(tx: Transaction, minuted: MinutedItem, texts: Texts, l10n: Localizer) -> Passage:
     held = minuted.proceedings
     own = (
-        find_item_title(tx, minuted, speech),
+        find_item_title(tx, minuted, l10n),
         *texts.list_report_texts(minuted.reports),
         texts.find_discussion(minuted.item.id, held.discussion),
     )
     outcomes = _list_outcomes(held.decisions, held.actions, texts)
-    name = write_item_heading(tx, minuted, speech)
+    name = write_item_heading(tx, minuted, l10n)
     return Passage(f"item-{minuted.item.id}", name, own, outcomes, held.votes, minuted.item, minuted.number)
 
 
-def _describe_new_item(items: Sequence[Passage], speech: Speech) -> Passage:
-    usual = speech.words("Any other business")
+def _describe_new_item(items: Sequence[Passage], l10n: Localizer) -> Passage:
+    usual = l10n.words("Any other business")
     title = "" if any(item.own[0].text == usual for item in items) else usual
     own = (Original(Kind.TITLE, 0, title, ""), Original(Kind.DISCUSSION, 0, "", ""))
-    return Passage(NEW_ITEM, speech.words("A new item"), own)
+    return Passage(NEW_ITEM, l10n.words("A new item"), own)
 
 
 def _list_outcomes(

@@ -17,13 +17,13 @@ from bot.minutes.content import Content
 from bot.minutes.earlier_versions import drop_from_correction
 from bot.minutes.replaced_parts import WITH_REPORTS, drop_reports
 from bot.minutes.texts import Kind, Texts
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Fields, Person, Prose, Style, Text
 
 
 def select_edition(
-    tx: Transaction, meeting_id: int, content: Content, which: Edition, speech: Speech
+    tx: Transaction, meeting_id: int, content: Content, which: Edition, l10n: Localizer
 ) -> Content:
     """What the readers of an edition get. It equals `content` if that has no update and no guest."""
     if which is Edition.MEMBERS:
@@ -35,12 +35,12 @@ def select_edition(
     texts = Texts(tx, meeting_id)
     reports = tx.updates.list_reports(meeting_id)
     private = [report for report in reports if not _is_public(tx, report)]
-    public = set(_list_wordings(texts, (report for report in reports if report not in private), speech))
+    public = set(_list_wordings(texts, (report for report in reports if report not in private), l10n))
     parts = dict(content.parts)
     corrections = dict(content.corrections)
     for part in WITH_REPORTS:
         parts[part] = tuple(
-            drop_reports(texts, card, private, speech)
+            drop_reports(texts, card, private, l10n)
             if (part, card.language) in content.replaced
             else _keep_public(card, part, public)
             for card in content.parts[part]
@@ -69,11 +69,11 @@ def _is_public(tx: Transaction, report: Update) -> bool:
     return is_sent and not list_copied(tx, report.group_id, read_sent(tx, report))
 
 
-def _list_wordings(texts: Texts, reports: Iterable[Update], speech: Speech) -> Iterator[str]:
+def _list_wordings(texts: Texts, reports: Iterable[Update], l10n: Localizer) -> Iterator[str]:
     """The words of each report as its group has sent it, as minuted, and as translated."""
     for report in reports:
         minuted = (row.text or "" for row in texts.list_rows(Kind.REPORT.of(report.id)))
-        yield from (strip_marks(speech.prose(text).words) for text in (report.markdown, *minuted))
+        yield from (strip_marks(l10n.prose(text).words) for text in (report.markdown, *minuted))
 
 
 def _keep_public(card: Card, part: Part, public: Collection[str]) -> Card:

@@ -12,7 +12,7 @@ from bot.domain.titled_links import spell_out_lines
 from bot.minutes.cards.parts import render_remark
 from bot.minutes.cards.persons import hide_persons
 from bot.minutes.texts import Kind, Original, Texts
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Card, Element, Link, Prose, Span, Strong, Style, Text, plain
 
 WITH_REPORTS = (Part.AGENDA, Part.UPDATES)
@@ -30,9 +30,9 @@ def list_fixed(part: Part, drafted: Card) -> list[Element]:
     return [element for element in drafted.body if not isinstance(element, Text | Prose)]
 
 
-def write_part(part: Part, drafted: Card, speech: Speech, shown: Card | None = None) -> str:
+def write_part(part: Part, drafted: Card, l10n: Localizer, shown: Card | None = None) -> str:
     """The Markdown of a part, without results, tables and names. `shown` is the part after a correction."""
-    left_out = (*list_fixed(part, drafted), render_remark(speech))
+    left_out = (*list_fixed(part, drafted), render_remark(l10n))
     elements = hide_persons(element for element in (shown or drafted).body if element not in left_out)
     return "\n\n".join(filter(None, (write_markdown(_list_lines(element)) for element in elements)))
 
@@ -57,31 +57,31 @@ def _make_run(span: Span) -> Run:
     return Run(plain((span,)), bold=isinstance(span, Strong), url=span.url if isinstance(span, Link) else "")
 
 
-def find_part_text(texts: Texts, part: Part, drafted: Card, speech: Speech) -> Original:
+def find_part_text(texts: Texts, part: Part, drafted: Card, l10n: Localizer) -> Original:
     """The original of a part: the secretariat's text, or else the drafted one."""
-    return texts.find_part(part) or Original(Kind.PART, part, write_part(part, drafted, speech), "")
+    return texts.find_part(part) or Original(Kind.PART, part, write_part(part, drafted, l10n), "")
 
 
-def find_replacement(texts: Texts, part: Part, drafted: Card, speech: Speech) -> Card | None:
+def find_replacement(texts: Texts, part: Part, drafted: Card, l10n: Localizer) -> Card | None:
     """The part in the secretariat's words; None if this language reads the drafted one."""
     if not texts.list_rows(Kind.PART.of(part)):
         return None
-    original = find_part_text(texts, part, drafted, speech)
-    if not (original.language or texts.is_translated(original, speech.language)):
+    original = find_part_text(texts, part, drafted, l10n)
+    if not (original.language or texts.is_translated(original, l10n.language)):
         return None
-    prose = speech.prose(texts.read(original, speech.language))
+    prose = l10n.prose(texts.read(original, l10n.language))
     words: list[Element] = [prose] if prose.lines else []
     if part in _SHOWN_BY_LINE:
-        words = [speech.paragraph(line) for line in spell_out_lines(prose.lines).splitlines()]
-    if texts.lacks_translation(original, speech.language):
-        words.append(render_remark(speech))
+        words = [l10n.paragraph(line) for line in spell_out_lines(prose.lines).splitlines()]
+    if texts.lacks_translation(original, l10n.language):
+        words.append(render_remark(l10n))
     return replace(drafted, body=(*words, *list_fixed(part, drafted)))
 
 
-def drop_reports(texts: Texts, replaced: Card, reports: Sequence[Update], speech: Speech) -> Card:
+def drop_reports(texts: Texts, replaced: Card, reports: Sequence[Update], l10n: Localizer) -> Card:
     """A replaced part without the lines that it has copied from these reports."""
     wordings = (wording for report in reports for wording in _list_wordings(texts, report))
-    copied = {line.words for wording in wordings for line in speech.prose(wording).lines}
+    copied = {line.words for wording in wordings for line in l10n.prose(wording).lines}
 
     def drop(lines: Iterable[ProseLine]) -> Lines:  # a request follows its label
         return tuple(line for line in lines if copied.isdisjoint((line.words, line.words.partition(": ")[2])))

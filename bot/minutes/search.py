@@ -8,7 +8,7 @@ from bot.domain.meetings.minutes import Edition, Minutes
 from bot.domain.meetings.search import PieceKind
 from bot.minutes.cards.minutes import render_edition
 from bot.minutes.content import read_content
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import write_words
@@ -16,16 +16,16 @@ from bot.views import write_words
 EDITIONS = {PieceKind.MINUTES: Edition.MEMBERS, PieceKind.PUBLIC_MINUTES: Edition.PUBLIC}
 
 
-def write_edition(tx: Transaction, minutes: Minutes, kind: PieceKind, speech: Speech) -> str:
+def write_edition(tx: Transaction, minutes: Minutes, kind: PieceKind, l10n: Localizer) -> str:
     content = read_content(minutes.latest.content)
-    card = render_edition(tx, minutes, content, minutes.latest, EDITIONS[kind], speech)
+    card = render_edition(tx, minutes, content, minutes.latest, EDITIONS[kind], l10n)
     return f"{write_words(card.body)}\n{card.title}"
 
 
-def index_minutes(tx: Transaction, minutes: Minutes, speeches: Speeches) -> None:
+def index_minutes(tx: Transaction, minutes: Minutes, localizers: Localizers) -> None:
     at = expect(minutes.published_at)
     for kind in EDITIONS:
-        texts = (write_edition(tx, minutes, kind, speeches(code)) for code in tx.community.languages)
+        texts = (write_edition(tx, minutes, kind, localizers(code)) for code in tx.community.languages)
         lines = dict.fromkeys(line for text in texts for line in text.splitlines())
         tx.archive.add_or_update(
             kind, minutes.meeting_id, "\n".join(lines), at, meeting_id=minutes.meeting_id
@@ -34,7 +34,7 @@ def index_minutes(tx: Transaction, minutes: Minutes, speeches: Speeches) -> None
 
 def _index_when_due(due: DueTimer) -> None:
     for meeting_id in due.tx.minutes.list_unindexed()[:1]:
-        index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.speeches)
+        index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.localizers)
 
 
 INDEX_TIMERS: Steps = {TimerKind.MINUTES_INDEX: _index_when_due}

@@ -18,27 +18,29 @@ from bot.minutes.final_results import mark_final
 from bot.minutes.sections import join_sections, read_heading, read_number, split_sections
 from bot.minutes.unsent import Unsent, find_unsent
 from bot.minutes.withdrawn_reports import drop_withdrawn
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Card
 
 
-def update_content(tx: Transaction, meeting: Meeting, content: Content, speeches: Speeches) -> Content:
+def update_content(tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers) -> Content:
     """Makes the changes that need no agreement: final results, seats taken and withdrawn reports."""
     if all(map(is_final, list_minuted_votes(tx, meeting))):
-        content = mark_final(tx, meeting, content, speeches)
-    return drop_withdrawn(tx, meeting, content, speeches)
+        content = mark_final(tx, meeting, content, localizers)
+    return drop_withdrawn(tx, meeting, content, localizers)
 
 
-def preview_content(tx: Transaction, meeting: Meeting, speech: Speech) -> Content:
+def preview_content(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:
     """What the secretariat's next step would store, in one language."""
     minutes = tx.minutes.get(meeting.id)
     if minutes is None or is_being_written(tx, meeting.id):
-        return draft_content(tx, meeting, minutes, (speech,))
-    return correct_content(tx, meeting, minutes, (speech,))
+        return draft_content(tx, meeting, minutes, (l10n,))
+    return correct_content(tx, meeting, minutes, (l10n,))
 
 
-def correct_content(tx: Transaction, meeting: Meeting, minutes: Minutes, spoken: Sequence[Speech]) -> Content:
+def correct_content(
+    tx: Transaction, meeting: Meeting, minutes: Minutes, spoken: Sequence[Localizer]
+) -> Content:
     """The latest version with the unsent corrections. Only corrected parts and items are drafted again."""
     sent = read_content(minutes.latest.content)
     fresh = draft_content(tx, meeting, minutes, spoken)
@@ -60,7 +62,7 @@ def correct_content(tx: Transaction, meeting: Meeting, minutes: Minutes, spoken:
         changes=tuple(unsent.corrections),
     )
     merged = replace(merged, replaced=fresh.replaced - _list_kept_drafted(sent, corrected))
-    return update_content(tx, meeting, merged, {speech.language: speech for speech in spoken}.__getitem__)
+    return update_content(tx, meeting, merged, {l10n.language: l10n for l10n in spoken}.__getitem__)
 
 
 def _list_kept_drafted(sent: Content, corrected: Collection[Part]) -> set[tuple[Part, str]]:

@@ -25,7 +25,7 @@ from bot.minutes.name_grammar import (
     insert_label,
     insert_representatives,
 )
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Actions, Chart, Divider, Element, Fields, Link, Prose, Span, Spans, Strong, Table, Text
 
@@ -55,7 +55,7 @@ def note_typed_names(tx: Transaction, meeting_id: int, content: Content) -> Cont
 
 
 def hide_typed_names(
-    tx: Transaction, minutes: Minutes, content: Content, elements: Iterable[Element], speech: Speech
+    tx: Transaction, minutes: Minutes, content: Content, elements: Iterable[Element], l10n: Localizer
 ) -> list[Element]:
     """The elements with labels in place of names, and with “[mail address]” in place of these."""
     if minutes.number is None:
@@ -63,7 +63,7 @@ def hide_typed_names(
     if content.typed_names is None:
         return [*elements]
     labels = _read_labels(content.typed_names)
-    reader = _Visitor(tx, minutes.meeting_id, labels, speech, says_representative=minutes.says_representative)
+    reader = _Visitor(tx, minutes.meeting_id, labels, l10n, says_representative=minutes.says_representative)
     is_released = not isinstance(content.typed_names, Mapping)  # published minutes read as they did
     return [
         _change_element(one, reader.blank_names if is_released else reader.label_names) for one in elements
@@ -71,11 +71,11 @@ def hide_typed_names(
 
 
 def render_for_visitors(
-    tx: Transaction, meeting_id: int, texts: Iterable[str], speech: Speech
+    tx: Transaction, meeting_id: int, texts: Iterable[str], l10n: Localizer
 ) -> list[Element]:
     """Markdown texts as the public edition would show them."""
-    reader = _Visitor(tx, meeting_id, _label_people(tx, meeting_id), speech)
-    return [_change_element(speech.prose(markdown), reader.label_names) for markdown in texts]
+    reader = _Visitor(tx, meeting_id, _label_people(tx, meeting_id), l10n)
+    return [_change_element(l10n.prose(markdown), reader.label_names) for markdown in texts]
 
 
 class _Visitor:
@@ -86,7 +86,7 @@ class _Visitor:
         tx: Transaction,
         meeting_id: int,
         labels: Mapping[str, str],
-        speech: Speech,
+        l10n: Localizer,
         *,
         says_representative: bool = True,
     ) -> None:
@@ -94,10 +94,10 @@ class _Visitor:
         self._labels = labels
         self._others = _list_other_names(tx, meeting_id)
         self._names = NameList(labels, self._others)
-        self._speech = speech
+        self._l10n = l10n
 
     def blank_names(self, text: str) -> str:
-        return self._names.replace(self._blank_addresses(text), self._speech.words("[name]"))
+        return self._names.replace(self._blank_addresses(text), self._l10n.words("[name]"))
 
     def label_names(self, text: str) -> str:
         """Each label first gets a character as its mark, so that its places differ from typed words."""
@@ -113,8 +113,8 @@ class _Visitor:
 
     def _fit_label(self, text: str, mark: str, label: str) -> str:
         if label not in _PHRASES and self._says_representative:
-            one = self._speech.words("a representative of {organisation}", organisation=label)
-            several = self._speech.words("representatives of {organisation}", organisation=label)
+            one = self._l10n.words("a representative of {organisation}", organisation=label)
+            several = self._l10n.words("representatives of {organisation}", organisation=label)
             return insert_representatives(text, mark, label, one, several)
         if label not in _PHRASES:
             text = drop_repetitions(drop_organisation(text, mark, label), mark, re.escape(label))
@@ -123,11 +123,11 @@ class _Visitor:
             for name in (name for name in self._others if name.split()[0] in text):
                 text = drop_organisation(text, mark, name)
             text = drop_repetitions(text, mark, CHAIR_WORDS)
-        words = self._speech.words(_PHRASES[label])
+        words = self._l10n.words(_PHRASES[label])
         return insert_label(text, mark, words, words.lower())
 
     def _blank_addresses(self, text: str) -> str:
-        blank = self._speech.words("[mail address]")
+        blank = self._l10n.words("[mail address]")
         return _MAIL.sub(lambda found: blank + SEAM * found[0].count(SEAM), text)
 
 

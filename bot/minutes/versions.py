@@ -38,29 +38,29 @@ from bot.minutes.prompts import ACTION_GIVEN, ACTION_TAKEN, MINUTES_CORRECTED, M
 from bot.minutes.search import index_minutes
 from bot.minutes.sent_content import correct_content, update_content
 from bot.minutes.typed_names import note_typed_names
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
 from bot.votes.officers import list_certifiers
 
 
-def draft_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
+def draft_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int | None) -> Minutes:
     """Stores a version of unsent minutes from today's facts, if anything has changed."""
     before = tx.minutes.get(meeting.id)
     if before:
-        _keep_earlier_texts(tx, before, speeches, by)
-    spoken = map(speeches, tx.community.languages)
+        _keep_earlier_texts(tx, before, localizers, by)
+    spoken = map(localizers, tx.community.languages)
     content = note_typed_names(tx, meeting.id, draft_content(tx, meeting, before, spoken))
     keep_present_facts(tx, meeting.id)
     return _store_version(tx, meeting, content, by)
 
 
-def send_corrections(tx: Transaction, before: Minutes, speeches: Speeches, by: int) -> Minutes:
+def send_corrections(tx: Transaction, before: Minutes, localizers: Localizers, by: int) -> Minutes:
     """Stores the corrected version, and tells the voters of an open call. Agreed minutes become a draft."""
     meeting = read_meeting(tx, before.meeting_id)
-    content = correct_content(tx, meeting, before, [speeches(code) for code in tx.community.languages])
-    _keep_earlier_texts(tx, before, speeches, by)
+    content = correct_content(tx, meeting, before, [localizers(code) for code in tx.community.languages])
+    _keep_earlier_texts(tx, before, localizers, by)
     _tell_owners(tx, before, by)
     keep_present_facts(tx, meeting.id)
     minutes = _store_version(tx, meeting, note_typed_names(tx, meeting.id, content), by)
@@ -71,9 +71,9 @@ def send_corrections(tx: Transaction, before: Minutes, speeches: Speeches, by: i
     return minutes
 
 
-def _keep_earlier_texts(tx: Transaction, minutes: Minutes, speeches: Speeches, by: int | None) -> None:
+def _keep_earlier_texts(tx: Transaction, minutes: Minutes, localizers: Localizers, by: int | None) -> None:
     """Stores the corrections of an earlier release as texts, because the next version may lack them."""
-    for earlier in list_earlier_texts(tx, minutes, speeches(tx.community.languages[0])):
+    for earlier in list_earlier_texts(tx, minutes, localizers(tx.community.languages[0])):
         tx.minute_texts.add(minutes.meeting_id, earlier, by)
 
 
@@ -118,22 +118,22 @@ def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
             tell(tx, join_key(key, "taken"), ACTION_TAKEN, action.id, former - owners - {by})
 
 
-def publish_minutes(tx: Transaction, meeting: Meeting, speeches: Speeches, by: int | None) -> Minutes:
+def publish_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int | None) -> Minutes:
     """Publishes the agreed version. The caller has asked `find_obstacle`."""
     minutes = expect(tx.minutes.get(meeting.id))
     _tell_owners(tx, minutes, by)  # an action that stays out of the minutes still has to be done
     agreed = read_content(minutes.latest.content)
     if agreed.has_earlier_layout:  # it has members' updates, and results that cannot be marked as final
-        draft_minutes(tx, meeting, speeches, None)
+        draft_minutes(tx, meeting, localizers, None)
     else:
-        content = update_content(tx, meeting, agreed, speeches)
+        content = update_content(tx, meeting, agreed, localizers)
         _store_version(tx, meeting, _hide_new_names(tx, meeting, content), None)
     tx.minutes.set_facts(meeting.id, ())
     published = tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
     key = Key.MINUTES.of(meeting.id)
     facts = {"number": write_number(tx, published), "hash": published.latest.hash}
     tx.log.append("note-published", key, facts, by)
-    index_minutes(tx, published, speeches)
+    index_minutes(tx, published, localizers)
     show_to_community(tx, key)
     wake_routine(tx)
     return published
@@ -170,13 +170,13 @@ def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
     )
 
 
-def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, speeches: Speeches) -> None:
+def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, localizers: Localizers) -> None:
     """Drafts the minutes, unless their deadline has moved, and asks the secretariat to check them."""
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at is not None or find_phases(tx, meeting)[Phase.RECORD] != due_at:
         return
     if tx.minutes.get(meeting_id) is None:
-        draft_minutes(tx, meeting, speeches, None)
+        draft_minutes(tx, meeting, localizers, None)
         ask_secretariat(tx, meeting_id, "drafted")
 
 

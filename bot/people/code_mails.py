@@ -17,7 +17,7 @@ from bot.facts.prompts import tell
 from bot.people.cards import code_mails as cards
 from bot.people.prompts import MAIL_CODE, MAIL_INVITATION, MAIL_SIGN_IN, MAIL_WELCOME
 from bot.people.signing_in import is_only_listed, make_code
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -75,19 +75,19 @@ def plan_mail(tx: Transaction, kind: PromptKind, member_id: int, within: timedel
 
 
 def write_code_mail(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> tuple[str, Card] | None:
     """The address and card of a mail with a new secret, stored as a hash. None after its deadline."""
     if tx.now >= prompt.deadline:
         return None
     if prompt.kind != MAIL_CODE.name:
-        return _write_sign_in(tx, prompt, member, speech, url) if _is_trusted(tx, member) else None
+        return _write_sign_in(tx, prompt, member, l10n, url) if _is_trusted(tx, member) else None
     asked = tx.mailboxes.get(member.id).asked
     if not asked:
         return None
     code = make_code()
     tx.codes.issue(code, PROOF, {"member": member.id, "address": asked}, prompt.deadline)
-    return asked, cards.render_code(code, speech)
+    return asked, cards.render_code(code, l10n)
 
 
 def make_link(url: str) -> tuple[str, str]:
@@ -101,7 +101,7 @@ def issue_link(tx: Transaction, code: str, member: Member, until: datetime, *, i
 
 
 def _write_sign_in(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> tuple[str, Card] | None:
     """A link for signing in. For listed people it also proves their address."""
     listed = is_only_listed(tx, member)
@@ -114,14 +114,12 @@ def _write_sign_in(
     until = prompt.deadline if invited else tx.now + SIGN_IN
     issue_link(tx, code, member, until, is_listed=listed)
     if prompt.kind == MAIL_WELCOME.name:
-        return member.mail, cards.render_welcome(tx, link, until, speech)
+        return member.mail, cards.render_welcome(tx, link, until, l10n)
     if invited:
         return member.mail, cards.render_invitation(
-            tx, member, cards.find_inviter(tx, prompt), link, until, speech
+            tx, member, cards.find_inviter(tx, prompt), link, until, l10n
         )
-    return member.mail, cards.render_sign_in(
-        f"{link}&to={quote(prompt.unit)}" if prompt.unit else link, speech
-    )
+    return member.mail, cards.render_sign_in(f"{link}&to={quote(prompt.unit)}" if prompt.unit else link, l10n)
 
 
 def move_mail(tx: Transaction, member: Member) -> bool:

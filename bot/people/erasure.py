@@ -14,7 +14,7 @@ from bot.facts.minutes import plan_indexing
 from bot.facts.prompts import tell
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
 from bot.people.prompts import TO_BE_FORGOTTEN
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.people import Mention
 from bot.ports.timers import TimerKind
@@ -77,27 +77,27 @@ def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
     return tx.erasures.find_mentions(member_id, MANY)
 
 
-def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], speeches: Speeches) -> None:
-    entries = tx.erasures.replace_name(member_id, mentions, _name_former_member(tx, speeches))
+def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], localizers: Localizers) -> None:
+    entries = tx.erasures.replace_name(member_id, mentions, _name_former_member(tx, localizers))
     if entries:
         tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, entries))})
 
 
-def erase_member(tx: Transaction, member_id: int, speeches: Speeches) -> None:
+def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> None:
     """Ends everything that a member holds, as if they left, and erases their data."""
     person = tx.people.member(member_id)
     if person.organisation_id is not None:
-        leave_organisation(tx, person, tx.organisations.get(person.organisation_id), speeches, person.id)
+        leave_organisation(tx, person, tx.organisations.get(person.organisation_id), localizers, person.id)
     tx.people.remove_roles(person.id)
     leave_out_erased(tx, person)
-    tx.erasures.erase(person.id, _name_former_member(tx, speeches))
+    tx.erasures.erase(person.id, _name_former_member(tx, localizers))
     plan_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
 
 
-def _name_former_member(tx: Transaction, speeches: Speeches) -> str:
+def _name_former_member(tx: Transaction, localizers: Localizers) -> str:
     """The text that replaces a name, in the community's first language."""
-    return speeches(tx.community.languages[0]).words("Former member")
+    return localizers(tx.community.languages[0]).words("Former member")
 
 
 def erase_expired(tx: Transaction) -> None:

@@ -12,39 +12,39 @@ from bot.people.enrolment import enrol, may_enrol_at_once
 from bot.people.merging import ask_whether_same, join_members
 from bot.people.prompts import SAME_PERSON
 from bot.people.workspaces import ask_to_admit
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import Hints, Request
 
 
-def invent_name(platform: Platform, speeches: Speeches, language: str) -> str:
+def invent_name(platform: Platform, localizers: Localizers, language: str) -> str:
     name = "Plenary" if platform is Platform.WEB else platform.value.capitalize()
-    return speeches(language).words("Somebody on {platform}", platform=name)
+    return localizers(language).words("Somebody on {platform}", platform=name)
 
 
-def is_newcomer(sender: KnownPerson, speeches: Speeches) -> bool:
+def is_newcomer(sender: KnownPerson, localizers: Localizers) -> bool:
     """Whether somebody is no member yet, or has no name."""
     member = sender.member
-    is_nameless = member.name == invent_name(sender.identity.key.platform, speeches, member.language)
+    is_nameless = member.name == invent_name(sender.identity.key.platform, localizers, member.language)
     return is_nameless or not member.is_in_community
 
 
-def rename_ids(tx: Transaction, speeches: Speeches) -> None:
+def rename_ids(tx: Transaction, localizers: Localizers) -> None:
     """Gives a readable name to everybody whose name is only the id of an account."""
     for identity in tx.accounts.list_without_name():
         member = tx.people.member(identity.member_id)
-        tx.accounts.rename(identity, invent_name(identity.key.platform, speeches, member.language))
+        tx.accounts.rename(identity, invent_name(identity.key.platform, localizers, member.language))
 
 
-def identify_sender(tx: Transaction, request: Request, speeches: Speeches) -> KnownPerson:
+def identify_sender(tx: Transaction, request: Request, localizers: Localizers) -> KnownPerson:
     """The sender of a request. Somebody new becomes an unconfirmed member."""
     if known := meet_sender(tx, request):
         return known
     if tx.is_snapshot:
         raise NotIntroduced
-    _add_member(tx, request, speeches)
-    return identify_sender(tx, request, speeches)
+    _add_member(tx, request, localizers)
+    return identify_sender(tx, request, localizers)
 
 
 def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
@@ -86,11 +86,11 @@ def _name_tenant(tx: Transaction, request: Request) -> None:
     ask_to_admit(tx, connection, request.hints.workspace)
 
 
-def _add_member(tx: Transaction, request: Request, speeches: Speeches) -> None:
+def _add_member(tx: Transaction, request: Request, localizers: Localizers) -> None:
     hints, languages = request.hints, tx.community.languages
     language = next((code for code in languages if hints.locale.casefold().startswith(code)), languages[0])
     zone = hints.zone if zones.is_known(hints.zone) else tx.community.zone
-    name = hints.name or invent_name(request.identity.platform, speeches, language)
+    name = hints.name or invent_name(request.identity.platform, localizers, language)
     member = tx.people.add(name, language, zone)
     # The mail address is left out, so that it counts as new when the member is met next. Then we look for
     # others with it.

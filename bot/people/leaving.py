@@ -18,7 +18,7 @@ from bot.facts.to_do import list_own_actions
 from bot.groups.joining import leave_group
 from bot.people.claims import end_claim
 from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Button
 
@@ -33,8 +33,8 @@ def can_report_leaving(tx: Transaction, actor: Actor, person: Member) -> bool:
     return may_say and not is_last_secretary(tx, person.id)
 
 
-def offer_forgetting(tx: Transaction, member: Member, speech: Speech) -> tuple[Button, ...]:
-    return () if is_last_secretary(tx, member.id) else (speech.button("Forget me", "forget"),)
+def offer_forgetting(tx: Transaction, member: Member, l10n: Localizer) -> tuple[Button, ...]:
+    return () if is_last_secretary(tx, member.id) else (l10n.button("Forget me", "forget"),)
 
 
 def refuse_last_secretary(tx: Transaction, person: Member) -> None:
@@ -49,13 +49,13 @@ def _build_last_refusal() -> Refusal:
 
 
 def leave_organisation(
-    tx: Transaction, person: Member, organisation: Organisation, speeches: Speeches, by: int | None
+    tx: Transaction, person: Member, organisation: Organisation, localizers: Localizers, by: int | None
 ) -> None:
     """Ends everything that depended on the organisation, and tells the people concerned except `by`."""
     readers = {person.id} if organisation.unlisted else _list_readers(tx, person, organisation)
     actions = list_own_actions(tx, person)
     # First, because it may wait for an election, and everything else should end at one instant.
-    leave_elections(tx, person.id, speeches)
+    leave_elections(tx, person.id, localizers)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
     if organisation.is_person:
@@ -91,14 +91,14 @@ def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
         raise _build_last_refusal()
 
 
-def end_organisation(tx: Transaction, organisation: Organisation, speeches: Speeches, by: int) -> None:
+def end_organisation(tx: Transaction, organisation: Organisation, localizers: Localizers, by: int) -> None:
     """Takes an organisation off the list. Its people leave it, and its invitations no longer work."""
     _unlist(tx, organisation, by)
     for claim in tx.claims.list_open(organisation.id):
         end_claim(tx, claim)
         tell(tx, join_key("refused", claim.id), REFUSED_CLAIM, claim.id, [claim.member_id])
     for person in tx.people.list_confirmed(organisation.id):
-        leave_organisation(tx, person, tx.organisations.get(organisation.id), speeches, by)
+        leave_organisation(tx, person, tx.organisations.get(organisation.id), localizers, by)
     tx.log.append(
         "organisation-ended", Key.ORGANISATION.of(organisation.id), {"organisation": organisation.id}, by
     )

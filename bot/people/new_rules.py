@@ -20,7 +20,7 @@ from bot.facts.changes import Facts, find_outdated, read_heard, tell_change
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import NEWS_FOR, list_secretary_ids, tell
 from bot.people.cards import community_settings as cards
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Style, Text
 
@@ -50,42 +50,42 @@ def _hash_own_rules(community: Community, profile: Profile) -> str:
 
 
 def _render_new_rules(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     changed = find_outdated(read_heard(prompt), _collect_facts(tx.community))
-    votes = list(_render_votes(tx, changed, speech))
+    votes = list(_render_votes(tx, changed, l10n))
     if votes:
-        votes.append(speech.text("Open votes keep their rules.", Style.MUTED))
+        votes.append(l10n.text("Open votes keep their rules.", Style.MUTED))
     if _DAY not in changed:
-        return speech.card(speech.words("New rules for votes"), *votes) if votes else None
+        return l10n.card(l10n.words("New rules for votes"), *votes) if votes else None
     meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
-    new_day = cards.name_new_day(tx.community, speech)
-    return speech.card(
-        speech.words("A new meeting day, and new rules for votes") if votes else new_day,
-        speech.paragraph(f"{new_day}.") if votes else None,
-        speech.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
+    new_day = cards.name_new_day(tx.community, l10n)
+    return l10n.card(
+        l10n.words("A new meeting day, and new rules for votes") if votes else new_day,
+        l10n.paragraph(f"{new_day}.") if votes else None,
+        l10n.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
         *votes,
-        speech.button("Meetings", "meetings"),
+        l10n.button("Meetings", "meetings"),
     )
 
 
-def _render_votes(tx: Transaction, changed: Facts, speech: Speech) -> Iterator[Text]:
+def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[Text]:
     if _VOTES in changed and tx.community.plenary_profiles:
-        yield speech.paragraph(*cards.say_votes(tx, speech))
-    names = [choose_name(one.names, speech.language) for one in tx.community.profiles if one.slug in changed]
+        yield l10n.paragraph(*cards.say_votes(tx, l10n))
+    names = [choose_name(one.names, l10n.language) for one in tx.community.profiles if one.slug in changed]
     if names:
-        yield speech.text(
+        yield l10n.text(
             "The rules have changed for: {names}. Each vote shows its rules.", names=", ".join(names)
         )
 
 
-def _render_lost(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    names = dict.fromkeys(cards.name_setting(one, speech) for one in Setting if one in prompt.unit.split())
-    return speech.card(
-        speech.words("The community file has replaced a setting"),
-        speech.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
-        *cards.render_overview(tx, speech),
-        speech.button("Settings", "settings"),
+def _render_lost(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
+    names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in prompt.unit.split())
+    return l10n.card(
+        l10n.words("The community file has replaced a setting"),
+        l10n.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
+        *cards.render_overview(tx, l10n),
+        l10n.button("Settings", "settings"),
     )
 
 

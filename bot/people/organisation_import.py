@@ -29,12 +29,12 @@ from bot.people.enrolment import enrol
 from bot.people.list_planning import index_organisations
 from bot.people.merging import ask_whether_same
 from bot.people.prompts import CONFIRMED
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 
 
 def read_organisations(
-    tx: Transaction, text: str, speeches: Speeches, chosen: Chosen = (), *, infers_names: bool = False
+    tx: Transaction, text: str, localizers: Localizers, chosen: Chosen = (), *, infers_names: bool = False
 ) -> OrganisationList:
     """Reads a list. Its columns and roles may be named in English and in any language of the community.
 
@@ -42,15 +42,13 @@ def read_organisations(
     all problems. `infers_names` applies only to a club: a coalition's “Member” may be an organisation.
     """
     community = tx.community
-    spoken = tuple(map(speeches, dict.fromkeys((*community.languages, "en"))))
-    truths = tuple(
-        (fold_text(speech.name("choice", key)), key == YES) for speech in spoken for key in (YES, NO)
-    )
+    spoken = tuple(map(localizers, dict.fromkeys((*community.languages, "en"))))
+    truths = tuple((fold_text(l10n.name("choice", key)), key == YES) for l10n in spoken for key in (YES, NO))
     languages = tuple(
         (name, code)
         for code in community.languages
-        for speech in spoken
-        for name in speech.names("language", code)
+        for l10n in spoken
+        for name in l10n.names("language", code)
     )
     remembered = tx.organisations.list_class_words().items()
     earlier = (
@@ -73,21 +71,21 @@ def read_organisations(
     )
 
 
-def list_column_names(spoken: Iterable[Speech]) -> Names:
-    speeches = tuple(spoken)
+def list_column_names(spoken: Iterable[Localizer]) -> Names:
+    localizers = tuple(spoken)
     return tuple(
         (fold_text(word), column)
         for column in COLUMNS
-        for word in (column, *(word for speech in speeches for word in speech.names("column", column)))
+        for word in (column, *(word for l10n in localizers for word in l10n.names("column", column)))
     )
 
 
-def list_role_names(spoken: Sequence[Speech], *, is_of_people: bool) -> Names:
+def list_role_names(spoken: Sequence[Localizer], *, is_of_people: bool) -> Names:
     """The words for ranks and roles. “Representative” is a role here, although it may head the delegates."""
     ranks = () if is_of_people else tuple(Rank)
     names = [(word, rank.value) for rank in ranks for s in spoken for word in s.names("column", rank.value)]
     names += [(word, role.value) for role in Role for s in spoken for word in s.names("role", role.value)]
-    names += [(speech.words("member"), Role.REPRESENTATIVE.value) for speech in spoken]
+    names += [(l10n.words("member"), Role.REPRESENTATIVE.value) for l10n in spoken]
     names += [(role.value, role.value) for role in Role]
     return tuple((fold_role(word), role) for word, role in names)
 

@@ -23,13 +23,13 @@ from bot.people.cards import (
     own_data,
     workspaces,
 )
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card
 
 
-def _render_offices(tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
-    return offices.render_offices(tx, member, speech)
+def _render_offices(tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
+    return offices.render_offices(tx, member, l10n)
 
 
 CLAIM = PromptKind(
@@ -93,7 +93,7 @@ MAIL_WELCOME = PromptKind(
 )
 
 
-def _name_organisation(tx: Transaction, prompt: Prompt, _speech: Speech) -> str:
+def _name_organisation(tx: Transaction, prompt: Prompt, _l10n: Localizer) -> str:
     return tx.organisations.get(prompt.subject_id).name
 
 
@@ -101,8 +101,8 @@ DELEGATE = PromptKind("delegate", delegates.render_change, topic=_name_organisat
 AWAY = PromptKind("away", absences.render_absence_notice, is_moment=True)
 
 
-def _name_handover(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return speech.words("To start with: {name}", name=tx.organisations.get(prompt.subject_id).name)
+def _name_handover(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
+    return l10n.words("To start with: {name}", name=tx.organisations.get(prompt.subject_id).name)
 
 
 HANDOVER_ORGANISATION = PromptKind(

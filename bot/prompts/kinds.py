@@ -22,7 +22,7 @@ from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements
 from bot.meetings import prompts as meetings
 from bot.people import prompts as people
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
 from bot.prompts.cards.reminders import gather_cards
@@ -55,14 +55,14 @@ def may_read(tx: Transaction, prompt: Prompt, member: Member) -> bool:
 
 
 def render_prompt(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str, *, mails: bool = True
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str, *, mails: bool = True
 ) -> Card | None:
     """The current card of a message; None if there is nothing left to say to this reader."""
     kind = KINDS[prompt.kind]
     render = kind.card if mails else kind.without_mail or kind.card
     if render is None or not may_read(tx, prompt, member):
         return None
-    return _render_unless_gone(partial(render, tx, prompt, member, speech, url))
+    return _render_unless_gone(partial(render, tx, prompt, member, l10n, url))
 
 
 def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
@@ -75,31 +75,31 @@ def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
         return None
 
 
-def name_topic(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> str:
-    unnamed = speech.words("A notice")
+def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> str:
+    unnamed = l10n.words("A notice")
     if not may_read(tx, prompt, member):
         return unnamed
-    return render_part(partial(KINDS[prompt.kind].name_topic, tx, prompt, speech), unnamed)
+    return render_part(partial(KINDS[prompt.kind].name_topic, tx, prompt, l10n), unnamed)
 
 
 def render_afterwards(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     """What an old message shows once it has nothing left to ask; None if its kind has no such card."""
     render = KINDS[prompt.kind].afterwards
     if render is None or not may_read(tx, prompt, member):
         return None
-    return render_part(partial(_render_unless_gone, partial(render, tx, prompt, member, speech, url)), None)
+    return render_part(partial(_render_unless_gone, partial(render, tx, prompt, member, l10n, url)), None)
 
 
 def adapt_for_mail(
-    tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, card: Card, l10n: Localizer, url: str
 ) -> Card:
     adapt = KINDS[prompt.kind].by_mail
-    return adapt(tx, prompt, member, card, speech, url) if adapt else card
+    return adapt(tx, prompt, member, card, l10n, url) if adapt else card
 
 
-def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: Sequence[Card] = ()) -> Card:
+def join_cards(cards: Sequence[tuple[Prompt, Card]], l10n: Localizer, answered: Sequence[Card] = ()) -> Card:
     """One message for several prompts. It asks nothing twice: a change or the later reminder asks it."""
     changes = dict.fromkeys(card for prompt, card in cards if KINDS[prompt.kind].comes_first)
     cards = sorted(cards, key=lambda pair: KINDS[pair[0].kind].comes_last)
@@ -107,7 +107,7 @@ def join_cards(cards: Sequence[tuple[Prompt, Card]], speech: Speech, answered: S
     questions = dict.fromkeys(_drop_repeated(asking.values(), changes))
     news = (card for prompt, card in cards if prompt.kind not in ASKING and card not in changes)
     notices = dict.fromkeys([*news, *_drop_repeated(answered, changes)])
-    return gather_cards(tuple(questions), tuple(notices), speech, changes=tuple(changes))
+    return gather_cards(tuple(questions), tuple(notices), l10n, changes=tuple(changes))
 
 
 def _drop_repeated(cards: Iterable[Card], shown: Iterable[Card]) -> Iterator[Card]:
@@ -128,7 +128,7 @@ def identify_part(prompt: Prompt) -> Hashable:
 
 
 def list_duties(
-    tx: Transaction, member: Member, speech: Speech, url: str, besides: Collection[str] = ()
+    tx: Transaction, member: Member, l10n: Localizer, url: str, besides: Collection[str] = ()
 ) -> list[tuple[datetime, Card]]:
     """The open questions to a member with their deadlines, the first deadline first, without some kinds."""
     all_prompts = render_part(lambda: [*_list_prompts(tx, member)], [])
@@ -137,11 +137,11 @@ def list_duties(
     }
     due = {prompt: KINDS[prompt.kind].find_due_time(tx, prompt) for prompt in latest.values()}
     prompts = sorted(due, key=due.__getitem__)
-    cards = (render_part(partial(render_prompt, tx, duty, member, speech, url), None) for duty in prompts)
+    cards = (render_part(partial(render_prompt, tx, duty, member, l10n, url), None) for duty in prompts)
     return [(due[prompt], card) for prompt, card in zip(prompts, cards, strict=True) if card]
 
 
-def list_open_questions(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Card]:
+def list_open_questions(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Card]:
     """The questions that a member has got and not answered yet, the newest first."""
     sent = [prompt for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT)]
     asking = (
@@ -153,7 +153,7 @@ def list_open_questions(tx: Transaction, member: Member, speech: Speech, url: st
     for prompt in asking:
         same = identify_part(prompt) if prompt.kind in ASKING else (prompt.kind, prompt.subject_id)
         latest.setdefault(same, prompt)
-    cards = (render_part(partial(render_prompt, tx, p, member, speech, url), None) for p in latest.values())
+    cards = (render_part(partial(render_prompt, tx, p, member, l10n, url), None) for p in latest.values())
     return [card for card in cards if card and card.buttons]
 
 

@@ -15,7 +15,7 @@ from bot.meetings.calendar_entries import Difference, list_differences
 from bot.meetings.calendar_invitations import CALENDAR_INVITATION, find_difference, read_uid
 from bot.meetings.cards.calendar_invitations import add_way_to_answer, build_invitation
 from bot.people.prompts import MAIL_CODE
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
 from bot.prompts.kinds import ASKING, KINDS, REMINDERS, WITH_SECRET
@@ -25,26 +25,26 @@ AFTER_NOTICE = timedelta(seconds=5)
 
 
 def prepare_mail(
-    tx: Transaction, prompts: Sequence[Prompt], card: Card, member: Member, speech: Speech, url: str
+    tx: Transaction, prompts: Sequence[Prompt], card: Card, member: Member, l10n: Localizer, url: str
 ) -> tuple[Card, Envelope]:
     """The card and the envelope of a mail, which takes a calendar invitation along if one is due."""
-    envelope = build_envelope(tx, prompts, member, speech)
-    difference = _find_difference(tx, prompts, member, speech, url)
+    envelope = build_envelope(tx, prompts, member, l10n)
+    difference = _find_difference(tx, prompts, member, l10n, url)
     if difference is None:
         return card, envelope
-    invitation = build_invitation(tx, difference, member, speech, url)
+    invitation = build_invitation(tx, difference, member, l10n, url)
     if difference.subject and not invitation.event.cancelled:
-        card = add_way_to_answer(tx, card, difference.subject, member, speech)
+        card = add_way_to_answer(tx, card, difference.subject, member, l10n)
     return card, replace(envelope, invitation=invitation)
 
 
-def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, speech: Speech) -> Envelope:
-    community = choose_name(tx.community.names, speech.language)
+def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer) -> Envelope:
+    community = choose_name(tx.community.names, l10n.language)
     kinds = [(KINDS[prompt.kind], prompt) for prompt in prompts]
-    reasons = [reason for kind, prompt in kinds if (reason := kind.explain(tx, prompt, member, speech))]
-    reasons = reasons or [_explain_membership(tx, member, community, speech)]
+    reasons = [reason for kind, prompt in kinds if (reason := kind.explain(tx, prompt, member, l10n))]
+    reasons = reasons or [_explain_membership(tx, member, community, l10n)]
     writer = next((kind.writer(tx, prompt) for kind, prompt in kinds if kind.writer), None)
-    reply_to, note = _route_replies(tx, writer, speech)
+    reply_to, note = _route_replies(tx, writer, l10n)
     return Envelope(
         community,
         (*dict.fromkeys(reasons), note),
@@ -55,25 +55,25 @@ def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, s
     )
 
 
-def _route_replies(tx: Transaction, writer: Member | None, speech: Speech) -> tuple[tuple[str, ...], Text]:
+def _route_replies(tx: Transaction, writer: Member | None, l10n: Localizer) -> tuple[tuple[str, ...], Text]:
     """The addresses that get replies to a mail, and the sentence that says so."""
     secretariat = _list_addresses(tx.people.list_with_role("secretary"))
     if writer is None and secretariat:
-        return secretariat, speech.text("The secretariat reads replies to this mail. A reply is not a vote.")
+        return secretariat, l10n.text("The secretariat reads replies to this mail. A reply is not a vote.")
     if writer is None:
-        return (), say_replies_unread(speech)
+        return (), say_replies_unread(l10n)
     if own := _list_addresses([writer]):
-        return own, speech.text(
+        return own, l10n.text(
             "A reply to this mail goes to {person}. I do not see it, so the question stays on your list.",
             person=writer.name,
         )
-    return secretariat, speech.text(
+    return secretariat, l10n.text(
         "A reply to this mail does not reach {person}. Use the button above.", person=writer.name
     )
 
 
-def say_replies_unread(speech: Speech) -> Text:
-    return speech.text("Nobody reads replies to this mail. A reply is not a vote.")
+def say_replies_unread(l10n: Localizer) -> Text:
+    return l10n.text("Nobody reads replies to this mail. A reply is not a vote.")
 
 
 def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
@@ -82,15 +82,15 @@ def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(mail for mail in known if is_address(mail) and mail.isascii()))
 
 
-def _explain_membership(tx: Transaction, member: Member, community: str, speech: Speech) -> Text:
+def _explain_membership(tx: Transaction, member: Member, community: str, l10n: Localizer) -> Text:
     if member.organisation_id is None:
-        return speech.text("You get this because you take part in {community}.", community=community)
+        return l10n.text("You get this because you take part in {community}.", community=community)
     organisation = tx.organisations.get(member.organisation_id).name
-    return speech.text("You get this because you take part for {organisation}.", organisation=organisation)
+    return l10n.text("You get this because you take part for {organisation}.", organisation=organisation)
 
 
 def _find_difference(
-    tx: Transaction, prompts: Sequence[Prompt], member: Member, speech: Speech, url: str
+    tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer, url: str
 ) -> Difference | None:
     """The first event of these messages that the reader's calendar does not have as it is now.
 
@@ -100,24 +100,24 @@ def _find_difference(
         return find_difference(tx, prompts[0], member)
     if any(prompt.kind in ASKING for prompt in prompts):
         return None
-    uids = _list_uids(tx, prompts, speech, url)
+    uids = _list_uids(tx, prompts, l10n, url)
     differences = list_differences(tx, member) if uids else ()
     return next((one for one in differences if one.entry.uid in uids), None)
 
 
-def _list_uids(tx: Transaction, prompts: Iterable[Prompt], speech: Speech, url: str) -> set[str]:
+def _list_uids(tx: Transaction, prompts: Iterable[Prompt], l10n: Localizer, url: str) -> set[str]:
     """The events that these messages tell of. A reminder is no news, and may wait for days."""
     listing = ((KINDS[prompt.kind].calendar, prompt) for prompt in prompts if prompt.kind not in REMINDERS)
-    return {event.uid for events, prompt in listing if events for event in events(tx, prompt, speech, url)}
+    return {event.uid for events, prompt in listing if events for event in events(tx, prompt, l10n, url)}
 
 
 def find_time_after_notice(
-    tx: Transaction, invitation: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, invitation: Prompt, member: Member, l10n: Localizer, url: str
 ) -> datetime | None:
     """When to look at an invitation again, if a waiting mail with the same news can take it along."""
     if reads_in_chat(tx, member):
         return None
     for notice in (waiting.prompt for waiting in tx.deliveries.list_waiting_for(member.id)):
-        if read_uid(invitation) in _list_uids(tx, [notice], speech, url):
+        if read_uid(invitation) in _list_uids(tx, [notice], l10n, url):
             return max(notice.due_at, tx.now) + AFTER_NOTICE
     return None

@@ -61,7 +61,7 @@ def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[Message]:
 
 def _render_card(ctx: Context, prompt: Prompt) -> Card | None:
     return kinds.render_prompt(
-        ctx.tx, prompt, ctx.tx.people.member(expect(prompt.member_id)), ctx.speech, ctx.url
+        ctx.tx, prompt, ctx.tx.people.member(expect(prompt.member_id)), ctx.l10n, ctx.url
     )
 
 
@@ -82,7 +82,7 @@ def confirm_sending(
 def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
     people = ((str(reader), describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in ways)
     options = tuple((value, f"{name} · {ways[int(value)]}") for value, name in people)
-    return (Several("to", ctx.speech.words("Who gets it"), options, tuple(value for value, _ in options)),)
+    return (Several("to", ctx.l10n.words("Who gets it"), options, tuple(value for value, _ in options)),)
 
 
 @name_parameter("to")
@@ -101,12 +101,14 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
     """The messages, with the names of their readers if these are not shown elsewhere."""
     for message in messages[:MOST_SHOWN]:
         if named:
-            yield ctx.speech.text("{names} will get:", names=_join_readers(ctx, message.readers))
+            yield ctx.l10n.text("{names} will get:", names=_join_readers(ctx, message.readers))
         yield from _render_excerpt(ctx, message.card)
     if rest := messages[MOST_SHOWN:]:
         also = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
-        yield ctx.speech.fields(also)
-    languages = {ctx.speeches(ctx.tx.people.member(r).language).language for m in messages for r in m.readers}
+        yield ctx.l10n.fields(also)
+    languages = {
+        ctx.localizers(ctx.tx.people.member(r).language).language for m in messages for r in m.readers
+    }
     if languages - {ctx.language}:
         yield ctx.muted("Everybody reads it in their own language.")
 
@@ -114,38 +116,38 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
 def name_readers(ctx: Context, messages: Sequence[Message]) -> Iterator[Text]:
     """Who would get which message. It shows only titles, because a message may say how its reader voted."""
     for message in messages[:MOST_SHOWN]:
-        readers = ctx.speech.say("{names} will get:", names=_join_readers(ctx, message.readers))
-        yield ctx.speech.paragraph(*readers, " ", Strong(message.card.title))
-    yield from ctx.speech.count_more(len(messages) - MOST_SHOWN)
+        readers = ctx.l10n.say("{names} will get:", names=_join_readers(ctx, message.readers))
+        yield ctx.l10n.paragraph(*readers, " ", Strong(message.card.title))
+    yield from ctx.l10n.count_more(len(messages) - MOST_SHOWN)
 
 
 def _render_excerpt(ctx: Context, card: Card) -> Iterator[Element]:
     """A message without its buttons, because pressing them here would be an answer of one's own."""
-    yield ctx.speech.paragraph(Strong(card.title))
+    yield ctx.l10n.paragraph(Strong(card.title))
     yield from [part for part in card.body if isinstance(part, Text)][:2]
     labels = [button.label for button in card.buttons]
     if labels:
-        yield ctx.speech.paragraph(" · ".join(labels[:MOST_SHOWN]), style=Style.MUTED)
+        yield ctx.l10n.paragraph(" · ".join(labels[:MOST_SHOWN]), style=Style.MUTED)
 
 
 def _join_readers(ctx: Context, readers: Sequence[int]) -> str:
     names = [describe_member(ctx.tx, ctx.tx.people.member(reader)) for reader in readers[:MOST_NAMES]]
-    return ctx.speech.join_some(names, len(readers))
+    return ctx.l10n.join_some(names, len(readers))
 
 
 def describe_way(ctx: Context, member: Member, arrival: Arrival) -> str:
     """How and when somebody gets a message: “Slack · English · now”."""
-    when = ctx.speech.words("in their daytime") if arrival.stage is Stage.WAITS else ctx.speech.words("now")
+    when = ctx.l10n.words("in their daytime") if arrival.stage is Stage.WAITS else ctx.l10n.words("now")
     return " · ".join((_name_place(ctx, member), name_language(ctx, member), when))
 
 
 def name_language(ctx: Context, member: Member) -> str:
-    return ctx.speech.name("language", ctx.speeches(member.language).language)
+    return ctx.l10n.name("language", ctx.localizers(member.language).language)
 
 
 def _name_place(ctx: Context, member: Member) -> str:
     way = find_private_address(ctx.tx, member, mails=ctx.mails)
     if way is None or way.connection == BY_MAIL:
-        return ctx.speech.words("by mail")
+        return ctx.l10n.words("by mail")
     platform, _ = way.connection
-    return ctx.speech.words("on the web") if platform is Platform.WEB else platform.value.capitalize()
+    return ctx.l10n.words("on the web") if platform is Platform.WEB else platform.value.capitalize()

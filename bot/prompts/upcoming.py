@@ -16,7 +16,7 @@ from bot.facts.agenda import find_timetable
 from bot.facts.audience import list_reached
 from bot.facts.routine import find_notice, will_plenary_take
 from bot.meetings.announcements import SESSION
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.kinds import REMINDERS
 from bot.prompts.planning import Case, find_history, list_cases, list_needed
@@ -34,8 +34,8 @@ class Sending:
     """the members who would get it if nobody acted"""
     channels: int
 
-    def name(self, speech: Speech) -> str:
-        return speech.words(REMINDERS[self.kind].label)
+    def name(self, l10n: Localizer) -> str:
+        return l10n.words(REMINDERS[self.kind].label)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +76,7 @@ def _forecast(tx: Transaction, case: Case, *, mails: bool) -> Iterator[Sending]:
             yield Sending(case.kind.name, due.at, due.at, frozenset(readers), channels)
 
 
-def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Forecast]:
+def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Forecast]:
     """When Plenary expects to take each routine step of a meeting."""
     starts = {
         item.source.id: starts_at
@@ -84,33 +84,33 @@ def forecast_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterato
         if item.source and item.source.kind is SourceKind.VOTE
     }
     for vote in tx.votes.of_meeting(meeting.id):
-        yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.ends_at, speech)
+        yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.ends_at, l10n)
     if will_plenary_take(tx, Routine.DRAFT, meeting.id):
-        yield Forecast(meeting.ends_at, speech.words("Draft the minutes"))
+        yield Forecast(meeting.ends_at, l10n.words("Draft the minutes"))
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
     if notice and will_plenary_take(tx, Routine.PUBLISH, meeting.id):
         at = notice.announced_at + NOTICE
-        yield Forecast(at, speech.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
+        yield Forecast(at, l10n.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
 
 
-def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, speech: Speech) -> Iterator[Forecast]:
+def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, l10n: Localizer) -> Iterator[Forecast]:
     closes_at = vote.closed_at or vote.closes_at
     if vote.state is VoteState.DRAFT:
         profile = tx.community.profile(vote.rule.profile)
         if profile is None or not will_plenary_take(tx, Routine.OPEN, vote.id):
             return
-        yield Forecast(item_at, speech.words("Open vote {number}", number=vote.id))
+        yield Forecast(item_at, l10n.words("Open vote {number}", number=vote.id))
         closes_at = calculate_close(vote, profile, item_at)
     if will_plenary_take(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
         earliest = (notice.announced_at if notice else tx.now) + NOTICE
         at = max(closes_at + vote.rule.challenge, earliest)
         hold = (Routine.FINAL, vote.id) if vote.result else None
-        yield Forecast(at, speech.words("Make the results final"), hold)
+        yield Forecast(at, l10n.words("Make the results final"), hold)
 
 
-def count_audience(people: int, channels: int, speech: Speech) -> str:
+def count_audience(people: int, channels: int, l10n: Localizer) -> str:
     """For example “to 96 people and 2 channels”."""
-    readers = speech.count_words("to {count} person", "to {count} people", people)
-    places = speech.count_words("and {count} channel", "and {count} channels", channels)
+    readers = l10n.count_words("to {count} person", "to {count} people", people)
+    places = l10n.count_words("and {count} channel", "and {count} channels", channels)
     return f"{readers} {places}" if channels else readers

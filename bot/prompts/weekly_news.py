@@ -11,7 +11,7 @@ from bot.facts.groups import list_lead_ids
 from bot.facts.news import WEEKLY, add_weeks, collect_week, find_week_start, list_updates_of_week
 from bot.facts.prompt_kinds import Recipient, Reminder
 from bot.groups.cards.update_lists import ROOM
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
 from bot.prompts.cards.reminders import MOST_PARTS
@@ -37,27 +37,27 @@ def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[R
         yield from list_recipients(tx, people)
 
 
-def _render_news(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def _render_news(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     """The weeks of a reader's groups come in one message, so they share its room."""
     updates = list_updates_of_week(tx, tx.memberships.list_group_ids(member.id), prompt.deadline)
     busy = {update.group_id for update in updates if update.member_id != member.id} | {prompt.subject_id}
     week = collect_week(tx, prompt.subject_id, prompt.deadline)
-    return render_week(tx, week, member, speech, ROOM // min(len(busy), MOST_PARTS))
+    return render_week(tx, week, member, l10n, ROOM // min(len(busy), MOST_PARTS))
 
 
-def _render_emptied(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    return speech.card(_name_week(tx, prompt, speech), speech.text("There is nothing to show here any more."))
+def _render_emptied(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
+    return l10n.card(_name_week(tx, prompt, l10n), l10n.text("There is nothing to show here any more."))
 
 
-def _explain(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Text:
+def _explain(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Text:
     group = tx.groups.get(prompt.subject_id)
     if member.id in list_lead_ids(tx, group.id):
-        return speech.text("You get this because you lead {group}.", group=group)
-    return speech.text("You get this because you take part in {community}.", community=group)
+        return l10n.text("You get this because you lead {group}.", group=group)
+    return l10n.text("You get this because you take part in {community}.", community=group)
 
 
-def _name_week(tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return speech.words("{group} this week", group=tx.groups.get(prompt.subject_id))
+def _name_week(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
+    return l10n.words("{group} this week", group=tx.groups.get(prompt.subject_id))
 
 
 WEEKLY_NEWS = Reminder(

@@ -92,7 +92,7 @@ class TypedDates:
         ctx = self._line.ctx
         own = ctx.member.zone
         period = split_period(words, is_date=self._line.fitter.is_date)
-        meant, remark = read_date(period.start, ctx.now, own, self._known, ctx.speech.zones_of, None)
+        meant, remark = read_date(period.start, ctx.now, own, self._known, ctx.l10n.zones_of, None)
         if not meant or remark:
             return None
         value = join_period(meant[0], period.length) if len(meant) == 1 else words
@@ -105,9 +105,9 @@ class TypedDates:
         self.labels[name] = self._write_end(read.at) if read.is_length else self._drop_preposition(read.words)
 
     def _write_end(self, at: datetime) -> str:
-        speech = self._line.ctx.speech
+        l10n = self._line.ctx.l10n
         zone = self._line.ctx.member.zone
-        return speech.hour(at, zone) if at.date() == self._now.date() else speech.weekday(at.date())
+        return l10n.hour(at, zone) if at.date() == self._now.date() else l10n.weekday(at.date())
 
     def _drop_preposition(self, words: str) -> str:
         first, _, rest = words.partition(" ")

@@ -11,7 +11,7 @@ from bot.domain.typed_words import Names, cache_names, split_words
 def collect_group_names(ctx: Context) -> Names:
     groups = (group for group in ctx.tx.groups.all() if group.kind is not GroupKind.PLENARY)
     called = {group.slug: group.entry.list_names() for group in groups}
-    return cache_names(called, ctx.speech.vocabulary.words("small", "group"))
+    return cache_names(called, ctx.l10n.vocabulary.words("small", "group"))
 
 
 def list_named_groups(ctx: Context, text: str) -> list[Group]:

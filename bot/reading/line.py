@@ -44,7 +44,7 @@ class Line:
 
     def __init__(self, text: str, fitter: Fitter, *, mended: bool = False) -> None:
         self.text, self.fitter, self.ctx = text, fitter, fitter.ctx
-        self.vocabulary = self.ctx.speech.vocabulary
+        self.vocabulary = self.ctx.l10n.vocabulary
         self.words = self.vocabulary.split_line(text[:LONGEST_READ])
         self._typed = [word.text for word in self.words]
         self.texts = [*map(self._correct, self._typed)] if mended else self._typed
@@ -212,7 +212,7 @@ class Line:
         return [
             Named(" ".join(zones), span)
             for span in spans
-            if (zones := find_zones(self.between(span), self.ctx.now, self.ctx.speech.zones_of))
+            if (zones := find_zones(self.between(span), self.ctx.now, self.ctx.l10n.zones_of))
             and not find_zones(self.between(span[:-1]), self.ctx.now)
         ]
 

@@ -155,13 +155,13 @@ def read_text(line: Line) -> Reading | None:
 
 def _find_flags(line: Line, command: Command) -> list[Named]:
     """The flags that a line names in any language: “secret vote”. “Vote” alone names none."""
-    speeches = line.fitter.registry.speeches
+    localizers = line.fitter.registry.localizers
     flags = {
         word: param.name
         for param in command.params
         if param.takes is Takes.FLAG
-        for speech in speeches
-        for word in speech.names("keyword", param.after)
+        for l10n in localizers
+        for word in l10n.names("keyword", param.after)
     }
     return [Named(flags[found.value], found.places) for found in line.find_complete(flags)]
 

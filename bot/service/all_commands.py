@@ -98,7 +98,7 @@ from bot.people.commands import (
     persons,
     workspaces,
 )
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.prompts.commands import desk, invite_all, nudge, reminders, send_briefing
 from bot.tools.commands import tools
 from bot.votes.commands import (
@@ -125,7 +125,7 @@ from bot.votes.commands import (
 )
 
 
-def all_commands(speeches: Iterable[Speech]) -> Registry:
+def all_commands(localizers: Iterable[Localizer]) -> Registry:
     """All commands with their names in these languages. Two commands with the same name are an error."""
     subjects = (
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
@@ -150,4 +150,4 @@ def all_commands(speeches: Iterable[Speech]) -> Registry:
         routine,
         agenda_form, item_form,
     )  # fmt: skip
-    return Registry((*(subject.router for subject in subjects), groups.for_people), speeches)
+    return Registry((*(subject.router for subject in subjects), groups.for_people), localizers)

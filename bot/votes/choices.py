@@ -59,10 +59,10 @@ def _refuse_question(ctx: Context, vote: Vote, words: str) -> None:
 def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely: str = "") -> Refusal:
     """Adds the buttons of the vote, and first that of the `likely` choice."""
     refusal.remedy = _suggest_options(ctx, vote)
-    first = name_choice(vote.rule, likely, ctx.speech) if likely else ""
+    first = name_choice(vote.rule, likely, ctx.l10n) if likely else ""
     if first:
         refusal.offer(phrase("{name}", name=first), "vote", stamp_number(vote), likely)
-    for button in build_ballot_buttons(ctx.tx, vote, ctx.speech).buttons:
+    for button in build_ballot_buttons(ctx.tx, vote, ctx.l10n).buttons:
         if button.label != first:
             refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
     return refusal
@@ -82,7 +82,7 @@ def _drop_own_name(ctx: Context, words: str) -> str:
 def _ask_which_option(ctx: Context, vote: Vote, words: str, possible: Iterable[str]) -> Refusal:
     refusal = Refusal("“{choice}” can mean several options.", choice=words, remedy="Which do you mean?")
     for choice in possible:
-        label = name_choice(vote.rule, choice, ctx.speech)
+        label = name_choice(vote.rule, choice, ctx.l10n)
         refusal.offer(phrase("{name}", name=label), "vote", stamp_number(vote), choice)
     return refusal
 
@@ -95,7 +95,7 @@ def _read_exactly(ctx: Context, vote: Vote, words: str) -> str:
         key = _find_option(ctx, vote.rule, word)
         if key is not None:
             return key
-        echo = ctx.speech.excerpt(word, LONGEST_ECHO)
+        echo = ctx.l10n.excerpt(word, LONGEST_ECHO)
         refusal = Refusal("“{choice}” is not one of the options.", choice=echo)
         raise _offer_options(
             ctx, vote, refusal, guess_choice(ctx, vote.rule, words) if ctx.request.args.line else ""
@@ -123,9 +123,9 @@ def _build_reader(
     spoken: Iterable[str],
     question: Iterable[str],
 ) -> BallotReader:
-    speeches = [ctx.speeches(code) for code in ctx.tx.community.languages]
-    synonyms = {key: [word for speech in speeches for word in speech.names("choice", key)] for key in spoken}
-    return BallotReader(form, names, ctx.speech.vocabulary, synonyms, question)
+    localizers = [ctx.localizers(code) for code in ctx.tx.community.languages]
+    synonyms = {key: [word for l10n in localizers for word in l10n.names("choice", key)] for key in spoken}
+    return BallotReader(form, names, ctx.l10n.vocabulary, synonyms, question)
 
 
 def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:

@@ -31,7 +31,7 @@ def choose_vote(
         if not ctx.is_allowed(Action.SEE):
             return []
         return [
-            (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.speech))}")
+            (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.l10n))}")
             for vote in ctx.tx.votes.list_in_state(states=states, latest=True)
             if (rights is None or has_right(ctx.actor, rights, vote))
             and kind in (None, vote.rule.kind)

@@ -21,7 +21,7 @@ def _read_options(ctx: Context, options: Sequence[str]) -> dict[str, tuple[str, 
     different = dict.fromkeys(options)
     if len(different) > MOST_OPTIONS or sum(map(len, different)) > LONGEST_OPTIONS:
         return {}  # no poll or vote takes them, and reading dates is slow
-    readings = {one: find_dates(one, ctx.now, ctx.member.zone, ctx.speech.vocabulary) for one in different}
+    readings = {one: find_dates(one, ctx.now, ctx.member.zone, ctx.l10n.vocabulary) for one in different}
     dates = {option: _skip_today(ctx, meant) for option, meant in readings.items() if meant}
     others = [option for option in readings if option not in dates]
     is_way_out = len(others) == 1 and len(dates) > 1 and not any(map(str.isdecimal, others[0]))

@@ -10,7 +10,7 @@ from bot.domain.votes.quick_polls import QuickPoll
 from bot.facts.groups import list_member_ids
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import NEWS_FOR, tell
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Text
 from bot.votes.cards import quick_polls as cards
@@ -22,9 +22,9 @@ def _get_group_id(tx: Transaction, poll_id: int) -> int:
     return expect(expect(tx.quick_polls.get(poll_id)).group_id)
 
 
-def _explain_request(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+def _explain_request(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
     group = tx.groups.get(_get_group_id(tx, prompt.subject_id))
-    return speech.text("You are in {group}, which is looking for a date.", group=group)
+    return l10n.text("You are in {group}, which is looking for a date.", group=group)
 
 
 DATE_ASKED = PromptKind(

@@ -24,7 +24,7 @@ from bot.facts.channel_people import find_channel_to_add
 from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
 from bot.facts.routine import will_plenary_take
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Asks, Button, Style, Text
@@ -139,18 +139,18 @@ def preview_draft(
     if not (add and ctx.is_brief):
         buttons.append(ctx.button("Keep as a draft", "drafts"))
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
-    why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.speech)
+    why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     who = () if isinstance(why_not, Button) else (why_not,)
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
-    about = (ctx.tx, vote, units, without, ctx.speech, ctx.url)
+    about = (ctx.tx, vote, units, without, ctx.l10n, ctx.url)
     if not ctx.is_brief:
-        title = name_draft(ctx.tx, vote, ctx.speech)
-        card = ctx.speech.card(title, *news, *drafts.render_draft(*about), missing, *who, *buttons, discard)
+        title = name_draft(ctx.tx, vote, ctx.l10n)
+        card = ctx.l10n.card(title, *news, *drafts.render_draft(*about), missing, *who, *buttons, discard)
     else:
         details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
-        title = name_question(vote.rule, ctx.speech)
+        title = name_question(vote.rule, ctx.l10n)
         plan = drafts.render_plan(*about, is_short=add is not None)
-        card = ctx.speech.card(title, *news, *plan, missing, *who, *buttons, details, discard)
+        card = ctx.l10n.card(title, *news, *plan, missing, *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
 
 
@@ -173,9 +173,9 @@ def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button
     channel, count = found
     if not ctx.is_allowed(Action.ADMINISTER):
         unnamed = replace(channel, name="")  # it may be private
-        return render_undecided(unnamed, count, ctx.speech), None
+        return render_undecided(unnamed, count, ctx.l10n), None
     add = ctx.button("Add them first", ADD_PEOPLE, str(channel.id), str(vote.id), form=True)
-    return render_undecided(channel, count, ctx.speech), add
+    return render_undecided(channel, count, ctx.l10n), add
 
 
 def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
@@ -183,9 +183,9 @@ def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
     if vote.state is not VoteState.DRAFT or not may_open(ctx.actor, vote):
         return None
     if obstacle := find_opening_obstacle(ctx.tx, vote):
-        return ctx.speech.explain(obstacle)
+        return ctx.l10n.explain(obstacle)
     if vote.opens_at and vote.opens_at > ctx.now and will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
-        return drafts.render_who_opens(ctx.tx, vote, ctx.speech)
+        return drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     return ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY)
 
 
@@ -214,16 +214,16 @@ def accept_as_draft(ctx: Context) -> None:
     ctx.is_agreed = "?" in ctx.text("question")
 
 
-def name_draft(tx: Transaction, vote: Vote, speech: Speech) -> str:
+def name_draft(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if was_on_agenda(tx, vote):
-        return speech.words("Draft {number}, on the agenda", number=vote.id)
+        return l10n.words("Draft {number}, on the agenda", number=vote.id)
     if not is_private(tx, vote):
-        return speech.words("Draft {number}", number=vote.id)
+        return l10n.words("Draft {number}", number=vote.id)
     if can_be_handed_in(tx, vote):
-        return speech.words(
+        return l10n.words(
             "Draft {number}, only you see it, but the chair or the secretariat can open it", number=vote.id
         )
-    return speech.words("Draft {number}, only you see it", number=vote.id)
+    return l10n.words("Draft {number}, only you see it", number=vote.id)
 
 
 def can_be_changed(tx: Transaction, actor: Actor, vote: Vote) -> bool:

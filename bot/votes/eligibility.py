@@ -55,7 +55,7 @@ def ask_for_organisation(ctx: Context) -> Reply:
             "Ask to join", "organisation"
         )
     intro = (
-        ctx.speech.text(
+        ctx.l10n.text(
             "Your vote did not count: I do not know yet who you work for. Choose your organisation first."
         ),
     )

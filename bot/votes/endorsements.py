@@ -28,7 +28,7 @@ from bot.facts.endorsements import (
 )
 from bot.facts.routine import find_vote_item
 from bot.facts.usage import uses_mandates
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Button, plain
@@ -91,7 +91,7 @@ class Candidate:
     endorsed: bool
 
 
-def _list_candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
+def _list_candidates(tx: Transaction, l10n: Localizer) -> list[Candidate]:
     """The latest version of each output and mandate, then earlier versions that are endorsed."""
     outputs = tx.outputs.list_latest()
     names: dict[Subject, Iterable[str]] = {Subject.of_output(o): (str(o.id), o.title) for o in outputs}
@@ -102,7 +102,7 @@ def _list_candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
     return [
         Candidate(
             subject,
-            plain(say_with_number(tx, subject, speech)),
+            plain(say_with_number(tx, subject, l10n)),
             frozenset(map(fold_text, (str(subject), *by_subject[subject.unversioned]))),
             latest=subject in names,
             endorsed=subject in endorsed,
@@ -111,8 +111,8 @@ def _list_candidates(tx: Transaction, speech: Speech) -> list[Candidate]:
     ]
 
 
-def list_endorsable(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
-    return [(str(candidate.subject), candidate.label) for candidate in _list_candidates(tx, speech)]
+def list_endorsable(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
+    return [(str(candidate.subject), candidate.label) for candidate in _list_candidates(tx, l10n)]
 
 
 PARAMS = (
@@ -123,7 +123,7 @@ PARAMS = (
         optional=True,
         after="on",
         hint="An output’s number or title, or a group’s name for its mandate",
-        options=lambda ctx: list_endorsable(ctx.tx, ctx.speech),
+        options=lambda ctx: list_endorsable(ctx.tx, ctx.l10n),
     ),
     Param(
         "until",
@@ -166,7 +166,7 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
 def _translate_own_question(ctx: Context, question: Names, subject: Subject) -> Names:
     """Adds all languages to a question that Plenary has written. Other questions stay as they are."""
     written = {
-        language: write_endorsement_question(ctx.tx, subject, ctx.speeches(language))
+        language: write_endorsement_question(ctx.tx, subject, ctx.localizers(language))
         for language in ctx.tx.community.languages
     }
     language, original = question[0]
@@ -194,7 +194,7 @@ def _refuse_given(ctx: Context) -> None:
 @name_parameter("on")
 def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
-    words, candidates = ctx.text("on"), _list_candidates(ctx.tx, ctx.speech)
+    words, candidates = ctx.text("on"), _list_candidates(ctx.tx, ctx.l10n)
     possible = [
         candidate for candidate in candidates if (candidate.endorsed if withdraws else candidate.latest)
     ]
@@ -273,19 +273,19 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
 
 
 def build_endorsement_buttons(
-    tx: Transaction, actor: Actor, subject: Subject | None, speech: Speech
+    tx: Transaction, actor: Actor, subject: Subject | None, l10n: Localizer
 ) -> tuple[Button, ...]:
     """*Ask for endorsement*, for members who may ask. Without a subject it opens a form."""
     profile = next((p for p in select_offered(tx, tx.community.profiles) if p.endorses), None)
     if profile is None or not is_allowed(actor, Action.DRAFT_PLENARY_MOTION):
         return ()
-    label = speech.words("Ask for endorsement")
+    label = l10n.words("Ask for endorsement")
     plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
     if _find_moot(tx, subject, withdraws=False) or is_handed_in(tx, subject):
         return ()
-    question = write_endorsement_question(tx, subject, speech)
+    question = write_endorsement_question(tx, subject, l10n)
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
 
 

@@ -137,7 +137,7 @@ def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str)
         "This may be from an earlier vote {number}, so it is not counted yet.",
         number=vote.id,
         remedy=phrase(
-            "Vote {number} asks: {question}", number=vote.id, question=say_question(vote.rule, ctx.speech)
+            "Vote {number} asks: {question}", number=vote.id, question=say_question(vote.rule, ctx.l10n)
         ),
     )
     # A message must not repeat the words of a secret ballot from a form.

@@ -16,7 +16,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import select_offered
 from bot.facts.groups import list_groups_of
 from bot.facts.hall import find_voting_meeting, is_for_room
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Form
 from bot.votes.cards import draft_forms
@@ -83,19 +83,19 @@ def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
     return [group for group in tx.groups.all() if group.state in ACTIVE_STATES and can_ask(group)]
 
 
-def build_start_form(tx: Transaction, actor: Actor, values: Mapping[str, str], speech: Speech) -> Form | None:
+def build_start_form(
+    tx: Transaction, actor: Actor, values: Mapping[str, str], l10n: Localizer
+) -> Form | None:
     """The form for a new vote, with these values. None if the member may start none."""
     offers = list_offers(tx, actor, values.get("group", ""))
     if not offers:
         return None
-    deciders = [(offer.group.slug, _name_deciders(tx, offer, speech)) for offer in offers]
+    deciders = [(offer.group.slug, _name_deciders(tx, offer, l10n)) for offer in offers]
     everybody = next((offer.group.slug for offer in offers if offer.is_for_everybody), "")
     shown = {**values, "group": values.get("group") or everybody}
     profiles = [one for one in tx.community.profiles if any(one in offer.profiles for offer in offers)]
     rules = next((offer.profiles for offer in offers if offer.group.slug == values.get("group")), profiles)
-    return draft_forms.build_vote_form(
-        _describe_choices(tx, deciders, profiles, rules, speech), shown, speech
-    )
+    return draft_forms.build_vote_form(_describe_choices(tx, deciders, profiles, rules, l10n), shown, l10n)
 
 
 def _describe_choices(
@@ -103,32 +103,32 @@ def _describe_choices(
     deciders: draft_forms.Pairs,
     profiles: Sequence[Profile],
     rules: Sequence[Profile],
-    speech: Speech,
+    l10n: Localizer,
 ) -> draft_forms.Choices:
     """`profiles` are those of all `deciders`, and `rules` those that the form lists by name."""
     usable = [one for one in profiles if one.election is None and not one.straw]
     return draft_forms.Choices(
         deciders,
-        [(one.slug, choose_name(one.names, speech.language)) for one in rules],
+        [(one.slug, choose_name(one.names, l10n.language)) for one in rules],
         has_options=any(map(takes_options, usable)),
         has_secrecy=any(map(is_secret, usable)),
         has_two_thirds=tx.community.is_of_people,
-        subjects=list_endorsable(tx, speech) if any(one.endorses for one in profiles) else None,
+        subjects=list_endorsable(tx, l10n) if any(one.endorses for one in profiles) else None,
     )
 
 
-def _name_deciders(tx: Transaction, offer: Offer, speech: Speech) -> str:
+def _name_deciders(tx: Transaction, offer: Offer, l10n: Localizer) -> str:
     """A group with the number of those who could vote now: “Training (9)”."""
     meeting = find_voting_meeting(tx, offer.usual)
     voters = list_units(tx, offer.group.id, meeting.id if meeting else None, offer.usual)
-    name = speech.words("Everybody") if offer.is_for_everybody else offer.group.title_in(speech.language)
+    name = l10n.words("Everybody") if offer.is_for_everybody else offer.group.title_in(l10n.language)
     return f"{name} ({len(voters)})"
 
 
-def build_poll_form(tx: Transaction, actor: Actor, values: Mapping[str, str], speech: Speech) -> Form | None:
+def build_poll_form(tx: Transaction, actor: Actor, values: Mapping[str, str], l10n: Localizer) -> Form | None:
     """The form for a quick poll of a group. None if the member may ask none."""
     groups = list_askable_groups(tx, actor)
-    return draft_forms.build_poll_form(groups, values, speech) if groups else None
+    return draft_forms.build_poll_form(groups, values, l10n) if groups else None
 
 
 def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
@@ -138,20 +138,20 @@ def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
     return {**_list_values(tx, vote, vote.rule.question[0][0]), "closes": closes}
 
 
-def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], speech: Speech) -> Form:
+def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10n: Localizer) -> Form:
     """The form to change a draft. The group cannot be changed."""
     profiles = select_offered(tx, list_profiles(tx, tx.groups.get(vote.group_id)))
     return replace(
-        draft_forms.build_vote_form(_describe_choices(tx, (), profiles, profiles, speech), values, speech),
-        title=speech.words("Change draft {number}", number=vote.id),
+        draft_forms.build_vote_form(_describe_choices(tx, (), profiles, profiles, l10n), values, l10n),
+        title=l10n.words("Change draft {number}", number=vote.id),
         command="redraft",
-        submit=speech.words("Save the draft"),
+        submit=l10n.words("Save the draft"),
         args=(("vote", str(vote.id)),),
     )
 
 
-def list_repeated_values(tx: Transaction, vote: Vote, speech: Speech) -> dict[str, str]:
-    values = _list_values(tx, vote, speech.language) | {"group": tx.groups.get(vote.group_id).slug}
+def list_repeated_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[str, str]:
+    values = _list_values(tx, vote, l10n.language) | {"group": tx.groups.get(vote.group_id).slug}
     profile = tx.community.profile(vote.rule.profile)
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
     if profile and has_chosen_close(vote, profile):

@@ -19,7 +19,7 @@ from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.minutes import find_minutes_of
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR, tell
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Text
 from bot.votes.cards import consensus, mails, minutes_news, notices, reminders
@@ -30,8 +30,8 @@ MOST = 1000
 """Maximum number of open votes to check, those that close first."""
 
 
-def _name_topic(_tx: Transaction, prompt: Prompt, speech: Speech) -> str:
-    return speech.words("Vote {number}", number=prompt.subject_id)
+def _name_topic(_tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
+    return l10n.words("Vote {number}", number=prompt.subject_id)
 
 
 def _list_open_votes(tx: Transaction) -> Iterator[tuple[Vote, Deadline]]:
@@ -116,8 +116,8 @@ def _list_votes_lacking_ballots(tx: Transaction) -> Iterator[Deadline]:
     return (deadline for vote, deadline in votes if facts.count_missing_ballots(tx, vote))
 
 
-def _explain_forecast(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
-    return speech.text("You opened vote {number}, which had too few votes.", number=prompt.subject_id)
+def _explain_forecast(_tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
+    return l10n.text("You opened vote {number}, which had too few votes.", number=prompt.subject_id)
 
 
 FORECAST = Reminder(

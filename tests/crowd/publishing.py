@@ -37,9 +37,9 @@ def list_additions(tx: Transaction) -> Iterator[tuple[str, list[str]]]:
         before = _read_cards(agreed)
         after = _read_cards(minutes.latest)
         for (part, language), card in after.items():
-            speech = WORDS(language).fit(tx.community)
+            l10n = WORDS(language).fit(tx.community)
             allowed = [
-                speech.words(one, subject="", yes="", no="", abstain="") for one in _ALLOWED.get(part, ())
+                l10n.words(one, subject="", yes="", no="", abstain="") for one in _ALLOWED.get(part, ())
             ]
             if part in (Part.ELECTIONS, _SUMMARY):
                 allowed.append(_write_people(after[Part.ELECTIONS, language]))

@@ -6,12 +6,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.dates import describe_date, find_dates, read_hours, shorten_units
 from bot.domain.instants import is_exact
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)  # a Tuesday
-WORDS = load_speeches()
+WORDS = load_localizers()
 
 
 def meanings(language: str, words: str) -> tuple[str, ...]:
@@ -143,9 +143,9 @@ def test_spanish_dates(words: str, meant: str) -> None:
     ],
 )
 def test_a_time_zone_after_an_hour_is_kept(language: str, words: str, meant: str) -> None:
-    speech = WORDS(language)
+    l10n = WORDS(language)
 
-    assert find_dates(words, NOW, "Europe/Paris", speech.vocabulary, speech.zones_of) == (meant,)
+    assert find_dates(words, NOW, "Europe/Paris", l10n.vocabulary, l10n.zones_of) == (meant,)
 
 
 def test_a_time_zone_of_several_places_is_asked_about_and_an_unknown_one_refused() -> None:

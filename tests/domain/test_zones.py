@@ -7,7 +7,7 @@ from zoneinfo import available_timezones
 
 import pytest
 
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.instants import read_instant
 from bot.domain.zones import find_zones, is_known, read_offset, read_zone
 
@@ -67,7 +67,7 @@ def test_a_city_is_enough(words: str, zone: str) -> None:
     ],
 )
 def test_a_country_has_a_zone_for_each_of_its_times(country: str, zones: list[str]) -> None:
-    assert list(find_zones(country, SUMMER, load_speeches()("en").zones_of)) == zones
+    assert list(find_zones(country, SUMMER, load_localizers()("en").zones_of)) == zones
 
 
 def test_hours_ahead_of_utc_are_the_time_of_several_places_by_the_season() -> None:

@@ -55,12 +55,12 @@ def test_groups_that_need_help_come_first_and_those_without_a_report_last(room: 
 
 def test_the_mail_has_the_agenda_and_keeps_lists(room: Room) -> None:
     report(room, "training", "We need:\n\n- tents\n- fuel", ReportState.ON_TRACK)
-    speech = WORDS("en")
+    l10n = WORDS("en")
 
     def write(tx: Transaction) -> Mail:
         (reader,) = tx.people.find_by_name("lead")
         prompt = Prompt("", "briefing", room.first.id, tx.now, room.first.starts_at)
-        card = adapt_briefing(tx, prompt, reader, speech.card("Briefing"), speech, "")
+        card = adapt_briefing(tx, prompt, reader, l10n.card("Briefing"), l10n, "")
         return Writer(WORDS, "https://x.test", "UTC").write_mail(card)
 
     mail = room.office.do(write)

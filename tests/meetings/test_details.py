@@ -111,9 +111,9 @@ def test_the_place_comes_before_the_sites_that_it_does_not_name(
     submit(autumn, "meeting 1 link", place=place, link=link)
     for site in sites:
         autumn.does("clerk", f"site 1 {site} zone Europe/Rome")
-    meeting, speech = read(autumn), WORDS("en")
+    meeting, l10n = read(autumn), WORDS("en")
 
-    (event,) = autumn.do(lambda tx: list_events(tx, meeting, speech, "", link=True))
+    (event,) = autumn.do(lambda tx: list_events(tx, meeting, l10n, "", link=True))
 
-    assert autumn.do(lambda tx: name_place(tx, meeting, speech)) == name
+    assert autumn.do(lambda tx: name_place(tx, meeting, l10n)) == name
     assert event.place == location

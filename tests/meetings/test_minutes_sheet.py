@@ -90,12 +90,10 @@ def test_outcomes_stay_if_corrections_remove_their_item_and_their_text(fuel: Hel
 
 def test_links_lead_to_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: HeldMeeting) -> None:
     note = fuel.note()
-    content, speech = read_content(note.latest.content), WORDS("en")
+    content, l10n = read_content(note.latest.content), WORDS("en")
 
     linked = fuel.office.do(
-        lambda tx: render_edition(
-            tx, note, content, note.latest, Edition.PUBLIC, speech, url="https://x.test"
-        )
+        lambda tx: render_edition(tx, note, content, note.latest, Edition.PUBLIC, l10n, url="https://x.test")
     )
 
     assert "Link(text='Check this result', url='https://x.test/votes/1'" in repr(linked)

@@ -74,16 +74,16 @@ def test_a_correction_of_an_earlier_release_can_be_undone_at_once(minuted: HeldM
 
 def store_dc8d765(held: HeldMeeting, part: Part, old: str, new: str) -> None:
     """That release printed empty items and purposes, and had its own numbers."""
-    speech = WORDS("en")
-    agenda = speech.card(
+    l10n = WORDS("en")
+    agenda = l10n.card(
         "Agenda and discussion",
-        speech.paragraph("1. Fuel # and *prices* — for discussion", style=Style.SUBHEADING),
-        speech.paragraph(NOTE),
-        speech.paragraph("2. Adopt the plan? — for decision", style=Style.SUBHEADING),
-        speech.paragraph("3. Any other business — for discussion", style=Style.SUBHEADING),
+        l10n.paragraph("1. Fuel # and *prices* — for discussion", style=Style.SUBHEADING),
+        l10n.paragraph(NOTE),
+        l10n.paragraph("2. Adopt the plan? — for decision", style=Style.SUBHEADING),
+        l10n.paragraph("3. Any other business — for discussion", style=Style.SUBHEADING),
     )
     content = read_content(held.note().latest.content)
-    outcomes = [speech.card("Decided", speech.paragraph("3 organisations"))]
+    outcomes = [l10n.card("Decided", l10n.paragraph("3 organisations"))]
     released = replace(
         content, parts={**content.parts, Part.AGENDA: [agenda]}, outcomes=outcomes, entries=None
     )

@@ -262,8 +262,8 @@ def read_tasks(held: HeldMeeting) -> str:
 
 def read_step(held: HeldMeeting) -> str:
     """The title of the next step, as the page of the minutes shows it."""
-    speech = WORDS("en")
-    return expect(held.office.do(lambda tx: find_next_step(tx, read_meeting(tx, 1), speech))).title
+    l10n = WORDS("en")
+    return expect(held.office.do(lambda tx: find_next_step(tx, read_meeting(tx, 1), l10n))).title
 
 
 def test_the_minutes_do_not_ask_for_a_result_that_plenary_makes_final(closed: HeldMeeting) -> None:

@@ -144,14 +144,14 @@ def test_the_page_of_people_lists_each_once_and_finds_them(club: Club) -> None:
 
 def test_public_minutes_hide_a_typed_name_although_it_is_also_that_of_a_membership(club: Club) -> None:
     club.member("Bo Lind")
-    speech = WORDS("en")
+    l10n = WORDS("en")
 
     def hide(tx: Transaction) -> list[Element]:
-        note = speech.paragraph("Bo Lind brings the saw.")
-        content = Content({Part.AGENDA: [speech.card("", note)]}, {})
-        return hide_typed_names(tx, Minutes(1, ()), content, [note], speech)
+        note = l10n.paragraph("Bo Lind brings the saw.")
+        content = Content({Part.AGENDA: [l10n.card("", note)]}, {})
+        return hide_typed_names(tx, Minutes(1, ()), content, [note], l10n)
 
-    assert club.do(hide) == [speech.paragraph("A member brings the saw.")]
+    assert club.do(hide) == [l10n.paragraph("A member brings the saw.")]
 
 
 def test_the_minutes_find_a_short_name_only_as_a_whole_word() -> None:

@@ -65,11 +65,11 @@ def try_every_command(club: LivelyClub, language: str, readers: Iterable[str] = 
     """Types each command that the help lists, alone and as in its example, and presses what it offers."""
     club.save()
     community = club.do(lambda tx: tx.community)
-    speech = WORDS(language).fit(community)
+    l10n = WORDS(language).fit(community)
     shown = {line.partition(": ")[0] for line in read_help(club)}
-    listed = [c for c in REGISTRY.commands.values() if speech.name("verb", c.name).casefold() in shown]
+    listed = [c for c in REGISTRY.commands.values() if l10n.name("verb", c.name).casefold() in shown]
     assert len(listed) > 70
-    examples = [write_example(speech, c, community).replace("12", str(club.open_vote)) for c in listed]
+    examples = [write_example(l10n, c, community).replace("12", str(club.open_vote)) for c in listed]
     for command in listed:
         club.says(MEMBER, f"help {command.name}")
     for reader in readers:

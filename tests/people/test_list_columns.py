@@ -11,7 +11,7 @@ from adapters.slack.modals import render_modal
 from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_all_sheets
 from bot.domain.people.list_choices import COLUMN, name_choice
 from bot.requests import Args
@@ -168,8 +168,8 @@ def test_a_wide_list_has_all_its_menus_in_slack_and_teams(staffed: Office) -> No
     form = show(staffed, f"{header}\n{line}")
     menus = sum(isinstance(field, Choice) for field in form.inputs)
 
-    modal = render_modal(form, Place("T1", load_speeches()), "")
-    card = render_view(form, Reader("UTC", "T1"), load_speeches())
+    modal = render_modal(form, Place("T1", load_localizers()), "")
+    card = render_view(form, Reader("UTC", "T1"), load_localizers())
 
     for shown in (repr(modal), repr(card)):
         assert shown.count("'Categories'") == menus

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from adapters.program.organisation_lists import ListOptions, OptionsRefused, plan_list
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_plans import Plan
 from bot.people.list_planning import plan_loading
 from bot.people.organisation_import import read_organisations
@@ -32,7 +32,7 @@ def club(tmp_path: Path) -> Iterator[Club]:
 
 
 def plan(office: Office, text: str) -> Plan:
-    return office.do(lambda tx: plan_loading(tx, read_organisations(tx, text, load_speeches()), ()))
+    return office.do(lambda tx: plan_loading(tx, read_organisations(tx, text, load_localizers()), ()))
 
 
 def list_noted(planned: Plan) -> set[int]:

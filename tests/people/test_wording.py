@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 from babel.messages.catalog import Message
 
-from adapters.text.catalogues import SOURCE, languages, load_speeches
+from adapters.text.catalogues import SOURCE, languages, load_localizers
 from bot.domain.expecting import expect
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from tests import texts
 from tests.people.foreign_words import OF_ORGANISATIONS
 from tests.rigs.office import REGISTRY
@@ -39,8 +39,8 @@ def read_wording(language: str) -> dict[tuple[str | None, str], Message]:
     return {(m.context, texts.list_forms(m.id)[0]): m for m in texts.read(language, texts.PEOPLE) if m.id}
 
 
-def speak(language: str) -> Speech:
-    return expect(load_speeches()(language).for_people)
+def speak(language: str) -> Localizer:
+    return expect(load_localizers()(language).for_people)
 
 
 def list_shown(message: tuple[str, ...], language: str) -> Iterator[str]:
@@ -116,12 +116,12 @@ def test_a_translation_speaks_of_a_mandate_only_where_english_does(language: str
 
 @pytest.mark.parametrize("language", languages())
 def test_people_can_type_the_commands_as_they_read_them(language: str) -> None:
-    speech = speak(language)
+    l10n = speak(language)
     for command in REGISTRY.commands.values():
-        verbs = speech.names("verb", command.name)
+        verbs = l10n.names("verb", command.name)
 
-        assert set(verbs) <= set(load_speeches()(language).names("verb", command.name))
-        assert speech.catalogue.gettext(command.example).startswith(verbs[0])
+        assert set(verbs) <= set(load_localizers()(language).names("verb", command.name))
+        assert l10n.catalogue.gettext(command.example).startswith(verbs[0])
 
 
 def test_making_the_texts_drops_a_wording_whose_sentence_is_gone(tmp_path: Path) -> None:

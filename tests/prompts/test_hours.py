@@ -19,7 +19,7 @@ from tests.rigs.reading import lines
 from tests.rigs.server import ROOT
 
 WRITES_HOURS = {
-    "bot/phrases.py": "`Speech.hour` adds the place",
+    "bot/phrases.py": "`Localizer.hour` adds the place",
     "bot/commands/periods.py": "the value of an input",
     "bot/domain/date_grammar.py": "what people have typed",
     "bot/domain/instants.py": "the value of an input",
@@ -39,7 +39,7 @@ _HOUR = re.compile(r"(?<![T%])%(H:%M|R)(?!.*UTC)|strftime")
 
 
 def test_only_known_files_write_an_hour_themselves() -> None:
-    """Put an instant into a sentence as it is. For a title or label, use `Speech.hour`."""
+    """Put an instant into a sentence as it is. For a title or label, use `Localizer.hour`."""
     files = (file for file in (ROOT / "bot").rglob("*.py") if _HOUR.search(file.read_text("utf-8")))
 
     assert {file.relative_to(ROOT).as_posix() for file in files} == WRITES_HOURS.keys()
@@ -59,10 +59,10 @@ def test_an_hour_names_its_place(language: str, zone: str, shown: str) -> None:
 
 
 def test_an_hour_without_a_place_is_found() -> None:
-    speech = WORDS("en")
+    l10n = WORDS("en")
 
-    assert list_bare_hours(speech.card("It begins at 14:00", speech.text("{at}", at=BEGINS))) != []
-    assert list_bare_hours(speech.card("It begins at 14:00 in Rome", speech.text("{at}", at=BEGINS))) == []
+    assert list_bare_hours(l10n.card("It begins at 14:00", l10n.text("{at}", at=BEGINS))) != []
+    assert list_bare_hours(l10n.card("It begins at 14:00 in Rome", l10n.text("{at}", at=BEGINS))) == []
 
 
 def read_eve(office: Coming, how: str) -> str:

@@ -121,13 +121,13 @@ def test_the_same_arguments_show_them_to_a_member(web_world: WebWorld, name: str
 def draw_messages(tx: Transaction, reader: str, name: str) -> list[object]:
     """Everything that a message of this kind can show, about each subject."""
     (member,) = tx.people.find_by_name(NAMES[reader])
-    speech = WORDS("en")
+    l10n = WORDS("en")
     drawn: list[object] = []
     for number in range(1, LAST_NUMBER + 1):
         prompt = Prompt("k", name, number, tx.now, tx.now, "o1", member.id)
-        drawn.append(kinds.render_prompt(tx, prompt, member, speech, ""))
-        drawn.append(kinds.render_afterwards(tx, prompt, member, speech, ""))
-        drawn.append(kinds.name_topic(tx, prompt, member, speech))
+        drawn.append(kinds.render_prompt(tx, prompt, member, l10n, ""))
+        drawn.append(kinds.render_afterwards(tx, prompt, member, l10n, ""))
+        drawn.append(kinds.name_topic(tx, prompt, member, l10n))
     return drawn
 
 

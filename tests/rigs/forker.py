@@ -180,7 +180,7 @@ def _preload() -> None:
         importlib.import_module(name)
     catalogues = importlib.import_module("adapters.text.catalogues")
     for language in catalogues.languages():
-        vocabulary = catalogues.load_speeches()(language).vocabulary
+        vocabulary = catalogues.load_localizers()(language).vocabulary
         _ = vocabulary.slips, vocabulary.is_word("nonsense")  # for typed words
     templates = importlib.import_module("adapters.web.templating").make_environment()
     for name in templates.list_templates():

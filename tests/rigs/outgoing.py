@@ -38,8 +38,8 @@ def deliver(tx: Transaction, *, only: str = "", language: str = "") -> list[tupl
         reader = tx.people.member(expect(delivery.prompt.member_id))
         if only in ("", reader.name):
             tx.deliveries.mark_sent(delivery, reader.id, "")
-            speech = WORDS(language or reader.language).fit(tx.community)
-            if card := render_prompt(tx, delivery.prompt, reader, speech, ""):
+            l10n = WORDS(language or reader.language).fit(tx.community)
+            if card := render_prompt(tx, delivery.prompt, reader, l10n, ""):
                 refused = _BUTTONS.find_refused(tx, reader, card.buttons)
                 messages.append((delivery.prompt.kind, reader.name, card.drop_buttons(refused)))
     return messages

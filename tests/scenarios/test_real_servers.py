@@ -16,7 +16,7 @@ from adapters.mail import parse_server
 from adapters.mail.messenger import MailMessenger
 from adapters.program.connection_checks import check_connections
 from adapters.program.settings import read_settings
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.people.people import Platform
 from bot.ports import MAIL, Address, Gone, Severed
 from bot.requests import ConversationKey
@@ -98,7 +98,7 @@ def test_the_refusals_of_postfix_are_understood(postfix: Postfix) -> None:
 
     def send(sender: str, to: str) -> None:
         server = parse_server(postfix.write_url(), sender)
-        messenger = MailMessenger(server, load_speeches(), "https://localhost", "", real_now)
+        messenger = MailMessenger(server, load_localizers(), "https://localhost", "", real_now)
         address = Address(ConversationKey(Platform.WEB, MAIL, to, personal=True), "", "UTC")
         asyncio.run(messenger.post(address, Card("Hello", (), "en"), "1", repeat=False))
 

@@ -13,7 +13,7 @@ import pytest
 
 from adapters.documents import Document, write_document
 from adapters.mail.render import Writer
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from tests.rigs.waiting import until
 from tests.scenarios.authors import Authors
 from tests.scenarios.people import counted, told
@@ -112,9 +112,9 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
     authors.web.says(f"history {update.id}")
     assert {REPORT, STOCK, DRAFTS} <= {address for *_, address in authors.web.front.links}
 
-    speech = load_speeches()("en")
-    card = speech.card("Training", speech.prose(update.text))
-    letter = Writer(load_speeches(), "https://plenary.example", "UTC").write_mail(card)
+    l10n = load_localizers()("en")
+    card = l10n.card("Training", l10n.prose(update.text))
+    letter = Writer(load_localizers(), "https://plenary.example", "UTC").write_mail(card)
     assert f"• Next: Goma\n1. Read Final report <{REPORT}>\n" in letter.text
     assert "<li>24 people, <em>all new</em></li>" in letter.html
     assert re.findall(r'href="(https://example.org[^"]*)"', html.unescape(letter.html)) == [

@@ -15,7 +15,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import create_engine, event, insert, text
 
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.web.api.converters import Reader
 from adapters.web.api.resources import RESOURCES, Found, Narrowing
 from bot.domain.meetings.decisions import EntryKind
@@ -221,7 +221,7 @@ class Measured:
 
     def __init__(self, database: Database, name: str) -> None:
         self.database, self.list = database, LISTS[name]
-        self.words = load_speeches()
+        self.words = load_localizers()
         self.statements: list[int] = []
         self.memory: list[int] = []
 

@@ -45,10 +45,10 @@ def list_expected(noun: str, verb: Verb) -> set[str]:
 def test_every_noun_takes_every_verb_in_both_orders(
     team: Office, noun: str, name: str, language: str
 ) -> None:
-    speech = WORDS(language)
+    l10n = WORDS(language)
     wrong = []
     for verb in Verb:
-        for words in product(speech.names("noun", noun)[:2], speech.names("noun verb", verb)):
+        for words in product(l10n.names("noun", noun)[:2], l10n.names("noun verb", verb)):
             for line in (" ".join(words), " ".join(reversed(words))):
                 typed = slash(team, name, line)
                 if typed.has_acted or typed.command not in list_expected(noun, verb):

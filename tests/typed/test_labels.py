@@ -44,11 +44,11 @@ def list_commands(card: object) -> list[str]:
 
 @pytest.mark.parametrize("language", languages())
 def test_every_label_leads_somewhere_and_changes_nothing(stage: Stage, language: str) -> None:
-    speech = WORDS(language)
-    texts = {label.text for label in speech.list_labels() if "{" not in label.text} - {*COMMANDS}
+    l10n = WORDS(language)
+    texts = {label.text for label in l10n.list_labels() if "{" not in label.text} - {*COMMANDS}
     assert len(texts) > 400
 
-    answers = {line: stage.types("secretary", line) for line in map(speech.words, sorted(texts))}
+    answers = {line: stage.types("secretary", line) for line in map(l10n.words, sorted(texts))}
 
     assert [line for line, answer in answers.items() if answer.changed] == []
     assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []

@@ -27,7 +27,7 @@ from tests.standins import slack, teams
 from tests.standins.slack.blocks import block_problems, too_much_text
 from tests.votes.voters import ruled
 
-SPEECH = WORDS("en")
+L10N = WORDS("en")
 MANY = 50
 """More options than any vote has."""
 LOT = Circumstances(lot=(7, 42))
@@ -70,7 +70,7 @@ def crowded(kind: Kind, options: int, seats: int) -> tuple[Rule, Contest]:
 
 def joined(rule: Rule, contest: Contest) -> tuple[list[str], dict[str, list[str]]]:
     """All tables of the sheet combined: the header, and each row by its first cell."""
-    tables = [e for e in render_count(rule, contest, SPEECH) if isinstance(e, Table)]
+    tables = [e for e in render_count(rule, contest, L10N) if isinstance(e, Table)]
     assert max(len(table.header) for table in tables) <= MOST_COLUMNS
     assert {table.header[0] for table in tables} == {tables[0].header[0]}
     rows = [[[plain(cell) for cell in row] for row in table.rows] for table in tables]
@@ -121,7 +121,7 @@ def test_a_count_of_many_fits_a_message_with_the_words_of_every_stage(
 ) -> None:
     """Tables that do not fit are cut, and the message says so."""
     rule, contest = crowded(kind, MANY, 1)
-    body = tuple(render_count(rule, contest, SPEECH))
+    body = tuple(render_count(rule, contest, L10N))
     texts = [plain(element.spans) for element in body if isinstance(element, Text)]
 
     text = shown(Card("Result", body, "en"))
@@ -138,7 +138,7 @@ def test_a_count_of_a_dozen_is_shown_whole(shown: Callable[[Card], str]) -> None
     rule, contest = crowded(Kind.STV_SCOTTISH, candidates, 3)
     assert len(contest.count.stages) >= stages
 
-    text = shown(Card("Result", tuple(render_count(rule, contest, SPEECH)), "en"))
+    text = shown(Card("Result", tuple(render_count(rule, contest, L10N)), "en"))
 
     assert "the end is missing" not in text
     assert "Not transferable" in text

@@ -24,7 +24,7 @@ from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
-from bot.phrases import Speech, Speeches, marked
+from bot.phrases import Localizer, Localizers, marked
 from bot.ports import Transaction
 
 NOTICES = {
@@ -41,7 +41,7 @@ class Reader:
     """The reader of one request. `url` is our address, `sees` what the token may read."""
 
     tx: Transaction
-    speeches: Speeches
+    localizers: Localizers
     url: str
     sees: TokenScope
 
@@ -54,16 +54,18 @@ class Reader:
         """Whether the token may read a vote. The rules are the same as on the pages."""
         return self.is_member or (is_settled(vote) and is_for_all(self.tx, vote))
 
-    def translate(self, say: Callable[[Speech], str]) -> dict[str, str]:
+    def translate(self, say: Callable[[Localizer], str]) -> dict[str, str]:
         """Our own words in every language of the community."""
-        return {code: say(self.speeches(code).fit(self.tx.community)) for code in self.tx.community.languages}
+        return {
+            code: say(self.localizers(code).fit(self.tx.community)) for code in self.tx.community.languages
+        }
 
     def texts(self, names: Names) -> dict[str, str]:
         """A member's text in every language of the community. Missing translations keep the original."""
         return {code: choose_name(names, code) for code in self.tx.community.languages}
 
     def notice(self, worth: schemas.Worth) -> dict[str, str]:
-        return self.translate(lambda speech: speech.words(NOTICES[worth], body=self.tx.groups.plenary))
+        return self.translate(lambda l10n: l10n.words(NOTICES[worth], body=self.tx.groups.plenary))
 
     def worth(self, vote: Vote) -> schemas.Worth:
         if vote.state is VoteState.VOID:

@@ -96,7 +96,7 @@ class Api:
                 raise _refuse_token("this token is unknown or has ended")
             if not tx.people.member(token.member_id).is_in_community:
                 raise _refuse_token("the person responsible for this token has left; ask the secretariat")
-            answer = read(request, Reader(tx, self.site.speeches, self.site.url, token.sees))
+            answer = read(request, Reader(tx, self.site.localizers, self.site.url, token.sees))
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
             return answer.model_dump_json().encode(), token, used_today
 

@@ -71,7 +71,7 @@ async def show_answer(site: Site, visit: Visit, answer: Answer, at: str = "", st
         return {
             "fault": explain_refusal(answer.form, answer.reply, visit.reader) if answer.form else None,
             "panel": build_panel(tx, vote, visit) if vote else None,
-            "to_do": select_waiting(list_panels(tx, visit) if visit.sees else [], visit.speech),
+            "to_do": select_waiting(list_panels(tx, visit) if visit.sees else [], visit.l10n),
             "people": _list_people(tx, answer) if visit.sees else (),
         }
 

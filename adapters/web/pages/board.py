@@ -54,10 +54,10 @@ def build_board(tx: Transaction, visit: Visit) -> Content:
 
 
 def _describe_meeting(meeting: Meeting, visit: Visit) -> Spans:
-    return visit.speech.say(
+    return visit.l10n.say(
         "Next meeting: {meeting}, {at}",
-        meeting=Link(visit.speech.title(meeting), f"{HERE}/meetings/{meeting.id}"),
-        at=format_near(meeting.starts_at, visit.zone, visit.speech.language),
+        meeting=Link(visit.l10n.title(meeting), f"{HERE}/meetings/{meeting.id}"),
+        at=format_near(meeting.starts_at, visit.zone, visit.l10n.language),
     )
 
 
@@ -66,7 +66,7 @@ def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
     if visit.member is None or not visit.sees:
         return ()
     since = find_last_visit(tx, visit.member)
-    return news.render_news_lists(tx, collect_news(tx, visit.member, since), visit.speech)
+    return news.render_news_lists(tx, collect_news(tx, visit.member, since), visit.l10n)
 
 
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
@@ -79,4 +79,4 @@ def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
 
 
 def _find_rows(tx: Transaction, pieces: Sequence[Piece], visit: Visit) -> list[Row]:
-    return list_rows(search.list_hits(tx, pieces, visit.speech, HERE), visit)
+    return list_rows(search.list_hits(tx, pieces, visit.l10n, HERE), visit)

@@ -20,7 +20,7 @@ from bot.domain.groups.updates import Update
 from bot.groups.cards.reports import name_author, write_day
 from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing, render_document
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 ROOM, SHORTEST = 30_000, 300
@@ -31,7 +31,7 @@ AROUND_UPDATE = 300
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
-        shared = await site.lane.read(_build_page, request.path_params["number"], visit.speech, visit.url)
+        shared = await site.lane.read(_build_page, request.path_params["number"], visit.l10n, visit.url)
         if shared is None:
             raise NoSuchPage
         page = shared | await site.lane.read(lambda tx: _build_for_reader(tx, shared, visit))
@@ -41,13 +41,11 @@ def routes(site: Site) -> list[Route]:
         number, ending = request.path_params["number"], request.path_params["ending"]
         if ending not in MEDIA:
             raise NoSuchPage
-        order = await site.lane.for_files.read(
-            _order_file, number, ending, visit.speech, visit.zone, visit.url
-        )
+        order = await site.lane.for_files.read(_order_file, number, ending, visit.l10n, visit.zone, visit.url)
         if order is None:
             raise NoSuchPage
         content = await site.workshop.fetch(order)
-        return attach_file(content, MEDIA[ending], f"briefing-{number}.{visit.speech.language}.{ending}")
+        return attach_file(content, MEDIA[ending], f"briefing-{number}.{visit.l10n.language}.{ending}")
 
     return [
         Route("/meetings/{number:int}/briefing", site.for_members(show, confirmed=True)),
@@ -55,30 +53,30 @@ def routes(site: Site) -> list[Route]:
     ]
 
 
-def _build_page(tx: Transaction, number: int, speech: Speech, url: str) -> Content | None:
+def _build_page(tx: Transaction, number: int, l10n: Localizer, url: str) -> Content | None:
     """The part of the page that all readers of a language share."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    briefing = collect_briefing(tx, meeting, speech, url)
+    briefing = collect_briefing(tx, meeting, l10n, url)
     reports = sum(bool(report.background.text or report.state) for report in briefing.reports)
-    size = speech.count_words(
+    size = l10n.count_words(
         "{votes} and {reports}. About {count} minute to read.",
         "{votes} and {reports}. About {count} minutes to read.",
         briefing.minutes,
-        votes=speech.count("{count} vote", "{count} votes", len(briefing.votes)),
-        reports=speech.count("{count} report", "{count} reports", reports),
+        votes=l10n.count("{count} vote", "{count} votes", len(briefing.votes)),
+        reports=l10n.count("{count} report", "{count} reports", reports),
     )
     lengths = [len(topic.background.text) for topic in briefing.topics]
     return {
         "number": meeting.id,
-        "title": speech.title(meeting),
+        "title": l10n.title(meeting),
         "size": size,
         "briefing": briefing,
         "rendered": {},
-        "room_ends": render_room_ends(tx, meeting, speech),
+        "room_ends": render_room_ends(tx, meeting, l10n),
         "room": _find_room(lengths, ROOM, SHORTEST),
-        "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), speech),
+        "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), l10n),
         "is_cancelled": meeting.dropped_at is not None,
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": tx.now < meeting.starts_at,
@@ -97,7 +95,7 @@ def _build_for_reader(tx: Transaction, shared: Content, visit: Visit) -> Content
 def _list_days(briefing: Briefing, visit: Visit) -> Iterator[tuple[str, list[tuple[str, Slot]]]]:
     """Only runs for the first reader of a time zone, because the others get the rendered agenda."""
     for at, lines in briefing.list_days(visit.zone):
-        yield format_weekday(at, visit.zone, visit.speech.language), lines
+        yield format_weekday(at, visit.zone, visit.l10n.language), lines
 
 
 def _find_room(lengths: Sequence[int], room: int, shortest: int) -> int:
@@ -111,7 +109,7 @@ def _find_room(lengths: Sequence[int], room: int, shortest: int) -> int:
 
 
 def _describe_attached(
-    tx: Transaction, briefing: Briefing, room: int, speech: Speech
+    tx: Transaction, briefing: Briefing, room: int, l10n: Localizer
 ) -> dict[str, list[Content]]:
     """The latest updates of each report, by its anchor. They share the room that the other texts leave."""
     reports = [report for report in briefing.reports if report.updates]
@@ -121,32 +119,32 @@ def _describe_attached(
     characters = _find_room(lengths, room - AROUND_UPDATE * len(lengths), SHORTEST)
     tx.read_people(lengths)
     return {
-        anchor: [_describe_update(tx, update, characters, speech) for update in updates]
+        anchor: [_describe_update(tx, update, characters, l10n) for update in updates]
         for anchor, updates in shown.items()
     }
 
 
-def _describe_update(tx: Transaction, update: Update, characters: int, speech: Speech) -> Content:
-    whole = speech.prose(update.markdown)
+def _describe_update(tx: Transaction, update: Update, characters: int, l10n: Localizer) -> Content:
+    whole = l10n.prose(update.markdown)
     text = whole.cut(characters=characters)
     return {
         "number": update.id,
-        "day": write_day(tx, update, speech),
-        "author": name_author(tx, update, speech),
+        "day": write_day(tx, update, l10n),
+        "author": name_author(tx, update, l10n),
         "text": text,
         "is_cut": text != whole,
     }
 
 
 def _order_file(
-    tx: Transaction, number: int, ending: str, speech: Speech, zone: str, url: str
+    tx: Transaction, number: int, ending: str, l10n: Localizer, zone: str, url: str
 ) -> Order | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    card = render_document(tx, meeting, zone, speech, url, is_file=True)
-    author = choose_name(tx.community.names, speech.language)
+    card = render_document(tx, meeting, zone, l10n, url, is_file=True)
+    author = choose_name(tx.community.names, l10n.language)
     # With the day as its time, the file is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
-    document = Document(card, zone, today, author, card.title, font_notice=say_missing_font(speech))
+    document = Document(card, zone, today, author, card.title, font_notice=say_missing_font(l10n))
     return make_order(document, ending)

@@ -23,7 +23,7 @@ from bot.facts.usage import uses_outputs
 from bot.home.cards import search
 from bot.minutes.cards import minutes
 from bot.minutes.search import EDITIONS
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -95,42 +95,42 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Content:
-    speech = visit.speech
+    l10n = visit.l10n
     wanted = _read_search(tx, query, visit, site)
     pieces = tx.archive.find(wanted, AT_ONCE, (query.page - 1) * AT_ONCE)
     number = tx.archive.count(wanted)
     has_more = number > query.page * AT_ONCE and query.page < MOST_PAGES
     only_endorsed = bool(query.endorsed) or not visit.sees
-    hits = search.list_hits(tx, pieces, speech, HERE, wanted.terms, only_endorsed=only_endorsed)
+    hits = search.list_hits(tx, pieces, l10n, HERE, wanted.terms, only_endorsed=only_endorsed)
     return {
         "query": query,
         "number": number,
-        "summary": _describe_search(query, number, speech),
+        "summary": _describe_search(query, number, l10n),
         "rows": list_rows(hits, visit),
         "kinds": [
-            (kind.value, speech.words(_KINDS[kind]))
+            (kind.value, l10n.words(_KINDS[kind]))
             for kind in _KINDS
             if kind is not PieceKind.OUTPUT or uses_outputs(tx)
         ],
-        "groups": [(group.slug, group.title_in(speech.language)) for group in tx.groups.all()],
-        "times": _list_periods(tx, speech),
-        "records": minutes.link_published(tx, speech, HERE) if query == Query() else (),
+        "groups": [(group.slug, group.title_in(l10n.language)) for group in tx.groups.all()],
+        "times": _list_periods(tx, l10n),
+        "records": minutes.link_published(tx, l10n, HERE) if query == Query() else (),
         "older": query.link_to(query.page + 1) if has_more else "",
         "wider": Query(query.q).link_to(1),
     }
 
 
-def _describe_search(query: Query, number: int, speech: Speech) -> str:
+def _describe_search(query: Query, number: int, l10n: Localizer) -> str:
     if query.q:
         if not number:
-            return speech.words("Nothing found for “{text}”", text=query.q)
-        return speech.count_words(
+            return l10n.words("Nothing found for “{text}”", text=query.q)
+        return l10n.count_words(
             "{count} found for “{text}”", "{count} found for “{text}”", number, text=query.q
         )
     if query.is_narrowed:
-        count = speech.count_words("{count} found", "{count} found", number)
-        return count if number else speech.words("Nothing found")
-    return speech.words("Decisions, then outputs") if number else speech.words("Nothing yet.")
+        count = l10n.count_words("{count} found", "{count} found", number)
+        return count if number else l10n.words("Nothing found")
+    return l10n.words("Decisions, then outputs") if number else l10n.words("Nothing yet.")
 
 
 def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Wanted:
@@ -139,7 +139,7 @@ def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Wan
         only = {**only, PieceKind.PUBLIC_MINUTES: tx.minutes.list_published()}
     if query.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
-    wanted = replace(search.read_search(tx, query.q, site.speeches), only=only, begins_with_decided=True)
+    wanted = replace(search.read_search(tx, query.q, site.localizers), only=only, begins_with_decided=True)
     if not (query.q or query.is_narrowed):
         return replace(wanted, kinds=(*DECIDED, PieceKind.OUTPUT))
     if query.kind:
@@ -162,12 +162,12 @@ def _intersect(numbers: Numbers, other: Numbers | None) -> Numbers:
     return numbers if other is None else {kind: {*numbers[kind]} & {*other[kind]} for kind in numbers}
 
 
-def _list_periods(tx: Transaction, speech: Speech) -> list[tuple[str, str]]:
+def _list_periods(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
     """Lists past meetings, the next one, and the years since the first. The latest come first."""
     coming = tx.meetings.next()
     held = [m for m in tx.meetings.all() if not m.dropped_at and (m.starts_at <= tx.now or m == coming)]
     years = range(tx.now.year, min((m.starts_at.year for m in held), default=tx.now.year) - 1, -1)
-    meetings = [(f"m{m.id}", speech.title(m)) for m in reversed(held)]
+    meetings = [(f"m{m.id}", l10n.title(m)) for m in reversed(held)]
     return [*meetings, *((str(year), str(year)) for year in years)]
 
 
@@ -195,7 +195,7 @@ def _build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) ->
     """The card of one piece; None if it does not exist or the reader may not see it."""
     if not visit.sees and not (board and piece.number in list_public_pieces(tx).get(piece.kind, ())):
         return None
-    return search.render_piece(tx, piece, visit.member, visit.speech, HERE, only_endorsed=not visit.sees)
+    return search.render_piece(tx, piece, visit.member, visit.l10n, HERE, only_endorsed=not visit.sees)
 
 
 def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:
@@ -203,7 +203,7 @@ def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:
     return [
         Row(
             hit,
-            format_day_of(hit.at, visit.zone, visit.speech.language).replace(" ", "\u00a0"),
+            format_day_of(hit.at, visit.zone, visit.l10n.language).replace(" ", "\u00a0"),
             hit.path if visit.sees or hit.final else "",
         )
         for hit in hits

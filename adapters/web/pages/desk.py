@@ -32,7 +32,7 @@ from bot.requests import Args, Reply
 def routes(site: Site) -> list[Route]:
     async def desk(_: HttpRequest, visit: Visit) -> Response:
         _refuse_others(visit)
-        content = await site.store.read(lambda tx: build_desk(tx, visit.speech, mails=site.mails))
+        content = await site.store.read(lambda tx: build_desk(tx, visit.l10n, mails=site.mails))
         return await site.page(visit, "desk.html", desk=content, cards=cards, header=ORGANISATIONS_HEADER)
 
     async def upload(request: HttpRequest) -> Response:
@@ -46,8 +46,8 @@ def routes(site: Site) -> list[Route]:
             session.refuse_forged(form.get("token", ""), visit.token)
             saved = await asyncio.to_thread(read_all_sheets, content)
         except ListRefused as refused:
-            wrong = organisation_import.render_problems(refused.problems, visit.speech)
-            card = visit.speech.card(visit.speech.words("Load a list"), *wrong)
+            wrong = organisation_import.render_problems(refused.problems, visit.l10n)
+            card = visit.l10n.card(visit.l10n.words("Load a list"), *wrong)
             return await redirect_to_answer(site, visit, Answer(Reply(card, refused=True)))
         args = Args.from_form(
             {"list": forms.clean_text(saved.text), PAGE: "yes", SHEETS: forms.clean_text(saved.sheets)}

@@ -38,7 +38,7 @@ def routes(site: Site) -> list[Route]:
 
 def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
     """The page of a draft; None if the reader may not change it, or its profile no longer exists."""
-    speech, reader = visit.speech, visit.find_asker(tx)
+    l10n, reader = visit.l10n, visit.find_asker(tx)
     profile = tx.community.profile(vote.rule.profile)
     if profile is None or not may_change(tx, reader, vote):
         return None
@@ -46,26 +46,26 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
     group = tx.groups.get(vote.group_id)
     opens = has_right(reader, MAY_OPEN, vote)
     obstacle = find_opening_obstacle(tx, vote) if opens else None
-    why_not = speech.explain(obstacle) if obstacle else None
+    why_not = l10n.explain(obstacle) if obstacle else None
     remarks = (
-        *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), speech),
-        *drafts.render_left_off(tx, vote, speech),
+        *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), l10n),
+        *drafts.render_left_off(tx, vote, l10n),
     )
     return {
         "number": vote.id,
-        "heading": drafting.name_draft(tx, vote, speech),
-        "group": group.title_in(speech.language),
-        "question": questions.say_question(vote.rule, speech),
-        "about": (*render_subject(tx, vote, speech, HERE), *backgrounds.render_whole(tx, vote, speech)),
+        "heading": drafting.name_draft(tx, vote, l10n),
+        "group": group.title_in(l10n.language),
+        "question": questions.say_question(vote.rule, l10n),
+        "about": (*render_subject(tx, vote, l10n, HERE), *backgrounds.render_whole(tx, vote, l10n)),
         "until": _describe_window(tx, vote, profile, visit),
-        "options": [name_with_letter(vote.rule, option.key, speech.language) for option in vote.rule.options],
-        "means": next(iter(say_straw(vote.rule, speech)), say_effect(vote.rule, group, speech)),
-        "secrecy": say_secrecy(vote.rule, speech),
+        "options": [name_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options],
+        "means": next(iter(say_straw(vote.rule, l10n)), say_effect(vote.rule, group, l10n)),
+        "secrecy": say_secrecy(vote.rule, l10n),
         "voters": [unit.name for unit in units],
-        "rules": say_rule(vote.rule, len(units), speech),
+        "rules": say_rule(vote.rule, len(units), l10n),
         "warnings": [part for part in remarks if _is_warning(part)],
         "remarks": [part for part in remarks if not _is_warning(part)],
-        "instead_of_opening": why_not if opens else drafts.render_who_opens(tx, vote, speech),
+        "instead_of_opening": why_not if opens else drafts.render_who_opens(tx, vote, l10n),
         "can_be_changed": drafting.can_be_changed(tx, reader, vote),
         "can_be_handed_in": can_be_handed_in(tx, vote),
     }
@@ -77,15 +77,15 @@ def _is_warning(part: Element) -> bool:
 
 def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit) -> Spans:
     """How long the vote will be open if it starts now or with its meeting."""
-    speech = visit.speech
+    l10n = visit.l10n
     if vote.opens_at is not None and vote.opens_at > tx.now:
         if not opens_with_meeting(tx, vote):
-            return speech.say("Voting opens at its item")
-        return speech.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
+            return l10n.say("Voting opens at its item")
+        return l10n.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
     closes_at = calculate_close(vote, profile, tx.now)
-    at = format_near(closes_at, visit.zone, speech.language)
+    at = format_near(closes_at, visit.zone, l10n.language)
     if closes_at <= tx.now:
-        return speech.say("Its close has passed: {at}. Choose a later one.", at=at)
-    return speech.say(
-        "Open for {time}, until {at}", time=format_length(closes_at - tx.now, speech.language), at=at
+        return l10n.say("Its close has passed: {at}. Choose a later one.", at=at)
+    return l10n.say(
+        "Open for {time}, until {at}", time=format_length(closes_at - tx.now, l10n.language), at=at
     )

@@ -103,7 +103,7 @@ async def _show_error(
         visit = site.make_stranger(request)
     usual = _FAILED_VIEWS if request.method == "GET" else _FAILURES
     sentence = sentence or usual.get(status, _NOT_UNDERSTOOD)
-    words = visit.speech.words(sentence)
+    words = visit.l10n.words(sentence)
     return await site.page(visit, "error.html", status=status, sentence=words, reference=reference)
 
 

@@ -18,7 +18,7 @@ from bot.domain.votes.endorsements import Subject
 from bot.facts.usage import uses_outputs
 from bot.groups.cards import lifecycle
 from bot.groups.cards.mandates import choose_text
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards import endorsements
@@ -39,20 +39,20 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     group = find_working_group(tx, slug)
     if group is None:
         return None
-    speech, mandate = visit.speech, tx.mandates.get_current(group.id)
+    l10n, mandate = visit.l10n, tx.mandates.get_current(group.id)
     objectives = mandate.charter.objectives if mandate else ()
     if not group.entry.purpose:
         objectives = objectives[1:]  # the first is shown as the purpose
     subject = Subject.of_mandate(group, mandate.version) if mandate else None
     page: Content = describe_group(tx, group, visit) | {
-        "objectives": [plain(choose_text(objective.texts, speech)) for objective in objectives],
-        "mandate": _measure_mandate(tx, mandate, speech) if mandate else (),
-        "about": [endorsements.render_endorsement(tx, subject, speech, HERE)] if subject else [],
+        "objectives": [plain(choose_text(objective.texts, l10n)) for objective in objectives],
+        "mandate": _measure_mandate(tx, mandate, l10n) if mandate else (),
+        "about": [endorsements.render_endorsement(tx, subject, l10n, HERE)] if subject else [],
     }
     if not visit.sees:
         return page
     return page | {
-        "about": [*page["about"], *lifecycle.render_gaps(tx, group, speech)],
+        "about": [*page["about"], *lifecycle.render_gaps(tx, group, l10n)],
         "publishes": page["runs"] and can_have_outputs(group) and uses_outputs(tx),
         "edits": visit.runs and group.state not in ENDED_STATES,
         "outputs": _list_outputs(tx, group, visit, runs=page["runs"]),
@@ -64,47 +64,45 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
 def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
     """The latest outputs. Those who run the group can ask for their endorsement."""
     outputs = tx.outputs.list_latest(group.id)
-    speech = visit.speech
+    l10n = visit.l10n
     reader = visit.find_asker(tx)
     rows = [
         {
-            "content": endorsements.render_output(tx, output, speech, HERE),
-            "buttons": build_endorsement_buttons(tx, reader, Subject.of_output(output), speech)
-            if runs
-            else (),
+            "content": endorsements.render_output(tx, output, l10n, HERE),
+            "buttons": build_endorsement_buttons(tx, reader, Subject.of_output(output), l10n) if runs else (),
         }
         for output in outputs[:MOST_OUTPUTS]
     ]
     return {"rows": rows, "has_more": len(outputs) > MOST_OUTPUTS}
 
 
-def _measure_mandate(tx: Transaction, mandate: Mandate, speech: Speech) -> list[Measure]:
+def _measure_mandate(tx: Transaction, mandate: Mandate, l10n: Localizer) -> list[Measure]:
     """Two bars: how many deliverables are done, and how much of the time has passed."""
     zone = tx.community.zone
     progress = sort_deliverables(mandate, tx.now, zone)
-    time_over = _measure_time(mandate, tx.now, zone, speech)
-    return [_measure_deliverables(progress, speech), time_over] if progress.total else [time_over]
+    time_over = _measure_time(mandate, tx.now, zone, l10n)
+    return [_measure_deliverables(progress, l10n), time_over] if progress.total else [time_over]
 
 
-def _measure_deliverables(progress: DeliverableProgress, speech: Speech) -> Measure:
+def _measure_deliverables(progress: DeliverableProgress, l10n: Localizer) -> Measure:
     done, late = len(progress.done), len(progress.overdue)
     words = (
-        speech.words(
+        l10n.words(
             "{done} of {of} deliverables done, {late} overdue", done=done, of=progress.total, late=late
         )
         if late
-        else speech.words("{done} of {of} deliverables done", done=done, of=progress.total)
+        else l10n.words("{done} of {of} deliverables done", done=done, of=progress.total)
     )
     return words, 100 * done // progress.total, 100 * late // progress.total
 
 
-def _measure_time(mandate: Mandate, now: datetime, zone: str, speech: Speech) -> Measure:
+def _measure_time(mandate: Mandate, now: datetime, zone: str, l10n: Localizer) -> Measure:
     begins = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
     ends = find_mandate_end(mandate.charter, zone)
     share = min(max((now - begins) / (ends - begins), 0), 1)
     words = (
-        speech.words("Its mandate ended {ago}", ago=format_distance(ends, now, speech.language))
+        l10n.words("Its mandate ended {ago}", ago=format_distance(ends, now, l10n.language))
         if now >= ends
-        else speech.words("Its mandate ends {ahead}", ahead=format_distance(ends, now, speech.language))
+        else l10n.words("Its mandate ends {ahead}", ahead=format_distance(ends, now, l10n.language))
     )
-    return f"{words} ({format_day(mandate.charter.end, speech.language)})", int(100 * share), 0
+    return f"{words} ({format_day(mandate.charter.end, l10n.language)})", int(100 * share), 0

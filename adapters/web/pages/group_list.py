@@ -28,27 +28,27 @@ def _list_groups(tx: Transaction, visit: Visit) -> list[Content]:
 
 
 def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
-    speech, memberships = visit.speech, tx.memberships.of_group(group.id)
+    l10n, memberships = visit.l10n, tx.memberships.of_group(group.id)
     units = len(find_represented(memberships))
     votes = len(tx.votes.open_in(group.id)) if visit.sees else 0
     is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
     is_wished = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)
     lead, call = (find_lead(tx, group), tx.calls.get_next(group.id)) if visit.sees else (None, None)
     facts = (
-        speech.count_words("{count} organisation", "{count} organisations", units) if units else "",
-        speech.count_words("{count} open vote", "{count} open votes", votes) if votes else "",
+        l10n.count_words("{count} organisation", "{count} organisations", units) if units else "",
+        l10n.count_words("{count} open vote", "{count} open votes", votes) if votes else "",
     )
     return {
         "slug": group.slug,
         "has_page": group.kind is GroupKind.WORKING,
-        "name": group.title_in(speech.language),
-        "purpose": find_purpose(tx, group, speech),
+        "name": group.title_in(l10n.language),
+        "purpose": find_purpose(tx, group, l10n),
         "facts": " · ".join(filter(None, facts)),
-        "state": "" if group.state in ACTIVE_STATES else speech.name("group state", group.state.value),
+        "state": "" if group.state in ACTIVE_STATES else l10n.name("group state", group.state.value),
         "lead": lead.name if lead else "",
-        "call": speech.say("Next call: {at}.", at=call.starts_at) if call else (),
+        "call": l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
         "is_own": is_own,
         "is_wished": is_wished,
         "can_join": visit.member is not None and not (is_own or is_wished),
-        "seats": render_seats(tx, group, speech, persons=visit.sees),
+        "seats": render_seats(tx, group, l10n, persons=visit.sees),
     }

@@ -68,7 +68,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "words": words,
         "is_long": len(roles) > PER_PAGE,
         "next": urlencode({"q": words, "after": start + PER_PAGE}) if found[start + PER_PAGE :] else "",
-        "lapses": render_lapses(tx, list_last_representatives(tx, group)[:MOST_VOTERS], visit.speech),
+        "lapses": render_lapses(tx, list_last_representatives(tx, group)[:MOST_VOTERS], visit.l10n),
         **_describe_voters(tx, group, visit),
     }
 
@@ -94,15 +94,15 @@ def _list_options(
 ) -> list[tuple[str, str]]:
     """Empty if the reader can change nothing for somebody with these roles."""
     choices = [] if group.state in ENDED_STATES else list_choices(tx, reader, group, held)
-    return label_choices(choices, visit.speech) if set(choices) - {find_main_role(held)} else []
+    return label_choices(choices, visit.l10n) if set(choices) - {find_main_role(held)} else []
 
 
 def _describe_person(tx: Transaction, person: Member, held: Roles, visit: Visit) -> Content:
-    speech, main = visit.speech, find_main_role(held)
-    others = (label_choice(role, speech) for role in sorted(held & IN_CHARGE) if role is not main)
-    vote = speech.words("does not vote") if held & WITHOUT_VOTE else ""
+    l10n, main = visit.l10n, find_main_role(held)
+    others = (label_choice(role, l10n) for role in sorted(held & IN_CHARGE) if role is not main)
+    vote = l10n.words("does not vote") if held & WITHOUT_VOTE else ""
     facts = (*others, name_organisation(tx, person.organisation_id), vote)
-    return {"role": label_choice(main, speech), "about": " · ".join(filter(None, facts))}
+    return {"role": label_choice(main, l10n), "about": " · ".join(filter(None, facts))}
 
 
 def _list_others(tx: Transaction, inside: Container[int]) -> list[tuple[str, str]] | None:
@@ -117,6 +117,6 @@ def _list_others(tx: Transaction, inside: Container[int]) -> list[tuple[str, str
 def _describe_voters(tx: Transaction, group: Group, visit: Visit) -> Content:
     names = [unit.name for unit in list_group_units(tx, group.id)]
     return {
-        "voters": visit.speech.join_some(names[:MOST_VOTERS], len(names)) if names else "",
+        "voters": visit.l10n.join_some(names[:MOST_VOTERS], len(names)) if names else "",
         "has_organisations": has_organisations(tx),
     }

@@ -33,7 +33,7 @@ from bot.facts.reports import DECISIVE
 from bot.facts.votes import is_challenged, list_group_polls
 from bot.groups.cards.joining import render_waiting
 from bot.meetings.cards.sign_ups import render_participation
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.cards.tasks import list_tasks
 from bot.prompts.kinds import ON_DESK, QUESTIONS, list_duties
@@ -72,37 +72,37 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
 
 def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     """A member's home page. `others` are open votes that need nothing from them."""
-    member, speech = expect(visit.member), visit.speech
+    member, l10n = expect(visit.member), visit.l10n
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
-    tasks = render_part(lambda: list_tasks(tx, speech, mails=mails), []) if visit.runs else []
-    duties = [card for _, card in list_duties(tx, member, speech, HERE, besides=ON_DESK if tasks else ())]
+    tasks = render_part(lambda: list_tasks(tx, l10n, mails=mails), []) if visit.runs else []
+    duties = [card for _, card in list_duties(tx, member, l10n, HERE, besides=ON_DESK if tasks else ())]
     sign_up = next(filter(_asks_to_sign_up, duties), None)
     number = len(waiting) + len(duties) + len(tasks)
-    heading = speech.count_words("{count} thing to do", "{count} things to do", number)
+    heading = l10n.count_words("{count} thing to do", "{count} things to do", number)
     asker, most_results = visit.find_asker(tx), 1 if number else MOST_RESULTS
     claim = None if visit.sees else find_claim(tx, member)
-    awaited = render_waiting(tx, claim, speech) if claim else None
+    awaited = render_waiting(tx, claim, l10n) if claim else None
     own = tx.memberships.list_group_ids(member.id) if visit.sees else set()
     open_groups = (g for g in tx.groups.all() if g.state not in OVER and g.kind is not GroupKind.PLENARY)
     groups = [group for group in open_groups if group.id in own]
     news = render_part(lambda: _list_news(tx, groups, visit), None) if visit.sees else None
-    calm = awaited.title if awaited else speech.words("Nothing to do")
+    calm = awaited.title if awaited else l10n.words("Nothing to do")
     return {
         "heading": heading if number else calm,
         "has_only_news": bool(news and news["posts"]) and not (number or awaited),
         "awaited": awaited,
         "is_older": read_before(visit) is not None,
-        "groups": _list_groups(tx, groups, speech),
+        "groups": _list_groups(tx, groups, l10n),
         "news": news,
-        "calls": render_part(lambda: _list_calls(tx, groups, speech), []),
-        **select_waiting(open_votes, speech),
+        "calls": render_part(lambda: _list_calls(tx, groups, l10n), []),
+        **select_waiting(open_votes, l10n),
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": sorted(duties, key=lambda duty: duty is not sign_up),
         "sign_up": sign_up,
         "tasks": tasks,
         "now": tx.now,
-        "polls": render_part(lambda: _render_polls(tx, member, speech), []) if visit.sees else (),
+        "polls": render_part(lambda: _render_polls(tx, member, l10n), []) if visit.sees else (),
         "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])
         if visit.sees
         else (),
@@ -123,11 +123,11 @@ def fingerprint_home(tx: Transaction, member: Member, open_votes: Iterable[int])
     return f"{numbers or 'none'}_{int(newest.timestamp()) if newest else 0}"
 
 
-def _list_groups(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[tuple[str, str, Spans]]:
+def _list_groups(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> list[tuple[str, str, Spans]]:
     """The slug, the name and the size of each group."""
     sizes = tx.memberships.count_people([group.id for group in groups])
     return [
-        (g.slug, g.name_in(speech.language), speech.count("{count} person", "{count} people", sizes[g.id]))
+        (g.slug, g.name_in(l10n.language), l10n.count("{count} person", "{count} people", sizes[g.id]))
         for g in groups
     ]
 
@@ -139,33 +139,33 @@ def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Conten
     return list_posts(tx, latest, visit, names_group=True) if groups or latest else None
 
 
-def _list_calls(tx: Transaction, groups: Sequence[Group], speech: Speech) -> list[Content]:
+def _list_calls(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> list[Content]:
     calls = keep_next_of_series(tx.calls.list_coming([group.id for group in groups]))[:MOST_CALLS]
     return [
         {
             "path": f"/calls/{call.id}",
-            "title": speech.words("{group}’s call", group=tx.groups.get(call.group_id)),
+            "title": l10n.words("{group}’s call", group=tx.groups.get(call.group_id)),
             "starts_at": call.starts_at,
         }
         for call in calls
     ]
 
 
-def _render_polls(tx: Transaction, member: Member, speech: Speech) -> list[Card]:
+def _render_polls(tx: Transaction, member: Member, l10n: Localizer) -> list[Card]:
     return [
-        quick_polls.render_poll(tx, poll, speech, member.id)
+        quick_polls.render_poll(tx, poll, l10n, member.id)
         for poll in list_group_polls(tx, member)[:MOST_POLLS]
     ]
 
 
 def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, str, str, Spans]]:
     """Recent results: the vote's number, the outcome with its colour, and the question."""
-    speech = visit.speech
+    l10n = visit.l10n
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
         if vote.result and tx.now - vote.ended_at < FRESH:
-            outcome = plain(name_badge(tx, vote, speech)).removesuffix(".")
+            outcome = plain(name_badge(tx, vote, l10n)).removesuffix(".")
             tone = "good" if vote.result in DECISIVE and not is_challenged(tx, vote) else ""
-            yield vote.id, outcome, tone, say_question(vote.rule, speech)
+            yield vote.id, outcome, tone, say_question(vote.rule, l10n)
 
 
 def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked: bool) -> Content | None:
@@ -173,7 +173,7 @@ def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked
     meeting = tx.meetings.next()
     if meeting is None:
         return None
-    coming = tuple(render_participation(tx, member, meeting, visit.speech))
+    coming = tuple(render_participation(tx, member, meeting, visit.l10n))
     if is_asked:
         coming = ()
     elif meeting.starts_at > tx.now and find_own_answer(tx, meeting, member):
@@ -181,9 +181,9 @@ def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked
         coming = tuple(part for part in coming if isinstance(part, Text))
     return {
         "path": f"/meetings/{meeting.id}",
-        "title": visit.speech.title(meeting, is_dated=True),
+        "title": visit.l10n.title(meeting, is_dated=True),
         "starts_at": meeting.starts_at,
-        "away": format_distance(meeting.starts_at, tx.now, visit.speech.language),
+        "away": format_distance(meeting.starts_at, tx.now, visit.l10n.language),
         "coming": coming,
     }
 
@@ -193,8 +193,8 @@ def _asks_to_sign_up(duty: Card) -> bool:
 
 
 def _list_buttons(visit: Visit, *, several: bool) -> tuple[Button, ...]:
-    speech = visit.speech
+    l10n = visit.l10n
     if visit.member and visit.member.organisation_id is None:
-        return (speech.button("My organisation", "organisation"), speech.button("Help", "help"))
-    at_once = (speech.button("Vote on all", "fill"),) if several else ()
-    return (*at_once, speech.button("Help", "help"))
+        return (l10n.button("My organisation", "organisation"), l10n.button("Help", "help"))
+    at_once = (l10n.button("Vote on all", "fill"),) if several else ()
+    return (*at_once, l10n.button("Help", "help"))

@@ -50,7 +50,7 @@ from bot.meetings.cards.whereabouts import name_place
 from bot.minutes.cards import minutes as minutes_cards
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.readers import find_members_version
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import VALUES
 from bot.views import Actions, Element, Style, Text
@@ -72,8 +72,8 @@ def routes(site: Site) -> list[Route]:
         latest = await site.store.read(find_meeting_at_hand)
         if latest:
             return site.redirect(f"/meetings/{latest.id}")
-        speech = visit.speech
-        card = speech.card(speech.words("Meeting"), speech.text("No meeting is planned yet."))
+        l10n = visit.l10n
+        card = l10n.card(l10n.words("Meeting"), l10n.text("No meeting is planned yet."))
         return await site.page(visit, "card.html", page=card)
 
     async def show(request: HttpRequest, visit: Visit) -> Response:
@@ -97,7 +97,7 @@ def build_page(
     if page is None:
         return None
     meeting = read_meeting(tx, number)
-    speech = visit.speech
+    l10n = visit.l10n
     sees = visit.sees
     editor = (
         render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if page["is_edited"] else None
@@ -105,15 +105,15 @@ def build_page(
     is_held = meeting.dropped_at is None
     return page | {
         "is_whole": True,
-        "room": describe_gathering(tx, meeting, speech) if page["hall"] else None,
+        "room": describe_gathering(tx, meeting, l10n) if page["hall"] else None,
         "is_edited": editor is not None,
         "editor": editor,
         "online": meeting.link if sees else "",
         "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
-        "there": render_part(lambda: render_attendance(tx, meeting, speech, names=sees), []),
+        "there": render_part(lambda: render_attendance(tx, meeting, l10n, names=sees), []),
         "signed_up": _count_signed_up(tx, meeting, visit),
-        "registered": render_part(lambda: render_registrations(tx, meeting, speech, names=sees), []),
-        "phases": (cards.render_deadlines(tx, meeting, speech),),
+        "registered": render_part(lambda: render_registrations(tx, meeting, l10n, names=sees), []),
+        "phases": (cards.render_deadlines(tx, meeting, l10n),),
     }
 
 
@@ -132,7 +132,7 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
     is_over = not meeting.is_ahead(tx.now)
     votes = _build_votes(tx, meeting, visit, hall) if hall or (sees and is_over) else None
     panels = votes["panels"] if votes else ()
-    taking_part = render_participation(tx, member, meeting, visit.speech) if hall and member else []
+    taking_part = render_participation(tx, member, meeting, visit.l10n) if hall and member else []
     buttons = [button for part in taking_part if isinstance(part, Actions) for button in part.buttons]
     takes_part = member is not None and member.organisation_id is not None
     is_next = common["is_next"]
@@ -163,34 +163,34 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
 
 def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     """The part that is the same for all readers."""
-    speech = visit.speech
+    l10n = visit.l10n
     sees = visit.sees
     is_held = meeting.dropped_at is None
     is_coming = meeting.starts_at > tx.now and is_held
     papers_at = find_phases(tx, meeting)[Phase.PAPERS]
-    days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, speech.language, has_year=True)
+    days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, l10n.language, has_year=True)
     return {
         "number": meeting.id,
-        "title": speech.title(meeting),
-        "dates": " · ".join(filter(None, (days, name_place(tx, meeting, speech)))),
+        "title": l10n.title(meeting),
+        "dates": " · ".join(filter(None, (days, name_place(tx, meeting, l10n)))),
         "chair": meeting.chair if sees else "",
-        "away": format_distance(meeting.starts_at, tx.now, speech.language) if is_coming else "",
+        "away": format_distance(meeting.starts_at, tx.now, l10n.language) if is_coming else "",
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": is_coming,
         "is_next": sees and is_next_meeting(tx, meeting.starts_at),
         "is_cancelled": not is_held,
         "is_closed": tx.agenda.get_freeze(meeting.id) is not None,
         "is_under_way": is_under_way(meeting, tx.now),
-        "summary": share(tx, _summarise, meeting, speech) if sees and is_held else (),
-        "papers_due": speech.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
+        "summary": share(tx, _summarise, meeting, l10n) if sees and is_held else (),
+        "papers_due": l10n.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),
-        "facts": cards.render_times(meeting, speech)[-1:],
+        "facts": cards.render_times(meeting, l10n)[-1:],
     }
 
 
-def _summarise(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
-    return render_part(lambda: list(summarise(tx, meeting, speech)), [])
+def _summarise(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
+    return render_part(lambda: list(summarise(tx, meeting, l10n)), [])
 
 
 def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content | None) -> Content:
@@ -204,14 +204,14 @@ def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content 
 
 def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
     """The card “For you”; None once the meeting is over, and for people without an organisation."""
-    member, speech = visit.member, visit.speech
+    member, l10n = visit.member, visit.l10n
     if member is None or member.organisation_id is None or not meeting.is_ahead(tx.now):
         return None
     answer = find_own_answer(tx, meeting, member)
-    question, *status, buttons = render_registration(tx, member, meeting, speech)
+    question, *status, buttons = render_registration(tx, member, meeting, l10n)
     is_safe = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
-    tasks = describe_tasks(tx, meeting, member, speech)
-    clocks = [speech.words("Local time: {place}", place=visit.clock)]
+    tasks = describe_tasks(tx, meeting, member, l10n)
+    clocks = [l10n.words("Local time: {place}", place=visit.clock)]
     if to_local(meeting.starts_at, meeting.zone) != to_local(meeting.starts_at, visit.zone):
         place = replace(visit, zone=meeting.zone).clock
         clocks.append(f"{place} {to_local(meeting.starts_at, meeting.zone):%H:%M}")
@@ -231,7 +231,7 @@ def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content
     answers = Counter(registration.attendance for registration in registrations)
     everybody = {*tx.days.list_organisations(meeting.id), *(one.organisation_id for one in registrations)}
     silent = list_unregistered(tx, meeting)
-    ways = (f"{len(ids)} {way}" for way, ids in group_sign_ups(tx, meeting, visit.speech).items() if ids)
+    ways = (f"{len(ids)} {way}" for way, ids in group_sign_ups(tx, meeting, visit.l10n).items() if ids)
     return {
         "coming": answers.total() - answers[Attendance.NO],
         "all": len(everybody),
@@ -241,31 +241,31 @@ def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content
 
 
 def _render_room_ends(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Text]:
-    return agenda.render_room_ends(tx, meeting, visit.speech)
+    return agenda.render_room_ends(tx, meeting, visit.l10n)
 
 
 def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
     """The items, each with buttons for what the reader can change."""
-    lines = share(tx, _describe_items, meeting, visit.speech)
+    lines = share(tx, _describe_items, meeting, visit.l10n)
     if not meeting.is_ahead(tx.now) or len(lines) > MOST_CHANGEABLE:
         return lines
-    build_buttons = partial(agenda.build_item_buttons, tx, visit.find_asker(tx), speech=visit.speech)
+    build_buttons = partial(agenda.build_item_buttons, tx, visit.find_asker(tx), l10n=visit.l10n)
     return [
         line | {"buttons": build_buttons(line["item"], (place, len(lines)))}
         for place, line in enumerate(lines, 1)
     ]
 
 
-def _describe_items(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Content]:
+def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Content]:
     items = share(tx, list_agenda_items, meeting)
     progress = share(tx, read_progress, meeting) if is_under_way(meeting, tx.now) else Progress()
-    states = dict.fromkeys(progress.done, speech.words("finished"))
-    states |= {progress.next.id: speech.words("next")} if progress.next else {}
-    states |= {progress.now.id: speech.words("now")} if progress.now else {}
+    states = dict.fromkeys(progress.done, l10n.words("finished"))
+    states |= {progress.next.id: l10n.words("next")} if progress.next else {}
+    states |= {progress.now.id: l10n.words("now")} if progress.now else {}
     return [
         {
             "item": item,
-            "title": name_item(tx, item, speech),
+            "title": name_item(tx, item, l10n),
             "papers": len(read_background(tx, item).papers),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,
@@ -280,7 +280,7 @@ def _name_minutes(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
     """The title of the meeting's minutes, if the reader may see them. Visitors only see published minutes."""
     minutes = tx.minutes.get(meeting.id)
     if minutes and (minutes.number or visit.leads or (visit.sees and find_members_version(tx, minutes))):
-        return minutes_cards.write_title(tx, minutes, visit.speech)
+        return minutes_cards.write_title(tx, minutes, visit.l10n)
     return ""
 
 
@@ -289,10 +289,10 @@ def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Con
     rooms = find_rooms(tx, meeting)
     return [
         {
-            "name": sessions.name_session(tx, session, number, visit.speech),
+            "name": sessions.name_session(tx, session, number, visit.l10n),
             "id": session.id,
             "when": _format_period(session, visit),
-            "asleep": sessions.render_night(session, rooms, visit.speech),
+            "asleep": sessions.render_night(session, rooms, visit.l10n),
             "file": f"{HERE}/calendar/sessions/{session.id}.ics",
             "rows": [_draw_day(session, room, visit) for room in rooms],
         }
@@ -312,8 +312,8 @@ def _draw_day(session: Session, room: Room, visit: Visit) -> Content:
     """A site's day around a session, in words and as bars."""
     begins, ends = find_day_around(session)
     return {
-        "where": sessions.name_room(room, visit.speech),
-        "words": sessions.write_local_time(session, room.zone, visit.speech),
+        "where": sessions.name_room(room, visit.l10n),
+        "words": sessions.write_local_time(session, room.zone, visit.l10n),
         "nights": [_measure_bar(dark, begins, ends) for dark in find_nights(begins, ends, room.zone)],
         "session": _measure_bar((session.starts_at, session.ends_at), begins, ends),
     }

@@ -25,7 +25,7 @@ from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.steps import render_unsent
 from bot.minutes.cards.summary import read_summary
 from bot.minutes.readers import find_members_version, is_for_members
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Code, Link, Moment, Spans, Style, Table, Text, plain
 
@@ -113,57 +113,57 @@ def _find_minutes(
     if visit.sees:
         version = version or find_members_version(tx, minutes)
         if version is None or not is_for_members(tx, minutes, version):
-            return _Unsent(render_unsent(tx, minutes, visit.speech, HERE), bool(minutes.versions))
+            return _Unsent(render_unsent(tx, minutes, visit.l10n, HERE), bool(minutes.versions))
         return MinutesPage(meeting, minutes, state, version, tuple(Edition))
     is_public = state is MinutesState.PUBLISHED and version is minutes.latest and site.board == "public"
     return MinutesPage(meeting, minutes, state, version, (Edition.PUBLIC,)) if is_public else None
 
 
 def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Audience) -> Content:
-    speech = visit.speech
+    l10n = visit.l10n
     return {
         "minutes": wanted,
-        "title": cards.write_title(tx, wanted.minutes, speech),
-        "editions": [(edition.value, cards.name_edition(edition, speech)) for edition in wanted.editions],
-        "languages": [(code, site.speeches(code).name("language", code)) for code in visit.languages],
+        "title": cards.write_title(tx, wanted.minutes, l10n),
+        "editions": [(edition.value, cards.name_edition(edition, l10n)) for edition in wanted.editions],
+        "languages": [(code, site.localizers(code).name("language", code)) for code in visit.languages],
         "formats": _FORMATS,
-        "erasure": cards.render_erasure(wanted.minutes, wanted.version, wanted.editions[0], speech),
-        "gives_content": wanted.gives_content(tx, speech),
-        "versions": _list_versions(tx, wanted, speech) if visit.sees and wanted.minutes.versions else None,
+        "erasure": cards.render_erasure(wanted.minutes, wanted.version, wanted.editions[0], l10n),
+        "gives_content": wanted.gives_content(tx, l10n),
+        "versions": _list_versions(tx, wanted, l10n) if visit.sees and wanted.minutes.versions else None,
     }
 
 
-def _list_versions(tx: Transaction, wanted: MinutesPage, speech: Speech) -> Table:
+def _list_versions(tx: Transaction, wanted: MinutesPage, l10n: Localizer) -> Table:
     minutes = wanted.minutes
     rows: list[tuple[Spans, ...]] = []
     for version in (
         one for one in minutes.versions if wanted.reads_drafts or is_for_members(tx, minutes, one)
     ):
         member = tx.people.member(version.member_id) if version.member_id is not None else None
-        by = name_in_document(member, speech) if member else "Plenary"
+        by = name_in_document(member, l10n) if member else "Plenary"
         link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
         rows.append(((link,), (Moment(version.at),), (by,), (Code(version.hash[:16]),)))
     header = (
-        speech.words("Version"),
-        speech.words("When"),
-        speech.words("Who"),
-        speech.words("Fingerprint"),
+        l10n.words("Version"),
+        l10n.words("When"),
+        l10n.words("Who"),
+        l10n.words("Fingerprint"),
     )
-    return speech.table(header, rows)
+    return l10n.table(header, rows)
 
 
 def _find_file(
     tx: Transaction, wanted: MinutesPage, name: str, site: Site, visit: Audience
 ) -> _Download | None:
     ending = f"v{wanted.version.number}-{name}" if wanted.version else f"draft-{name}"
-    if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.speech):
-        title = cards.write_title(tx, wanted.minutes, visit.speech)
+    if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.l10n):
+        title = cards.write_title(tx, wanted.minutes, visit.l10n)
         return _Download(name_file(title, ending), wanted.version.content.encode())
     for edition in wanted.editions:
         for language in tx.community.languages:
             if name in (f"{edition}.{language}.{media}" for media in MEDIA):
                 document = _build_document(
-                    tx, wanted, edition, site.speeches(language).fit(tx.community), site.url
+                    tx, wanted, edition, site.localizers(language).fit(tx.community), site.url
                 )
                 order = make_order(document, name.rpartition(".")[2])
                 return _Download(name_file(document.footer, ending), order)
@@ -171,30 +171,28 @@ def _find_file(
 
 
 def _build_document(
-    tx: Transaction, wanted: MinutesPage, edition: Edition, speech: Speech, url: str
+    tx: Transaction, wanted: MinutesPage, edition: Edition, l10n: Localizer, url: str
 ) -> Document:
     minutes, version = wanted.minutes, wanted.version
-    content = wanted.read_content(tx, speech)
+    content = wanted.read_content(tx, l10n)
     card = cards.render_edition(
-        tx, minutes, content, version, edition, speech, url=None if is_local(url) else url
+        tx, minutes, content, version, edition, l10n, url=None if is_local(url) else url
     )
     # With the day as its time, an unchanged draft is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
     at = minutes.published_at or (version.at if version else today)
-    author = choose_name(tx.community.names, speech.language)
-    document = Document(
-        card, wanted.meeting.zone, at, author, card.title, font_notice=say_missing_font(speech)
-    )
-    if read_summary(content.find_outcomes(speech.language)) is None:
-        return replace(document, annex=_find_annex(card, content, speech))
-    title = cards.write_title(tx, minutes, speech, has_number=False)
+    author = choose_name(tx.community.names, l10n.language)
+    document = Document(card, wanted.meeting.zone, at, author, card.title, font_notice=say_missing_font(l10n))
+    if read_summary(content.find_outcomes(l10n.language)) is None:
+        return replace(document, annex=_find_annex(card, content, l10n))
+    title = cards.write_title(tx, minutes, l10n, has_number=False)
     number = cards.write_number(tx, minutes)
     return replace(document, card=replace(card, title=title), number=number, logo=tx.community.logo)
 
 
-def _find_annex(card: Card, content: minutes_versions.Content, speech: Speech) -> Text:
+def _find_annex(card: Card, content: minutes_versions.Content, l10n: Localizer) -> Text:
     """The heading with which the details begin, in a version that was drafted without item numbers."""
-    details = {part.title for which, part in content.list_parts(speech.language) if which in _DETAILS}
+    details = {part.title for which, part in content.list_parts(l10n.language) if which in _DETAILS}
     headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
     return next(
         (heading for heading in headings if content.outcomes and plain(heading.spans) in details),

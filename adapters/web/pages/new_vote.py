@@ -27,7 +27,7 @@ from bot.domain.policy import ANYTHING, Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
@@ -77,12 +77,12 @@ def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] 
         return None
     if address["door"]:
         build = new_votes.build_poll_form if address["door"] == ASK else new_votes.build_start_form
-        return build(tx, visit.find_asker(tx), values or {}, visit.speech)
+        return build(tx, visit.find_asker(tx), values or {}, visit.l10n)
     vote = tx.votes.get(int(address["draft"]))
     if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
         return None
     stored = new_votes.list_draft_values(tx, vote, visit.zone)
-    form = new_votes.build_draft_form(tx, vote, stored, visit.speech)
+    form = new_votes.build_draft_form(tx, vote, stored, visit.l10n)
     return replace(form, args=(*form.args, (SEEN, write_seen(stored))))
 
 
@@ -115,52 +115,52 @@ def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[str, Conta
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     """Everything that the reader can start, and their drafts. The forms keep the group in the query."""
-    member, speech, open_to = expect(visit.member), visit.speech, list_doors(tx, visit)
+    member, l10n, open_to = expect(visit.member), visit.l10n, list_doors(tx, visit)
     decides = DECIDE in open_to
     group = visit.query.get("group", "")
     come_from = f"?{urlencode({'group': group})}" if group else ""
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
-    leads = () if decides else tuple(_list_leads(tx, member, speech))
+    leads = () if decides else tuple(_list_leads(tx, member, l10n))
     past = ((vote, find_repeat_address(tx, vote, open_to)) for vote in closed)
     return {
         "doors": [
-            (f"/start/{door}{come_from}", speech.words(_TITLES[door]), speech.words(_MEANS[door]))
+            (f"/start/{door}{come_from}", l10n.words(_TITLES[door]), l10n.words(_MEANS[door]))
             for door in open_to
         ],
         "who": () if decides else _explain_who_may_start(tx, visit),
-        "leads": (Fields(leads, speech.language),) if leads else (),
+        "leads": (Fields(leads, l10n.language),) if leads else (),
         "drafts": [
-            _list_item(tx, vote, f"/drafts/{vote.id}", speech)
+            _list_item(tx, vote, f"/drafts/{vote.id}", l10n)
             | {"can_be_changed": drafting.can_be_changed(tx, visit.find_asker(tx), vote)}
             for vote in drafting.list_drafts(tx, visit.find_asker(tx))
         ],
-        "past": [_list_item(tx, vote, address, speech) for vote, address in past if address][:MOST_PAST],
+        "past": [_list_item(tx, vote, address, l10n) for vote, address in past if address][:MOST_PAST],
     }
 
 
-def _list_item(tx: Transaction, vote: Vote, address: str, speech: Speech) -> Content:
-    group = tx.groups.get(vote.group_id).title_in(speech.language)
+def _list_item(tx: Transaction, vote: Vote, address: str, l10n: Localizer) -> Content:
+    group = tx.groups.get(vote.group_id).title_in(l10n.language)
     door = _find_door(vote)
     return {
         "number": vote.id,
-        "over": f"{speech.words(_TITLES[door])} · {group}",
-        "question": say_question(vote.rule, speech),
+        "over": f"{l10n.words(_TITLES[door])} · {group}",
+        "question": say_question(vote.rule, l10n),
         "address": address,
     }
 
 
 def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
     action = Action.DRAFT_GROUP_VOTE
-    return visit.speech.phrase(
-        build_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.speech.language).phrase
+    return visit.l10n.phrase(
+        build_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.l10n.language).phrase
     )
 
 
-def _list_leads(tx: Transaction, member: Member, speech: Speech) -> Iterator[tuple[str, Spans]]:
+def _list_leads(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[tuple[str, Spans]]:
     for group_id in sorted(tx.memberships.list_group_ids(member.id)):
         leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEADING)
         if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
-            yield tx.groups.get(group_id).name_in(speech.language), (", ".join(names),)
+            yield tx.groups.get(group_id).name_in(l10n.language), (", ".join(names),)
 
 
 def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
@@ -169,7 +169,7 @@ def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
     vote = tx.votes.get(parse_vote_number(visit.query.get("like", "")))
     values = {"group": visit.query.get("group", "")}
     if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
-        values = new_votes.list_repeated_values(tx, vote, visit.speech)
+        values = new_votes.list_repeated_values(tx, vote, visit.l10n)
     form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
     if answer and isinstance(answer.reply.view, Form) and answer.reply.view.others:
         form = answer.reply.view  # it shows the version that somebody else has saved
@@ -190,7 +190,7 @@ def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
 
 def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
     """Converts times to the reader's zone and to the format of date pickers."""
-    clock = visit.speech.words("Your time: {zone}.", zone=visit.clock)
+    clock = visit.l10n.words("Your time: {zone}.", zone=visit.clock)
 
     def pick(field: Input) -> Input:
         if not isinstance(field, Line) or field.holds != "moment":

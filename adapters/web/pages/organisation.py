@@ -25,14 +25,14 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return None
     start = read_number(visit.query.get("after", ""))
     entry = read_entry(tx, organisation)
-    speech = visit.speech
+    l10n = visit.l10n
     end = start + PER_PAGE
     return {
         "number": number,
         "name": organisation.name,
-        "about": " · ".join(directory.list_facts(tx, organisation, speech)),
+        "about": " · ".join(directory.list_facts(tx, organisation, l10n)),
         "people": [describe_person(tx, member, visit) for member in entry.people[start:end]],
         "next": urlencode({"after": end}) if len(entry.people) > end else "",
-        "groups": directory.name_groups(entry.groups, speech),
-        "buttons": directory.build_upkeep_buttons(organisation, speech) if visit.runs else (),
+        "groups": directory.name_groups(entry.groups, l10n),
+        "buttons": directory.build_upkeep_buttons(organisation, l10n) if visit.runs else (),
     }

@@ -47,25 +47,25 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Content:
-    member, speech = expect(visit.member), visit.speech
+    member, l10n = expect(visit.member), visit.l10n
     is_simple = tx.community.is_of_people and not is_file
     return {
         "sections": [
             {
-                "title": cards.name_kind(kept, speech),
-                "why": cards.explain_kind(kept, speech),
-                "until": plain(cards.describe_period(tx, kept, speech)),
+                "title": cards.name_kind(kept, l10n),
+                "why": cards.explain_kind(kept, l10n),
+                "until": plain(cards.describe_period(tx, kept, l10n)),
                 "table": _render_table(tx, [*map(_simplify_row, rows)] if is_simple else rows, visit),
             }
             for kept, rows in collect_own_data(tx, member).items()
         ],
-        "exports": (cards.render_exports(tx, member, speech),),
-        "forget": offer_forgetting(tx, member, speech),
+        "exports": (cards.render_exports(tx, member, l10n),),
+        "forget": offer_forgetting(tx, member, l10n),
     }
 
 
 def _render_table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> Table:
-    speech = visit.speech
+    l10n = visit.l10n
     dated_rows = sorted(
         ((_find_time(row), row) for row in rows), key=lambda pair: (pair[0] is None, pair[0]), reverse=True
     )
@@ -73,7 +73,7 @@ def _render_table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> T
         ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (_describe_row(row),))
         for at, row in dated_rows
     )
-    return Table((speech.words("When"), speech.words("Where"), speech.words("What")), lines, speech.language)
+    return Table((l10n.words("When"), l10n.words("Where"), l10n.words("What")), lines, l10n.language)
 
 
 def _find_time(row: StoredRow) -> datetime | None:
@@ -82,16 +82,16 @@ def _find_time(row: StoredRow) -> datetime | None:
 
 def _name_place(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
     """The group, organisation, meeting or vote to which an entry belongs."""
-    values, speech = row.values, visit.speech
+    values, l10n = row.values, visit.l10n
     places = []
     if "vote_id" in values:
-        places.append(speech.words("vote {number}", number=values["vote_id"]))
+        places.append(l10n.words("vote {number}", number=values["vote_id"]))
     if "group_id" in values:
-        places.append(tx.groups.get(values["group_id"]).name_in(speech.language))
+        places.append(tx.groups.get(values["group_id"]).name_in(l10n.language))
     if organisation := name_organisation(tx, values.get("organisation_id")):
         places.append(organisation)
     if meeting := tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None:
-        places.append(speech.title(meeting))
+        places.append(l10n.title(meeting))
     return (", ".join(places) or "–",)
 
 
@@ -119,13 +119,13 @@ def _write_value(value: Any) -> str:  # noqa: ANN401 - the value of any column
 
 def _write_data(tx: Transaction, visit: Visit) -> str:
     """The same data as JSON. Each kind has its purpose and the date of its erasure."""
-    member, speech = expect(visit.member), visit.speech
+    member, l10n = expect(visit.member), visit.l10n
     sections = [
         {
             "kind": kind.value,
-            "what": cards.name_kind(kind, speech),
-            "why": cards.explain_kind(kind, speech),
-            "until": plain(cards.describe_period(tx, kind, speech)),
+            "what": cards.name_kind(kind, l10n),
+            "why": cards.explain_kind(kind, l10n),
+            "until": plain(cards.describe_period(tx, kind, l10n)),
             "entries": [{"table": row.table, **_write_times(row.values)} for row in rows],
         }
         for kind, rows in collect_own_data(tx, member).items()

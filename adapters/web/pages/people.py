@@ -38,7 +38,7 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     has_more = next(found, None) is not None
     waiting = _list_claims(tx, visit)
     return {
-        "count": directory.count_entries(tx, visit.speech),
+        "count": directory.count_entries(tx, visit.l10n),
         "words": words,
         "claims": [_describe_claim(tx, claim, visit) for claim in waiting[:MOST_CLAIMS]],
         "has_more_claims": len(waiting) > MOST_CLAIMS,
@@ -64,9 +64,9 @@ def _list_claims(tx: Transaction, visit: Visit) -> list[Claim]:
 def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:
     return {
         "name": tx.people.member(claim.member_id).name,
-        "about": claims.describe_claim(tx, claim, visit.speech),
-        "notes": " · ".join(plain(note.spans) for note in claims.render_notes(tx, claim, visit.speech)),
-        "buttons": claims.build_answers(tx, claim, visit.speech),
+        "about": claims.describe_claim(tx, claim, visit.l10n),
+        "notes": " · ".join(plain(note.spans) for note in claims.render_notes(tx, claim, visit.l10n)),
+        "buttons": claims.build_answers(tx, claim, visit.l10n),
     }
 
 
@@ -75,25 +75,25 @@ def describe_person(tx: Transaction, member: Member, visit: Visit) -> Content:
     return {
         "number": member.id,
         "name": member.name,
-        "about": directory.describe_person(tx, member, visit.speech, with_address=visit.runs),
+        "about": directory.describe_person(tx, member, visit.l10n, with_address=visit.runs),
         "is_awaited": not tx.accounts.of_member(member.id),
     }
 
 
 def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit: Visit) -> Content:
-    speech, organisation = visit.speech, entry.organisation
+    l10n, organisation = visit.l10n, entry.organisation
     delegate = find_delegate(tx, organisation)
     facts = (
-        choose_name(tx.community.kind(organisation.kind).names, speech.language),
-        directory.count_people(len(entry.people), speech) if entry.people else "",
-        "" if organisation.votes else name_voting_rights(tx, organisation, speech),
+        choose_name(tx.community.kind(organisation.kind).names, l10n.language),
+        directory.count_people(len(entry.people), l10n) if entry.people else "",
+        "" if organisation.votes else name_voting_rights(tx, organisation, l10n),
     )
     return {
         "number": organisation.id,
         "name": organisation.name,
         "about": " · ".join(fact for fact in facts if fact),
-        "matches": speech.join_some([member.name for member in matches[:MOST_MATCHES]], len(matches)),
+        "matches": l10n.join_some([member.name for member in matches[:MOST_MATCHES]], len(matches)),
         "delegate": delegate.name if delegate else "",
         "is_awaited": delegate is not None and not tx.accounts.of_member(delegate.id),
-        "groups": directory.name_groups(entry.groups, speech),
+        "groups": directory.name_groups(entry.groups, l10n),
     }

@@ -22,6 +22,6 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     mine = tx.memberships.list_group_ids(member.id)
     groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
     return {
-        "about": start.render_profile(tx, member, visit.speech)[1:],
-        "groups": [(f"/groups/{group.slug}", group.name_in(visit.speech.language)) for group in groups],
+        "about": start.render_profile(tx, member, visit.l10n)[1:],
+        "groups": [(f"/groups/{group.slug}", group.name_in(visit.l10n.language)) for group in groups],
     }

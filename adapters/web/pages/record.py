@@ -101,10 +101,10 @@ def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | N
     (vote,) = scope.votes
     return {
         "number": vote.id,
-        "title": questions.name_vote_with_group(tx, vote, visit.speech),
-        "question": questions.say_question(vote.rule, visit.speech),
+        "title": questions.name_vote_with_group(tx, vote, visit.l10n),
+        "question": questions.say_question(vote.rule, visit.l10n),
         "over": vote.state in COUNTED_STATES and not tx.record.is_behind(Key.VOTE.of(vote.id)),
-        "witness": receipts.render_witness(tx, vote.id, visit.speech),
+        "witness": receipts.render_witness(tx, vote.id, visit.l10n),
     }
 
 
@@ -116,6 +116,6 @@ def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
     vote, entry = ballot
     return {
         "code": write_receipt(entry.nonce),
-        "entry": receipts.render_entry(tx, vote, entry, visit.member, visit.speech),
+        "entry": receipts.render_entry(tx, vote, entry, visit.member, visit.l10n),
         "file": prove_receipt(tx, entry) if receipts.is_own(tx, vote, entry, visit.member) else None,
     }

@@ -27,7 +27,7 @@ from bot.facts.meetings import find_report_deadline, list_coming_meetings
 from bot.groups.cards import reports as cards
 from bot.groups.cards.news_requests import count_silent, offer_asking
 from bot.groups.news_requests import find_audience
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Form, Style, Text
@@ -75,46 +75,46 @@ def _find_open_meeting(tx: Transaction, group: Group) -> Meeting | None:
 
 def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | None:
     """The group's report for the next meeting and the one before; None if there is neither."""
-    speech, meeting = visit.speech, _find_open_meeting(tx, group)
+    l10n, meeting = visit.l10n, _find_open_meeting(tx, group)
     past = reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.last()
     previous = tx.updates.find_report(group.id, past.id) if past else None
-    earlier = {"previous": previous, "previous_month": _name_month(past, speech) if past else ""}
+    earlier = {"previous": previous, "previous_month": _name_month(past, l10n) if past else ""}
     if meeting is None:
         return earlier if previous else None
     report = tx.updates.find_report(group.id, meeting.id)
     due = find_report_deadline(tx, meeting)
     return earlier | {
-        "month": _name_month(meeting, speech),
+        "month": _name_month(meeting, l10n),
         "sent": report,
-        "badge": _name_progress(report, speech),
+        "badge": _name_progress(report, l10n),
         "tone": TONES.get(report.state, "") if report else "",
-        "due": format_weekday(due, visit.zone, speech.language),
+        "due": format_weekday(due, visit.zone, l10n.language),
         "is_late": due < tx.now,
         "writes": visit.member is not None and bool(list_roles(tx, group, visit.member)),
     }
 
 
-def _name_month(meeting: Meeting, speech: Speech) -> str:
-    return speech.month(to_local(meeting.starts_at, meeting.zone))
+def _name_month(meeting: Meeting, l10n: Localizer) -> str:
+    return l10n.month(to_local(meeting.starts_at, meeting.zone))
 
 
-def _name_progress(report: Update | None, speech: Speech) -> str:
+def _name_progress(report: Update | None, l10n: Localizer) -> str:
     if report is None:
-        return speech.words("Being written")
+        return l10n.words("Being written")
     if report.state:
-        return cards.name_state(report.state, speech)
-    return speech.words("Sent") if report.text else speech.words("Nothing to report")
+        return cards.name_state(report.state, l10n)
+    return l10n.words("Sent") if report.text else l10n.words("Nothing to report")
 
 
 def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     """What surrounds the form, for those who may write the report. Others see how far it is."""
     group = find_working_group(tx, slug)
-    speech = visit.speech
+    l10n = visit.l10n
     if group is None:
         return None
     meeting = _find_open_meeting(tx, group)
     progress = describe_progress(tx, group, visit)
-    page: Content = {"slug": slug, "name": group.title_in(speech.language), "report": progress}
+    page: Content = {"slug": slug, "name": group.title_in(l10n.language), "report": progress}
     if meeting is None or progress is None or not progress["writes"]:
         return page
     facts = reports.collect_facts(tx, group, meeting)
@@ -124,26 +124,26 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     updates = reports.list_attachable(tx, group, meeting)
     tx.read_people(updates)
     return page | {
-        "since": cards.name_period(tx, facts, speech),
-        "facts": list(cards.describe_facts(tx, facts, speech, HERE)),
-        "readers": speech.say(
+        "since": cards.name_period(tx, facts, l10n),
+        "facts": list(cards.describe_facts(tx, facts, l10n, HERE)),
+        "readers": l10n.say(
             "Members read it in the briefing. The state, “In short”, your request and links become public "
             "with the minutes; updates never do."
         ),
         "has_draft": draft is not None,
-        "updates": {str(update.id): _describe_update(tx, update, draft, speech) for update in updates},
-        "silent": count_silent(len(audience.silent), speech),
-        "ask": offer_asking(group, speech) if audience.askable else None,
+        "updates": {str(update.id): _describe_update(tx, update, draft, l10n) for update in updates},
+        "silent": count_silent(len(audience.silent), l10n),
+        "ask": offer_asking(group, l10n) if audience.askable else None,
         "asks_again": audience.asks_again,
-        "excerpt": speech.prose(previous.markdown).cut(characters=EXCERPT) if previous else None,
-        "nothing": cards.offer_nothing(group, speech),
+        "excerpt": l10n.prose(previous.markdown).cut(characters=EXCERPT) if previous else None,
+        "nothing": cards.offer_nothing(group, l10n),
     }
 
 
-def _describe_update(tx: Transaction, update: Update, draft: SavedReport | None, speech: Speech) -> Content:
+def _describe_update(tx: Transaction, update: Update, draft: SavedReport | None, l10n: Localizer) -> Content:
     return {
-        "excerpt": speech.prose(update.markdown).excerpt(IN_ROW),
-        "day": cards.write_day(tx, update, speech),
-        "author": cards.name_author(tx, update, speech),
+        "excerpt": l10n.prose(update.markdown).excerpt(IN_ROW),
+        "day": cards.write_day(tx, update, l10n),
+        "author": cards.name_author(tx, update, l10n),
         "is_new": draft is not None and update.posted_at > draft.at,
     }

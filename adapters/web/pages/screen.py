@@ -61,16 +61,16 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     fresh = [other for other in list_fresh_results(tx, meeting) if other != in_full]
     return {
         "number": meeting.id,
-        "title": visit.speech.title(meeting),
-        "away": format_distance(meeting.starts_at, tx.now, visit.speech.language) if is_coming else "",
+        "title": visit.l10n.title(meeting),
+        "away": format_distance(meeting.starts_at, tx.now, visit.l10n.language) if is_coming else "",
         "hall": hall,
         "panel": vote,
         "is_welcome": hall and not (item or counted or (held and is_show_of_hands(tx, held))),
-        "room": describe_gathering(tx, meeting, visit.speech) if hall else None,
+        "room": describe_gathering(tx, meeting, visit.l10n) if hall else None,
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,
-        "request": visit.speech.prose(quote_plain(topic.request)).excerpt(REQUEST) if topic else "",
+        "request": visit.l10n.prose(quote_plain(topic.request)).excerpt(REQUEST) if topic else "",
         "result": _build_result(tx, in_full, visit) if in_full else None,
         "earlier": [_build_result(tx, other, visit) for other in fresh[:MOST_EARLIER]],
         "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
@@ -81,20 +81,20 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
 
 def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """A result with the figures that the vote's secrecy allows."""
-    speech, outcome, figures = visit.speech, expect(vote.result), find_shown_figures(tx, vote)
+    l10n, outcome, figures = visit.l10n, expect(vote.result), find_shown_figures(tx, vote)
     is_motion = vote.rule.kind is Kind.MOTION
     result: Content = {
-        "question": say_question(vote.rule, speech),
-        "outcome": plain(name_outcome(outcome, speech) if figures else say_outcome(tx, vote, speech)),
+        "question": say_question(vote.rule, l10n),
+        "outcome": plain(name_outcome(outcome, l10n) if figures else say_outcome(tx, vote, l10n)),
         "tone": _TONES.get(outcome, ""),
-        "winners": say_outcome(tx, vote, speech) if figures and not is_motion else (),
+        "winners": say_outcome(tx, vote, l10n) if figures and not is_motion else (),
         "caption": "",
         "bars": (),
         "turnout": "",
     }
     if figures is None:
         return result
-    chart = render_chart(vote.rule, figures, speech)
+    chart = render_chart(vote.rule, figures, l10n)
     most = max(1, *(count for _, count in chart.bars))
     kinds = [_KINDS.get(option.key, "bar") if is_motion else "bar" for option in vote.rule.options]
     bars = [
@@ -104,7 +104,7 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     return result | {
         "caption": "" if is_motion else chart.title,
         "bars": bars if len(bars) <= MOST_BARS else sorted(bars, key=lambda bar: -bar[1])[:MOST_BARS],
-        "turnout": speech.words(
+        "turnout": l10n.words(
             "{cast} of {eligible} have voted", cast=figures.cast, eligible=figures.eligible
         ),
     }

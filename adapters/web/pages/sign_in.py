@@ -56,7 +56,7 @@ def routes(site: Site) -> list[Route]:
         form = await site.read_form(request, visit)
         code = form.get("code", "").strip()[:LONGEST_CODE]
         zone = form.get("zone", "")
-        hints = Hints(locale=visit.speech.language, zone=zone if zone in _list_zones() else "")
+        hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
         token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
         press, to = form.get("press", ""), _find_destination(request, form)
         if token is None:

@@ -66,7 +66,7 @@ async def _show_link(
     agree = installing.installers[Platform.SLACK].page(state, site.url + BACK)
     return await site.page(
         visit, "slack_install.html", site.make_renderer(visit, forms=True), status=400 if why else 200,
-        agree=agree, why=visit.speech.words(_WHY[why]) if why else "",
+        agree=agree, why=visit.l10n.words(_WHY[why]) if why else "",
     )  # fmt: skip
 
 

@@ -39,16 +39,16 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return None
     group = tx.groups.get(update.group_id)
     actor = visit.find_asker(tx)
-    everything = cards.render_everything(tx, update, visit.speech, HERE)
+    everything = cards.render_everything(tx, update, visit.l10n, HERE)
     start = read_number(visit.query.get("from", ""))
     content = _take_fitting(everything[start:])
     end = start + len(content)
     return {
         **describe_post(tx, update, visit, actor, names_group=False),
         **_list_replies(tx, update, visit, actor, WHOLE_ROOM - weigh_html(content)),
-        "title": cards.name_update(tx, update, visit.speech),
+        "title": cards.name_update(tx, update, visit.l10n),
         "slug": "" if group.id == tx.groups.plenary.id else group.slug,
-        "group": group.title_in(visit.speech.language),
+        "group": group.title_in(visit.l10n.language),
         "content": content,
         "rest": end if everything[end:] else 0,
     }

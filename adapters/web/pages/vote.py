@@ -56,19 +56,19 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     if facts.is_open(tx, vote):
         return {
             "number": vote.id,
-            "title": questions.name_vote_with_group(tx, vote, visit.speech),
+            "title": questions.name_vote_with_group(tx, vote, visit.l10n),
             "panel": build_panel(tx, vote, visit),
             "discussion": _build_discussion(tx, vote, visit),
         }
     is_counted = vote.state in COUNTED_STATES
-    card = (result_sheet.render_sheet if is_counted else votes.render_vote)(tx, vote, visit.speech, HERE)
+    card = (result_sheet.render_sheet if is_counted else votes.render_vote)(tx, vote, visit.l10n, HERE)
     if is_counted and visit.member:
         question, *rest = card.body
         first = next((at for at, part in enumerate(rest) if _is_heading(part)), len(rest))
-        challenge = offer_challenge(tx, vote, visit.member.id, visit.speech)
+        challenge = offer_challenge(tx, vote, visit.member.id, visit.l10n)
         card = replace(card, body=(question, *rest[:first], *challenge, *rest[first:]))
-    if is_counted and (background := backgrounds.render_whole(tx, vote, visit.speech)):
-        heading = visit.speech.text("Background and papers", Style.HEADING)
+    if is_counted and (background := backgrounds.render_whole(tx, vote, visit.l10n)):
+        heading = visit.l10n.text("Background and papers", Style.HEADING)
         card = replace(card, body=(*card.body, heading, *background))
     return _build_closed_page(tx, vote, card, visit) | {
         "again": find_repeat_address(tx, vote, list_doors(tx, visit))
@@ -84,9 +84,9 @@ def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | 
     vote = tx.votes.get(number)
     if vote is None or not has_public_page(tx, vote):
         return None
-    result = channel_message.render_result(tx, vote, visit.speech, HERE)
-    nameless = hide_persons(keep_voters(result.body, visit.speech))
-    counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.speech)))
+    result = channel_message.render_result(tx, vote, visit.l10n, HERE)
+    nameless = hide_persons(keep_voters(result.body, visit.l10n))
+    counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
     return _build_closed_page(tx, vote, counted, visit)
 
 
@@ -94,7 +94,7 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
     """Splits a card at its headings. Its first text is the question, and the result is shown on its own."""
     figures = facts.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
     result = (
-        results.say_short_result(vote.rule, vote.result, figures, visit.speech)
+        results.say_short_result(vote.rule, vote.result, figures, visit.l10n)
         if figures and vote.result
         else ()
     )
@@ -123,6 +123,6 @@ def _build_discussion(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     may_comment = is_allowed(reader, Action.COMMENT, find_who_may_comment(tx, vote, expect(visit.member)))
     kinds = (RemarkKind.COMMENT, RemarkKind.UNCLEAR) if may_comment else ()
     return {
-        "remarks": remarks.render_discussion(tx, vote, visit.speech, reader),
-        "forms": [remark_forms.build_remark_form(vote, kind, visit.speech) for kind in kinds],
+        "remarks": remarks.render_discussion(tx, vote, visit.l10n, reader),
+        "forms": [remark_forms.build_remark_form(vote, kind, visit.l10n) for kind in kinds],
     }

@@ -49,9 +49,7 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     mine = tx.memberships.list_group_ids(member.id)
     groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
     return {
-        "about": explain_plenary(tx, visit.speech).spans,
-        "who": describe_affiliation(tx, member, visit.speech) if member.organisation_id else (),
-        "groups": [
-            (g.slug, g.name_in(visit.speech.language), find_purpose(tx, g, visit.speech)) for g in groups
-        ],
+        "about": explain_plenary(tx, visit.l10n).spans,
+        "who": describe_affiliation(tx, member, visit.l10n) if member.organisation_id else (),
+        "groups": [(g.slug, g.name_in(visit.l10n.language), find_purpose(tx, g, visit.l10n)) for g in groups],
     }

@@ -23,7 +23,7 @@ from bot.facts.routine import will_plenary_take
 from bot.facts.votes import read_vote
 from bot.groups.cards.reports import name_state
 from bot.meetings.agenda_edits import NEW_MINUTES, list_new_rows, read_edits, write_rows, write_title
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, join_sentences
 
@@ -54,14 +54,14 @@ class State:
 
 
 def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsaved | None) -> Content:
-    speech = visit.speech
+    l10n = visit.l10n
     typed = unsaved.fields if unsaved else {}
     starts = dict(find_timetable(tx, meeting))
     items = list(starts)
     sessions = tx.sessions.of_meeting(meeting.id)
-    titles = {item: write_title(tx, item, speech) for item in items}
-    edits = read_edits(tx, items, typed, speech)
-    faults = {name: _explain(refusal, speech) for name, refusal in edits.faults.items()}
+    titles = {item: write_title(tx, item, l10n) for item in items}
+    edits = read_edits(tx, items, typed, l10n)
+    faults = {name: _explain(refusal, l10n) for name, refusal in edits.faults.items()}
     values = {name: typed[name] for name in edits.touched}
     moved = next((item.id for item in items if typed.get(f"p{item.id}")), None)
     focus = f"more-{moved}" if moved else visit.query.get("focus", "")
@@ -120,9 +120,9 @@ def _list_new_rows(sessions: Sequence[Session], typed: Mapping[str, str]) -> dic
     return rows
 
 
-def _explain(refusal: Refusal, speech: Speech) -> Spans:
-    remedy = speech.phrase(refusal.remedy) if refusal.remedy else ()
-    return join_sentences(speech.phrase(refusal.phrase), remedy)
+def _explain(refusal: Refusal, l10n: Localizer) -> Spans:
+    remedy = l10n.phrase(refusal.remedy) if refusal.remedy else ()
+    return join_sentences(l10n.phrase(refusal.phrase), remedy)
 
 
 def _format_hour(at: datetime, visit: Visit) -> str:
@@ -130,9 +130,9 @@ def _format_hour(at: datetime, visit: Visit) -> str:
 
 
 def _name_session(session: Session, visit: Visit) -> str:
-    when = visit.speech.words(
+    when = visit.l10n.words(
         "{day}, {start} to {end}",
-        day=format_weekday(session.starts_at, visit.zone, visit.speech.language),
+        day=format_weekday(session.starts_at, visit.zone, visit.l10n.language),
         start=_format_hour(session.starts_at, visit),
         end=_format_hour(session.ends_at, visit),
     )
@@ -140,43 +140,43 @@ def _name_session(session: Session, visit: Visit) -> str:
 
 
 def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> State | None:
-    speech = visit.speech
+    l10n = visit.l10n
     if item.is_waiting:
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
-        return State(speech.words("Proposed"), "soon", proposer)
+        return State(l10n.words("Proposed"), "soon", proposer)
     if item.source_kind is SourceKind.GROUP:
         return _describe_report(tx, meeting, expect(item.source).id, visit)
     if item.source_kind is SourceKind.VOTE:
-        return _describe_vote(tx, expect(item.source).id, speech)
+        return _describe_vote(tx, expect(item.source).id, l10n)
     return None
 
 
 def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Visit) -> State | None:
-    speech = visit.speech
+    l10n = visit.l10n
     group = tx.groups.get(group_id)
     report = tx.updates.find_report(group_id, meeting.id)
     if report:
-        label = name_state(report.state, speech) if report.state else speech.words("Handed in")
+        label = name_state(report.state, l10n) if report.state else l10n.words("Handed in")
         address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
-        return State(label, _TONES.get(report.state or "", ""), link=speech.words("Read it"), address=address)
+        return State(label, _TONES.get(report.state or "", ""), link=l10n.words("Read it"), address=address)
     if group.kind is not GroupKind.WORKING:
         return None
     has_draft = visit.runs and tx.report_drafts.get(group_id, meeting.id) is not None
-    label = speech.words("Draft") if has_draft else speech.words("No report yet")
+    label = l10n.words("Draft") if has_draft else l10n.words("No report yet")
     if not (visit.runs and is_next_meeting(tx, meeting.starts_at)):
         return State(label)
-    return State(label, link=speech.words("Enter it"), address=f"/groups/{group.slug}/report")
+    return State(label, link=l10n.words("Enter it"), address=f"/groups/{group.slug}/report")
 
 
-def _describe_vote(tx: Transaction, vote_id: int, speech: Speech) -> State:
+def _describe_vote(tx: Transaction, vote_id: int, l10n: Localizer) -> State:
     vote = read_vote(tx, vote_id)
-    label = speech.words("Vote")
+    label = l10n.words("Vote")
     if vote.state not in UNOPENED_STATES:
-        return State(label, "info", link=speech.words("See the vote"), address=f"/votes/{vote.id}")
+        return State(label, "info", link=l10n.words("See the vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:
-        return State(label, "info", speech.words("opens with the meeting"))
+        return State(label, "info", l10n.words("opens with the meeting"))
     if will_plenary_take(tx, Routine.OPEN, vote.id):
-        note = speech.words("opens at this item")
+        note = l10n.words("opens at this item")
     else:
-        note = speech.words("the chair or the secretariat opens it")
-    return State(label, "info", note, speech.words("See the draft"), f"/drafts/{vote.id}")
+        note = l10n.words("the chair or the secretariat opens it")
+    return State(label, "info", note, l10n.words("See the draft"), f"/drafts/{vote.id}")

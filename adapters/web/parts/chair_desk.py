@@ -62,17 +62,17 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     progress = read_progress(tx, meeting)
     item = next((one for one in items if str(one.id) == visit.query.get("item")), progress.now)
     is_current = item == progress.now
-    name = name_item(tx, item, visit.speech) if item else ""
+    name = name_item(tx, item, visit.l10n) if item else ""
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
     held = proceedings.votes if item else ()
     in_room, others = _split_open_votes(tx, meeting, held)
-    taking_part = render_participation(tx, expect(visit.member), meeting, visit.speech)
+    taking_part = render_participation(tx, expect(visit.member), meeting, visit.l10n)
     return {
         "number": meeting.id,
-        "title": visit.speech.title(meeting),
+        "title": visit.l10n.title(meeting),
         "link": meeting.link,
         "hall": hall,
-        "room": describe_gathering(tx, meeting, visit.speech),
+        "room": describe_gathering(tx, meeting, visit.l10n),
         "item": item,
         "name": name,
         "heading": f"{items.index(item) + 1}. {name}" if item else "",
@@ -80,9 +80,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "opens_vote": item and opens_with_item(tx, item),
         "left": describe_time_left(tx, item, visit) if item and is_current else "",
         "topic": build_topic(tx, meeting, item, visit) if item else None,
-        "carried": [
-            render_action(tx, action, visit.speech) for action in tx.actions.list_carried_over(meeting)
-        ]
+        "carried": [render_action(tx, action, visit.l10n) for action in tx.actions.list_carried_over(meeting)]
         if item and item.source and item.source.kind is SourceKind.ACTIONS
         else (),
         "notes": build_notes(tx, item, visit) if item else None,
@@ -91,13 +89,13 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "panels": [_build_panel(tx, vote, visit) for vote in in_room],
         "other_panels": [_build_panel(tx, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
         "results": [
-            (vote.id, say_question(vote.rule, visit.speech), say_outcome(tx, vote, visit.speech))
+            (vote.id, say_question(vote.rule, visit.l10n), say_outcome(tx, vote, visit.l10n))
             for vote in _list_results(tx, meeting, held)
         ],
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
         "can_ask": is_current and find_hands_profile(tx) is not None,
         "previous": _describe_previous(tx, items, progress, visit),
-        "next": build_next_buttons(tx, meeting, visit.speech, names_item=item is not None)[0],
+        "next": build_next_buttons(tx, meeting, visit.l10n, names_item=item is not None)[0],
         "today": _list_today(tx, meeting, timetable, progress, visit),
         "own_lines": [part for part in taking_part if not isinstance(part, Actions)],
         "own_buttons": [
@@ -113,7 +111,7 @@ def _describe_previous(
     item = find_progress(items).now
     if progress.now:
         item = dict(zip(items[1:], items, strict=False)).get(progress.now)
-    return (item.id, name_arrival(tx, item, visit.speech)) if item else None
+    return (item.id, name_arrival(tx, item, visit.l10n)) if item else None
 
 
 def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:
@@ -124,25 +122,23 @@ def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:
     return {
         "text": text,
         "digest": hash_text(f"{item.id} {text}")[:8],
-        "saved": visit.speech.words("saved at {time}", time=f"{saved_at:%H:%M}") if saved_at else "",
+        "saved": visit.l10n.words("saved at {time}", time=f"{saved_at:%H:%M}") if saved_at else "",
     }
 
 
 def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[Row]:
-    speech = visit.speech
+    l10n = visit.l10n
 
     def change(command: str, reference: str) -> Button:
-        return speech.button("Change", command, reference)
+        return l10n.button("Change", command, reference)
 
     rows: list[Row] = [
-        (speech.words("Decided"), "good", render_text(decision, speech), change("decide", decision.reference))
+        (l10n.words("Decided"), "good", render_text(decision, l10n), change("decide", decision.reference))
         for decision in proceedings.decisions
     ]
     for action in proceedings.actions:
         button = None if action.done_at else change("change-action", str(action.id))
-        rows.append(
-            (speech.words("Action"), "info", render_action(tx, action, speech, numbered=False), button)
-        )
+        rows.append((l10n.words("Action"), "info", render_action(tx, action, l10n, numbered=False), button))
     return rows
 
 
@@ -153,7 +149,7 @@ def _describe_draft(tx: Transaction, item: Item | None, visit: Visit) -> Content
     if vote is None or vote.state is not VoteState.DRAFT:
         return None
     obstacle = find_opening_obstacle(tx, vote)
-    return {"number": vote.id, "obstacle": visit.speech.explain(obstacle) if obstacle else None}
+    return {"number": vote.id, "obstacle": visit.l10n.explain(obstacle) if obstacle else None}
 
 
 def _split_open_votes(
@@ -170,9 +166,9 @@ def _split_open_votes(
 def _build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     present = list_present(tx.attendance.of_meeting(expect(vote.meeting_id)))
     return build_panel(tx, vote, visit) | {
-        "latecomers": tuple(render_latecomers(tx, vote, present, visit.speech)),
+        "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
         "can_close": is_answered(tx, vote),
-        "closing": tuple(build_closing_buttons(tx, vote, visit.speech)),
+        "closing": tuple(build_closing_buttons(tx, vote, visit.l10n)),
     }
 
 
@@ -199,7 +195,7 @@ def _list_today(
         {
             "id": item.id,
             "time": f"{to_local(at, visit.zone):%H:%M}" if at and is_today(at) else "",
-            "title": name_item(tx, item, visit.speech),
+            "title": name_item(tx, item, visit.l10n),
             "is_now": item == progress.now,
             "is_done": item.id in progress.done,
         }

@@ -15,29 +15,29 @@ MOST_LEADS = 3
 
 def describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     """Only members see who leads the group, and how many people it has."""
-    speech = visit.speech
+    l10n = visit.l10n
     represented = tx.memberships.count_represented(group.id)
-    units = speech.count_words("{count} organisation", "{count} organisations", represented)
+    units = l10n.count_words("{count} organisation", "{count} organisations", represented)
     heading: Content = {
         "slug": group.slug,
-        "name": group.title_in(speech.language),
-        "state": "" if group.state in ACTIVE_STATES else speech.name("group state", group.state.value),
-        "purpose": find_purpose(tx, group, speech),
+        "name": group.title_in(l10n.language),
+        "state": "" if group.state in ACTIVE_STATES else l10n.name("group state", group.state.value),
+        "purpose": find_purpose(tx, group, l10n),
         "summary": units,
         "can_be_joined": can_be_joined(group),
     }
     if not visit.sees or visit.member is None:
         return heading
     count = tx.memberships.count_people([group.id]).get(group.id, 0)
-    size = speech.count_words("{count} person", "{count} people", count)
+    size = l10n.count_words("{count} person", "{count} people", count)
     if has_organisations(tx):
-        size = plain(speech.say("{people} of {organisations}", people=size, organisations=units))
+        size = plain(l10n.say("{people} of {organisations}", people=size, organisations=units))
     leads = list_lead_ids(tx, group.id)
     lacks_lead = Role.LEAD in list_vacant_roles(tx, group)
-    leadership = speech.words("No lead yet") if lacks_lead else ""
+    leadership = l10n.words("No lead yet") if lacks_lead else ""
     if leads:
         names = [lead.name for lead in tx.people.list_by_ids(leads)]
-        leadership = speech.words("Led by {people}", people=speech.join_some(names[:MOST_LEADS], len(names)))
+        leadership = l10n.words("Led by {people}", people=l10n.join_some(names[:MOST_LEADS], len(names)))
     return heading | {
         "summary": " · ".join(filter(None, (leadership, size))),
         "can_post": group in list_postable_groups(tx, visit.member),

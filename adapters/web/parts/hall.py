@@ -25,7 +25,7 @@ from bot.facts.quorum import count_present
 from bot.meetings.cards import sessions
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans
 from bot.votes.cards.questions import say_question
@@ -47,7 +47,7 @@ Decided = tuple[Spans, Spans, int]
 
 def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decided]:
     """The decisions of a meeting so far: first by vote, then in the room."""
-    in_the_room = visit.speech.say("Decided in the room, without a vote")
+    in_the_room = visit.l10n.say("Decided in the room, without a vote")
     return [
         *(_describe_result(tx, vote, visit) for vote in _list_counted(tx, meeting)),
         *((in_the_room, (entry.text,), 0) for entry in list_decisions(tx, meeting)),
@@ -59,7 +59,7 @@ def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
 
 
 def _describe_result(tx: Transaction, vote: Vote, visit: Visit) -> Decided:
-    return name_badge(tx, vote, visit.speech), say_question(vote.rule, visit.speech), vote.id
+    return name_badge(tx, vote, visit.l10n), say_question(vote.rule, visit.l10n), vote.id
 
 
 def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
@@ -75,7 +75,7 @@ def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | Non
 
 def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     """The part that is the same for all readers. It has votes in place of their panels."""
-    speech = visit.speech
+    l10n = visit.l10n
     progress = share(tx, read_progress, meeting)
     running = [
         (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
@@ -98,13 +98,13 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     gathering = share(tx, count_present, meeting)
     return {
         "session": " · ".join(
-            sessions.name_session(tx, session, number, speech) for number, session in running
+            sessions.name_session(tx, session, number, l10n) for number, session in running
         ),
-        "now": name_item(tx, progress.now, speech) if progress.now else "",
+        "now": name_item(tx, progress.now, l10n) if progress.now else "",
         "since": f"{to_local(progress.now.begun_at, visit.zone):%H:%M}"
         if progress.now and progress.now.begun_at
         else "",
-        "next": name_item(tx, progress.next, speech) if progress.next else "",
+        "next": name_item(tx, progress.next, l10n) if progress.next else "",
         "vote": current,
         "votes": others[: MOST_VOTES - 1],
         "has_more": len(others) >= MOST_VOTES,
@@ -152,8 +152,8 @@ def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
         return ""
     left = ceil(item.minutes - spent / MINUTE)
     if left > 0:
-        return visit.speech.count_words("{count} minute left", "{count} minutes left", left)
-    return visit.speech.count_words("{count} minute over", "{count} minutes over", 1 - left)
+        return visit.l10n.count_words("{count} minute left", "{count} minutes left", left)
+    return visit.l10n.count_words("{count} minute over", "{count} minutes over", 1 - left)
 
 
 def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
@@ -161,20 +161,20 @@ def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
     is_group = item.source and item.source.kind is SourceKind.GROUP
     report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
     if report and report.is_report:
-        return build_report(tx, report, meeting, visit.speech, HERE)
+        return build_report(tx, report, meeting, visit.l10n, HERE)
     return Topic("", "", background=read_background(tx, item))
 
 
-def describe_gathering(tx: Transaction, meeting: Meeting, speech: Speech) -> Content:
+def describe_gathering(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:
     """Who is there, in words. It is separate from the hall, because each check-in changes it."""
     gathering = share(tx, count_present, meeting)
-    return {"here": _describe_presence(gathering, speech), "enough": _describe_quorum(gathering, speech)}
+    return {"here": _describe_presence(gathering, l10n), "enough": _describe_quorum(gathering, l10n)}
 
 
-def _describe_presence(gathering: Gathering, speech: Speech) -> str:
+def _describe_presence(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.here:
-        return speech.words("Nobody has checked in yet")
-    return speech.count_words(
+        return l10n.words("Nobody has checked in yet")
+    return l10n.count_words(
         "{count} of {all} voting organisations is here",
         "{count} of {all} voting organisations are here",
         gathering.here,
@@ -182,11 +182,11 @@ def _describe_presence(gathering: Gathering, speech: Speech) -> str:
     )
 
 
-def _describe_quorum(gathering: Gathering, speech: Speech) -> str:
+def _describe_quorum(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.needed:
         return ""
     if not gathering.missing:
-        return speech.words("Enough to decide.")
-    return speech.count_words(
+        return l10n.words("Enough to decide.")
+    return l10n.count_words(
         "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
     )

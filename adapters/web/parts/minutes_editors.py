@@ -12,7 +12,7 @@ from bot.minutes.drafts import read_texts
 from bot.minutes.passages import Passage, list_passages
 from bot.minutes.texts import Kind
 from bot.minutes.typed_names import render_for_visitors
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Element, Line, Paragraph
 
@@ -34,22 +34,22 @@ class Editor:
         return write_seen({box.name: box.value for box in self.boxes})
 
 
-def list_editors(tx: Transaction, meeting: Meeting, minutes: Minutes | None, speech: Speech) -> list[Editor]:
-    texts = read_texts(tx, meeting.id, minutes, speech)
-    passages = list_passages(tx, meeting, texts, speech)
+def list_editors(tx: Transaction, meeting: Meeting, minutes: Minutes | None, l10n: Localizer) -> list[Editor]:
+    texts = read_texts(tx, meeting.id, minutes, l10n)
+    passages = list_passages(tx, meeting, texts, l10n)
     notes = [one for passage in passages for one in passage.own if one.kind is Kind.DISCUSSION and one.text]
     notes += (outcome for passage in passages for outcome in passage.outcomes)
-    shown = render_for_visitors(tx, meeting.id, (one.text for one in notes), speech)
+    shown = render_for_visitors(tx, meeting.id, (one.text for one in notes), l10n)
     public = dict(zip(notes, shown, strict=True))
     return [
         Editor(
             passage,
-            editors.name_editor(passage, speech),
-            [editors.build_box(original, original.text, speech) for original in passage.own],
-            editors.name_saving(passage, speech),
-            [*editors.list_outcome_rows(tx, passage, speech)],
-            editors.build_adding_buttons(passage, speech),
-            [*editors.list_language_rows(tx, meeting.id, passage, texts, speech)],
+            editors.name_editor(passage, l10n),
+            [editors.build_box(original, original.text, l10n) for original in passage.own],
+            editors.name_saving(passage, l10n),
+            [*editors.list_outcome_rows(tx, passage, l10n)],
+            editors.build_adding_buttons(passage, l10n),
+            [*editors.list_language_rows(tx, meeting.id, passage, texts, l10n)],
             [public[original] for original in (*passage.own, *passage.outcomes) if original in public],
         )
         for passage in passages

@@ -23,7 +23,7 @@ from bot.minutes.public import select_edition
 from bot.minutes.references import read_item_number
 from bot.minutes.sent_content import preview_content
 from bot.minutes.typed_names import list_possible_names
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Divider, Element, Spans, Style, Text, plain
 
@@ -59,22 +59,22 @@ class MinutesPage:
         version = None if self.reads_drafts and not self.minutes.number else self.version
         return replace(self, version=version, editions=(Edition.PUBLIC,))
 
-    def read_content(self, tx: Transaction, speech: Speech) -> minutes_versions.Content:
+    def read_content(self, tx: Transaction, l10n: Localizer) -> minutes_versions.Content:
         if self.version:
             return _read_stored(self.version.content)
-        return preview_content(tx, self.meeting, speech)
+        return preview_content(tx, self.meeting, l10n)
 
-    def gives_content(self, tx: Transaction, speech: Speech) -> bool:
+    def gives_content(self, tx: Transaction, l10n: Localizer) -> bool:
         """Whether the reader may have the bytes that are hashed. Those may say more than the edition."""
         if self.version is None:
             return False
-        content = self.read_content(tx, speech)
+        content = self.read_content(tx, l10n)
         if Edition.MEMBERS not in self.editions and content.hides_words:
             return False
         is_published = self.minutes.number and self.version == self.minutes.latest
         if content.corrections and not (self.reads_drafts or is_published):
             return False  # the drafted words are stored next to their correction
-        return select_edition(tx, self.meeting.id, content, self.editions[0], speech) == content
+        return select_edition(tx, self.meeting.id, content, self.editions[0], l10n) == content
 
 
 @dataclass(slots=True)
@@ -92,19 +92,19 @@ class Section:
 
 def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str) -> Content:
     """The page is kept for later readers, so it does not hold the texts of the other versions."""
-    speech = visit.speech
+    l10n = visit.l10n
     minutes = wanted.minutes
     edition = wanted.editions[0]
-    content = wanted.read_content(tx, speech)
-    card = cards.render_edition(tx, minutes, content, wanted.version, edition, speech, url=url)
-    sections = list(_split_sections(card.body, speech))
+    content = wanted.read_content(tx, l10n)
+    card = cards.render_edition(tx, minutes, content, wanted.version, edition, l10n, url=url)
+    sections = list(_split_sections(card.body, l10n))
     is_present = wanted.version is None or (
         wanted.version is minutes.latest and wanted.state is not MinutesState.DRAFT
     )
     is_preview = visit.sees and edition is Edition.PUBLIC
     runs = visit.runs and is_present and not is_preview
     edits = runs and wanted.meeting.has_begun(tx.now) and can_be_corrected(tx, minutes)
-    editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, speech) if edits else []
+    editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, l10n) if edits else []
     printed = {section.item for section in sections}
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
     word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
@@ -117,18 +117,18 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "fingerprint": wanted.version and wanted.version.hash,
         "is_published": bool(minutes.number),
         "title": card.title,
-        "heading": cards.write_title(tx, minutes, speech, has_number=False),
+        "heading": cards.write_title(tx, minutes, l10n, has_number=False),
         "number": cards.write_number(tx, minutes),
-        "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(speech.language))),
-        "badge": (speech.words(word), tone),
+        "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(l10n.language))),
+        "badge": (l10n.words(word), tone),
         "sections": sections,
         "rendered": {},
         "editors": {str(one.passage.number): one for one in editors},
         "other_editors": [one for one in editors if str(one.passage.number) not in printed],
-        "replaced": render_replaced(content, speech) if edits else (),
-        "step": find_next_step(tx, wanted.meeting, speech) if runs else None,
+        "replaced": render_replaced(content, l10n) if edits else (),
+        "step": find_next_step(tx, wanted.meeting, l10n) if runs else None,
         "is_sent": wanted.state is not MinutesState.DRAFT,
-        "comments": cards.render_comments(tx, minutes, speech) if visit.sees and not is_preview else (),
+        "comments": cards.render_comments(tx, minutes, l10n) if visit.sees and not is_preview else (),
         "is_preview": is_preview,
         "shows_codes": shows_codes(tx),
         "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),
@@ -138,13 +138,11 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
 
 
 def _choose_language(visit: Audience) -> str:
-    return visit.speech.language if visit.speech.language in visit.languages else visit.languages[0]
+    return visit.l10n.language if visit.l10n.language in visit.languages else visit.languages[0]
 
 
-def _split_sections(body: Sequence[Element], speech: Speech) -> Iterator[Section]:
-    tones = {
-        name_state(one, speech): "good" if one is ReportState.ON_TRACK else "soon" for one in ReportState
-    }
+def _split_sections(body: Sequence[Element], l10n: Localizer) -> Iterator[Section]:
+    tones = {name_state(one, l10n): "good" if one is ReportState.ON_TRACK else "soon" for one in ReportState}
     section = Section()
     for element in body:
         if isinstance(element, Text) and element.style is Style.HEADING:

@@ -48,7 +48,7 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, names
     posts: list[Content] = []
     room = ROOM
     for update in updates:
-        content = cards.render_listed(tx, update, visit.speech)
+        content = cards.render_listed(tx, update, visit.l10n)
         standing = [reply for reply in replies[update.id] if reply.stands and update.withdrawn_at is None]
         below = [
             describe_reply(tx, update, r, visit, actor, is_listed=True) for r in standing[-LATEST_REPLIES:]
@@ -69,16 +69,16 @@ def describe_post(
     tx: Transaction, update: Update, visit: Visit, actor: Actor, *, names_group: bool
 ) -> Content:
     """Who has written an update and when, and what the reader can do with it."""
-    speech = visit.speech
+    l10n = visit.l10n
     is_shown = update.withdrawn_at is None
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
     about = (
-        cards.name_source(tx, update, speech),
-        tx.groups.get(update.group_id).name_in(speech.language)
+        cards.name_source(tx, update, l10n),
+        tx.groups.get(update.group_id).name_in(l10n.language)
         if names_group and not update.is_announcement
         else "",
         format_age(update.posted_at, tx.now, visit),
-        speech.words("edited") if update.version > 1 else "",
+        l10n.words("edited") if update.version > 1 else "",
     )
     return {
         "at": update.posted_at,
@@ -95,13 +95,13 @@ def describe_reply(
     tx: Transaction, update: Update, reply: Remark, visit: Visit, actor: Actor, *, is_listed: bool
 ) -> Content:
     """A list cuts a long reply, and only has buttons for its author."""
-    speech = visit.speech
-    content: list[Element] = [render_text(reply, speech)]
+    l10n = visit.l10n
+    content: list[Element] = [render_text(reply, l10n)]
     shown = fit_content(content, REPLY_ROOM, weigh_html) if is_listed else content
     has_buttons = not is_listed or reply.member_id == expect(visit.member).id
-    rows = render_buttons(reply, speech, actor, update.group_id) if has_buttons else ()
+    rows = render_buttons(reply, l10n, actor, update.group_id) if has_buttons else ()
     buttons = [button for row in rows for button in row.buttons]
-    about = (format_age(reply.at, tx.now, visit), speech.words("edited") if reply.edited_at else "")
+    about = (format_age(reply.at, tx.now, visit), l10n.words("edited") if reply.edited_at else "")
     return {
         "author": tx.people.member(reply.member_id).name,
         "about": " · ".join(filter(None, about)),
@@ -120,9 +120,9 @@ def weigh_html(content: Iterable[Element]) -> int:
 
 
 def format_age(at: datetime, now: datetime, visit: Visit) -> str:
-    language = visit.speech.language
+    language = visit.l10n.language
     if now - at < timedelta(minutes=1):
-        return visit.speech.words("just now")
+        return visit.l10n.words("just now")
     return (
         format_distance(at, now, language) if now - at < RECENT else format_day_of(at, visit.zone, language)
     )

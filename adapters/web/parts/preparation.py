@@ -25,9 +25,7 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails:
     return {
         "stages": _list_stages(tx, meeting, visit),
         "now": tx.now,
-        "tasks": [
-            task for task in list_tasks(tx, visit.speech, mails=mails) if task.meeting_id == meeting.id
-        ],
+        "tasks": [task for task in list_tasks(tx, visit.l10n, mails=mails) if task.meeting_id == meeting.id],
         "sendings": _list_plans(tx, meeting, visit, mails=mails),
     }
 
@@ -38,8 +36,8 @@ def _list_plans(
     """The coming messages and routine steps in order, with the arguments of *Wait for me*."""
     rows = [(one.first, _describe_sending(one, visit)) for one in list_sendings(tx, meeting, mails=mails)]
     holds: dict[Plan, tuple[str, ...]] = {}
-    for step in forecast_steps(tx, meeting, visit.speech):
-        plan = (format_weekday(step.at, visit.zone, visit.speech.language), step.name, "")
+    for step in forecast_steps(tx, meeting, visit.l10n):
+        plan = (format_weekday(step.at, visit.zone, visit.l10n.language), step.name, "")
         rows.append((step.at, plan))
         if step.hold:
             routine, number = step.hold
@@ -50,22 +48,22 @@ def _list_plans(
 
 
 def _describe_sending(sending: Sending, visit: Visit) -> Plan:
-    days = format_days(sending.first, sending.last, visit.zone, visit.speech.language)
+    days = format_days(sending.first, sending.last, visit.zone, visit.l10n.language)
     if sending.first == sending.last:
-        days = format_weekday(sending.first, visit.zone, visit.speech.language)
-    audience = count_audience(len(sending.readers), sending.channels, visit.speech)
+        days = format_weekday(sending.first, visit.zone, visit.l10n.language)
+    audience = count_audience(len(sending.readers), sending.channels, visit.l10n)
     return (
         days,
-        sending.name(visit.speech),
+        sending.name(visit.l10n),
         audience if sending.readers or sending.channels else "",  # nobody may have signed up yet
     )
 
 
 def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]:
-    speech, phases, minutes = visit.speech, find_phases(tx, meeting), tx.minutes.get(meeting.id)
+    l10n, phases, minutes = visit.l10n, find_phases(tx, meeting), tx.minutes.get(meeting.id)
 
     def write(*days: datetime) -> str:
-        return format_days(days[0], days[-1], visit.zone, speech.language)
+        return format_days(days[0], days[-1], visit.zone, l10n.language)
 
     asks = [max(rule.before) for rule in tx.community.prompts if rule.about == "registration" and rule.before]
     asked_at = meeting.starts_at - max(asks) if asks else None
@@ -77,21 +75,21 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
     is_published = minutes is not None and read_minutes_state(tx, minutes) is MinutesState.PUBLISHED
     stages = (
         (
-            speech.words("Sign-up"),
-            speech.words("from {day}", day=write(asked_at)) if asked_at else "",
+            l10n.words("Sign-up"),
+            l10n.words("from {day}", day=write(asked_at)) if asked_at else "",
             asked_at is None or asked_at <= tx.now,
         ),
         (
-            speech.words("Reports"),
-            speech.words("due {day}", day=write(phases[Phase.PAPERS])),
+            l10n.words("Reports"),
+            l10n.words("due {day}", day=write(phases[Phase.PAPERS])),
             phases[Phase.PAPERS] <= tx.now,
         ),
-        (speech.words("Briefing"), write(briefed_at), briefed_at <= tx.now),
-        (speech.words("Meeting"), write(meeting.starts_at, meeting.ends_at), meeting.ends_at <= tx.now),
-        (speech.words("Results"), write(counted_at), counted_at <= tx.now),
+        (l10n.words("Briefing"), write(briefed_at), briefed_at <= tx.now),
+        (l10n.words("Meeting"), write(meeting.starts_at, meeting.ends_at), meeting.ends_at <= tx.now),
+        (l10n.words("Results"), write(counted_at), counted_at <= tx.now),
         (
-            speech.words("Minutes"),
-            speech.words("by {day}", day=write(phases[Phase.RECORD])),
+            l10n.words("Minutes"),
+            l10n.words("by {day}", day=write(phases[Phase.RECORD])),
             is_published,
         ),
     )

@@ -18,7 +18,7 @@ from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
 from bot.facts.early_close import LAST_MINUTE
 from bot.facts.page_parts import render_part
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
 from bot.views import Button, Element, Form, Strong, Style, Text, join_sentences, plain
@@ -76,7 +76,7 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "buttons": tuple(button for button in buttons if button.command != "fill"),
         "fill": fill,
         "form": _build_form(tx, vote, acting, visit) if acting and fill else None,
-        "reason": build_reason_field(visit.speech) if acting and takes_reasons(vote.rule) else None,
+        "reason": build_reason_field(visit.l10n) if acting and takes_reasons(vote.rule) else None,
         "waiting": acting is not None and not has_cast,
         "cast": has_cast,
     }
@@ -84,50 +84,50 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """The part of a panel that is the same for all readers."""
-    speech = visit.speech
+    l10n = visit.l10n
     ends = facts.find_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
     turnout = tx.ballots.turnout(vote.id)
-    counts = describe_turnout(tx, vote, speech)
+    counts = describe_turnout(tx, vote, l10n)
     return {
         "number": vote.id,
-        "name": name_vote(vote, speech),
-        "group": group.title_in(speech.language),
-        "question": say_question(vote.rule, speech),
+        "name": name_vote(vote, l10n),
+        "group": group.title_in(l10n.language),
+        "question": say_question(vote.rule, l10n),
         "about": (
-            *render_subject(tx, vote, speech, HERE),
-            *backgrounds.render_whole(tx, vote, speech),
-            *render_doubts(tx, vote, speech),
-            *render_withdrawn(tx, vote, speech),
-            *render_room_end(tx, vote, speech),
+            *render_subject(tx, vote, l10n, HERE),
+            *backgrounds.render_whole(tx, vote, l10n),
+            *render_doubts(tx, vote, l10n),
+            *render_withdrawn(tx, vote, l10n),
+            *render_room_end(tx, vote, l10n),
         ),
-        "options": render_options(mark_withdrawn(tx, vote, speech), speech),
-        "means": join_sentences(say_voters(tx, vote, speech), say_effect(vote.rule, group, speech)),
+        "options": render_options(mark_withdrawn(tx, vote, l10n), l10n),
+        "means": join_sentences(say_voters(tx, vote, l10n), say_effect(vote.rule, group, l10n)),
         "is_secret": is_secret(vote.rule),
         "turnout": None if vote.rule.kind is Kind.CONSENSUS else turnout,
         "said": counts["said"],
-        "tally": render_running_tally(tx, vote, speech),
+        "tally": render_running_tally(tx, vote, l10n),
         "missing": counts["missing"],
-        "until": say_end(vote, speech, visit.describe_time_left(ends, tx.now)),
+        "until": say_end(vote, l10n, visit.describe_time_left(ends, tx.now)),
         "is_ending": ends - tx.now <= LAST_MINUTE,
         "soon": ends - tx.now < SOON,
-        "secrecy": say_secrecy(vote.rule, speech),
+        "secrecy": say_secrecy(vote.rule, l10n),
         "rules": _render_rules(vote, turnout, visit),
-        "typed": write_example_ballot(vote, speech),
+        "typed": write_example_ballot(vote, l10n),
     }
 
 
 def _build_form(tx: Transaction, vote: Vote, acting: tuple[Unit, Rank], visit: Visit) -> Form:
     """The form of a ballot, without the introduction that is already on the page."""
-    return replace(ballot_forms.build_ballot_form(tx, [(vote, *acting)], visit.speech, HERE), intro=())
+    return replace(ballot_forms.build_ballot_form(tx, [(vote, *acting)], visit.l10n, HERE), intro=())
 
 
 def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
     """The objections to a consensus call, and the organisation for which the reader may object."""
-    own = consensus.render_speaker(tx, vote, visit.member, visit.speech) if visit.member else ()
+    own = consensus.render_speaker(tx, vote, visit.member, visit.l10n) if visit.member else ()
     return (
-        *render_outage(tx, vote, visit.speech),
-        *consensus.render_objections(tx, vote, visit.speech),
+        *render_outage(tx, vote, visit.l10n),
+        *consensus.render_objections(tx, vote, visit.l10n),
         *own,
     )
 
@@ -135,21 +135,21 @@ def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Eleme
 def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) -> tuple[Button, ...]:
     """What the reader can do. If that is nothing, a button explains why."""
     if has_vote:
-        return build_ballot_buttons(tx, vote, visit.speech).buttons
-    why = (visit.speech.button("Why?", "why", str(vote.id)),)
+        return build_ballot_buttons(tx, vote, visit.l10n).buttons
+    why = (visit.l10n.button("Why?", "why", str(vote.id)),)
     if vote.rule.kind is Kind.CONSENSUS and visit.member:
-        return consensus.build_own_buttons(tx, vote, visit.member, visit.speech) or why
+        return consensus.build_own_buttons(tx, vote, visit.member, visit.l10n) or why
     return why
 
 
-def describe_turnout(tx: Transaction, vote: Vote, speech: Speech) -> Content:
+def describe_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Content:
     turnout = tx.ballots.turnout(vote.id)
-    said = speech.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
+    said = l10n.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
     return {
         "cast": turnout.cast,
         "eligible": turnout.eligible,
-        "said": said if turnout.cast else speech.words("Nobody has voted yet"),
-        "missing": plain(say_missing_votes(vote, turnout, speech)),
+        "said": said if turnout.cast else l10n.words("Nobody has voted yet"),
+        "missing": plain(say_missing_votes(vote, turnout, l10n)),
     }
 
 
@@ -157,20 +157,20 @@ def _render_status(
     tx: Transaction, vote: Vote, acting: tuple[Unit, Rank] | None, visit: Visit
 ) -> tuple[Element, ...]:
     if acting is None or visit.member is None:
-        return (visit.speech.text("You are not in this vote.", Style.MUTED),)
-    return render_own_ballot(tx, vote, *acting, visit.member, visit.speech)
+        return (visit.l10n.text("You are not in this vote.", Style.MUTED),)
+    return render_own_ballot(tx, vote, *acting, visit.member, visit.l10n)
 
 
 def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, ...]:
-    speech = visit.speech
+    l10n = visit.l10n
     return (
-        Text(say_rule(vote.rule, turnout.eligible, speech), speech.language),
-        Text(say_how_to_type(vote, speech), speech.language),
-        speech.text("Code of the rules: {code}.", code=Strong(vote.code)),
+        Text(say_rule(vote.rule, turnout.eligible, l10n), l10n.language),
+        Text(say_how_to_type(vote, l10n), l10n.language),
+        l10n.text("Code of the rules: {code}.", code=Strong(vote.code)),
     )
 
 
-def select_waiting(panels: Sequence[Content], speech: Speech) -> Content:
+def select_waiting(panels: Sequence[Content], l10n: Localizer) -> Content:
     """The votes that wait for the reader, and examples to type. `folded` are those that do not fit."""
     waiting = [panel for panel in panels if panel["waiting"]]
     room, units = _count_fitting(waiting), {panel["unit"] for panel in waiting}
@@ -178,7 +178,7 @@ def select_waiting(panels: Sequence[Content], speech: Speech) -> Content:
         "unit": units.pop() if len(units) == 1 else (),
         "waiting": waiting[:room],
         "folded": waiting[room:],
-        "typed": (*(panel["typed"] for panel in panels[:1]), speech.name("verb", "help")),
+        "typed": (*(panel["typed"] for panel in panels[:1]), l10n.name("verb", "help")),
     }
 
 

@@ -40,11 +40,11 @@ NOW = "now"
 
 def _list_times(ctx: Context) -> list[tuple[str, str]]:
     def name(meeting: Meeting) -> str:
-        day = ctx.speech.weekday(to_local(meeting.starts_at, ctx.member.zone).date())
-        return ctx.speech.words("At the meeting on {day}", day=day)
+        day = ctx.l10n.weekday(to_local(meeting.starts_at, ctx.member.zone).date())
+        return ctx.l10n.words("At the meeting on {day}", day=day)
 
     meetings = ((str(meeting.id), name(meeting)) for meeting in ctx.tx.meetings.upcoming())
-    return [(NOW, ctx.speech.words("Now, after one hour for nominations")), *meetings]
+    return [(NOW, ctx.l10n.words("Now, after one hour for nominations")), *meetings]
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -62,9 +62,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params = (office, replace(people, optional=False), replace(when, hint=hint))
     usual = {"people": "1", "when": str(meeting.id) if meeting else NOW}
     form = build_form(ctx, replace(ctx.command, params=params), {**usual, **values})
-    return replace(
-        form, title=ctx.speech.words("Call an election"), submit=ctx.speech.words("Call the election")
-    )
+    return replace(form, title=ctx.l10n.words("Call an election"), submit=ctx.l10n.words("Call the election"))
 
 
 @router.command(
@@ -102,7 +100,7 @@ def elect(ctx: Context) -> Reply:
 def _read_office(ctx: Context) -> str:
     """“A treasurer” and “the treasurer” are the office “Treasurer”."""
     first, _, rest = ctx.text("office").strip().partition(" ")
-    has_article = rest and fold_text(first) in ctx.speech.vocabulary.words("single", "it")
+    has_article = rest and fold_text(first) in ctx.l10n.vocabulary.words("single", "it")
     name = rest.strip() if has_article else f"{first} {rest}".strip()
     return f"{name[:1].upper()}{name[1:]}"
 
@@ -151,22 +149,20 @@ def close_nominations(ctx: Context) -> Reply:
     election = find_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING:
         candidates = ctx.tx.elections.candidates(election.id)
-        end_nominations(ctx.tx, election, ctx.speeches, ctx.seals, opens=True)
+        end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, opens=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
-        title = ctx.speech.words("End the nominations now?")
-        yes = ctx.speech.words("End nominations")
+        title = ctx.l10n.words("End the nominations now?")
+        yes = ctx.l10n.words("End nominations")
         if not any(candidate.consent is Consent.ACCEPTED for candidate in candidates):
-            ctx.confirm(title, ctx.speech.text("There are no candidates yet."), yes=yes)
+            ctx.confirm(title, ctx.l10n.text("There are no candidates yet."), yes=yes)
         if silent := [name_candidate(ctx.tx, one) for one in candidates if one.consent is Consent.ASKED]:
             ctx.confirm(
                 title,
-                ctx.speech.text(
-                    "Without an answer, they cannot be elected: {names}.", names=", ".join(silent)
-                ),
+                ctx.l10n.text("Without an answer, they cannot be elected: {names}.", names=", ".join(silent)),
                 yes=yes,
             )
         ctx.propose(title, yes=yes)
         election = find_election(ctx)
     return ctx.show(
-        name_election(ctx.tx, election, ctx.speech), *render_sheet(ctx.tx, election, ctx.member, ctx.speech)
+        name_election(ctx.tx, election, ctx.l10n), *render_sheet(ctx.tx, election, ctx.member, ctx.l10n)
     )

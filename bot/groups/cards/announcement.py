@@ -6,37 +6,35 @@ from bot.domain.groups.groups import Group, can_be_joined
 from bot.facts.groups import find_lead, list_member_ids
 from bot.facts.people import mention
 from bot.groups.cards.lifecycle import name_with_state
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Card, Style, join_sentences
 
 
-def render_announcement(tx: Transaction, group: Group, speech: Speech) -> Card:
+def render_announcement(tx: Transaction, group: Group, l10n: Localizer) -> Card:
     """What the group is for, who leads it, and how many have joined. Its button joins it."""
     if not can_be_joined(group):
-        return speech.card(
-            name_with_state(group, speech), speech.button("Show the group", "show", group.slug)
-        )
-    purpose = group.purpose_in(speech.language)
+        return l10n.card(name_with_state(group, l10n), l10n.button("Show the group", "show", group.slug))
+    purpose = group.purpose_in(l10n.language)
     ending = "." if purpose[-1:].isalnum() else ""
     lead = find_lead(tx, group)
     about = join_sentences(
         (purpose + ending,) if purpose else (),
-        speech.say("{person} leads it.", person=mention(tx, lead.id)) if lead else (),
+        l10n.say("{person} leads it.", person=mention(tx, lead.id)) if lead else (),
     )
     joined = len(list_member_ids(tx, group.id))
-    return speech.card(
-        speech.words("{group} is a new working group", group=group),
-        speech.paragraph(*about) if about else None,
-        Actions((speech.button("Join {group}", "join", group.slug, group=group, style=Style.PRIMARY),)),
-        speech.count_text("{count} person has joined", "{count} people have joined", joined, Style.MUTED)
+    return l10n.card(
+        l10n.words("{group} is a new working group", group=group),
+        l10n.paragraph(*about) if about else None,
+        Actions((l10n.button("Join {group}", "join", group.slug, group=group, style=Style.PRIMARY),)),
+        l10n.count_text("{count} person has joined", "{count} people have joined", joined, Style.MUTED)
         if joined
-        else speech.text("Nobody is in it", Style.MUTED),
+        else l10n.text("Nobody is in it", Style.MUTED),
     )
 
 
-def render_not_private(group: Group, speech: Speech) -> Card:
-    return speech.card(
-        speech.words("This channel is private, but {group} is not", group=group),
-        speech.text("All members can read its updates and votes, even if they are not in this channel."),
+def render_not_private(group: Group, l10n: Localizer) -> Card:
+    return l10n.card(
+        l10n.words("This channel is private, but {group} is not", group=group),
+        l10n.text("All members can read its updates and votes, even if they are not in this channel."),
     )

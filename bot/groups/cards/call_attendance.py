@@ -6,14 +6,14 @@ from collections.abc import Collection
 
 from bot.domain.groups.calls import Call
 from bot.facts.groups import list_member_ids
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Style
 
 
-def count_expected(tx: Transaction, call: Call, speech: Speech) -> str:
+def count_expected(tx: Transaction, call: Call, l10n: Localizer) -> str:
     people = list_member_ids(tx, call.group_id)
-    return speech.count_words(
+    return l10n.count_words(
         "{count} of {all} is expected at the {group} call",
         "{count} of {all} are expected at the {group} call",
         len(people - tx.calls.list_absent(call)),
@@ -22,16 +22,16 @@ def count_expected(tx: Transaction, call: Call, speech: Speech) -> str:
     )
 
 
-def render_expected(tx: Transaction, call: Call, speech: Speech, *, is_host: bool) -> Element:
+def render_expected(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bool) -> Element:
     """Apologies go to those who run the group, so only they see the names."""
     if not is_host:
-        return speech.text("Only the leads and the secretariat see who cannot come.", Style.MUTED)
+        return l10n.text("Only the leads and the secretariat see who cannot come.", Style.MUTED)
     people = list_member_ids(tx, call.group_id)
     absent = people & tx.calls.list_absent(call)
-    return speech.fields(
+    return l10n.fields(
         (
-            (speech.words("Expected"), (_join_names(tx, people - absent),)),
-            (speech.words("Cannot come"), (_join_names(tx, absent),)),
+            (l10n.words("Expected"), (_join_names(tx, people - absent),)),
+            (l10n.words("Cannot come"), (_join_names(tx, absent),)),
         )
     )
 

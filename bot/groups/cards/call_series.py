@@ -12,7 +12,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
 from bot.domain.rhythms import LAST, Rhythm, find_place
 from bot.groups.cards import calls
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_facts
 
@@ -37,91 +37,89 @@ _WITHOUT_DAY = {
 }
 
 
-def name_days(rhythm: Rhythm, day: date, speech: Speech) -> str:
-    weekday = speech.vocabulary.weekdays[day.weekday()]
+def name_days(rhythm: Rhythm, day: date, l10n: Localizer) -> str:
+    weekday = l10n.vocabulary.weekdays[day.weekday()]
     if rhythm.is_monthly:
         place = find_place(day, rhythm)
-        return speech.words(_MONTHLY[place], weekday=weekday)
-    return speech.words(_WEEKLY[rhythm], weekday=weekday)
+        return l10n.words(_MONTHLY[place], weekday=weekday)
+    return l10n.words(_WEEKLY[rhythm], weekday=weekday)
 
 
 def _capitalise(words: str) -> str:
     return words[:1].upper() + words[1:]
 
 
-def label_rhythm(rhythm: Rhythm, first: date | None, speech: Speech) -> str:
+def label_rhythm(rhythm: Rhythm, first: date | None, l10n: Localizer) -> str:
     """A rhythm as an option of a form, or as a button."""
     if first and rhythm.is_monthly:
-        return _capitalise(name_days(rhythm, first, speech))
-    return speech.words(_WITHOUT_DAY[rhythm])
+        return _capitalise(name_days(rhythm, first, l10n))
+    return l10n.words(_WITHOUT_DAY[rhythm])
 
 
-def name_pattern(pattern: Pattern, speech: Speech) -> str:
+def name_pattern(pattern: Pattern, l10n: Localizer) -> str:
     """“every other Thursday, 16:00 (Rome time)”."""
-    days = name_days(pattern.rhythm, pattern.example.date(), speech)
-    return f"{days}, {speech.hour(pattern.example, pattern.zone)}"
+    days = name_days(pattern.rhythm, pattern.example.date(), l10n)
+    return f"{days}, {l10n.hour(pattern.example, pattern.zone)}"
 
 
-def describe_pattern(series: Series, speech: Speech) -> Text:
-    return speech.paragraph(_capitalise(name_pattern(series.pattern, speech)))
+def describe_pattern(series: Series, l10n: Localizer) -> Text:
+    return l10n.paragraph(_capitalise(name_pattern(series.pattern, l10n)))
 
 
-def name_series(tx: Transaction, series: Series, speech: Speech) -> str:
-    times = name_pattern(series.pattern, speech)
-    return speech.words("{group} calls {times}", group=tx.groups.get(series.group_id), times=times)
+def name_series(tx: Transaction, series: Series, l10n: Localizer) -> str:
+    times = name_pattern(series.pattern, l10n)
+    return l10n.words("{group} calls {times}", group=tx.groups.get(series.group_id), times=times)
 
 
 def list_coming(tx: Transaction, series: Series) -> list[Call]:
     return [call for call in tx.calls.list_rest(series.id) if call.cancelled_at is None]
 
 
-def offer_dates(tx: Transaction, series: Series, speech: Speech) -> Button:
-    return speech.button("See calls", "calls", tx.groups.get(series.group_id).slug)
+def offer_dates(tx: Transaction, series: Series, l10n: Localizer) -> Button:
+    return l10n.button("See calls", "calls", tx.groups.get(series.group_id).slug)
 
 
-def describe_end(tx: Transaction, series: Series, speech: Speech) -> Text | None:
+def describe_end(tx: Transaction, series: Series, l10n: Localizer) -> Text | None:
     """Says which call is the last one of a series that has been ended."""
     coming = list_coming(tx, series) if series.ended_at else ()
-    return speech.text("The last one is {at}.", at=coming[-1].starts_at) if coming else None
+    return l10n.text("The last one is {at}.", at=coming[-1].starts_at) if coming else None
 
 
-def render_ended(tx: Transaction, series: Series, speech: Speech, *more: Text | None) -> Card:
-    title = speech.words("Cancelled: {group}’s regular calls", group=tx.groups.get(series.group_id))
-    return speech.card(title, describe_pattern(series, speech), describe_end(tx, series, speech), *more)
+def render_ended(tx: Transaction, series: Series, l10n: Localizer, *more: Text | None) -> Card:
+    title = l10n.words("Cancelled: {group}’s regular calls", group=tx.groups.get(series.group_id))
+    return l10n.card(title, describe_pattern(series, l10n), describe_end(tx, series, l10n), *more)
 
 
-def _describe_exceptions(tx: Transaction, series: Series, speech: Speech) -> Iterator[Text]:
+def _describe_exceptions(tx: Transaction, series: Series, l10n: Localizer) -> Iterator[Text]:
     """The calls after the next one that do not follow the rhythm."""
     later = [*dropwhile(lambda call: call.cancelled_at, tx.calls.list_rest(series.id))][1:]
     for call in later:
         if call.cancelled_at is None:
             if series.has_moved(call):
-                yield speech.text("One call has another time: {at}", Style.MUTED, at=call.starts_at)
+                yield l10n.text("One call has another time: {at}", Style.MUTED, at=call.starts_at)
         elif call.cancelled_at != series.ended_at:
-            yield speech.text("No call: {at}", Style.MUTED, at=call.starts_at)
+            yield l10n.text("No call: {at}", Style.MUTED, at=call.starts_at)
 
 
-def render_series(tx: Transaction, series: Series, reader: Member | None, speech: Speech) -> Card:
+def render_series(tx: Transaction, series: Series, reader: Member | None, l10n: Localizer) -> Card:
     """A series with its next call, for one reader or for a channel."""
     call = next(iter(list_coming(tx, series)), None)
     if call is None:
         group = tx.groups.get(series.group_id)
-        return speech.card(speech.words("{group}’s regular calls have ended", group=group))
-    when = speech.say(
-        marked("Now: {at}") if call.is_live(tx.now) else marked("Next: {at}"), at=call.starts_at
-    )
-    buttons = calls.list_buttons(call, tx.now, speech, calls.choose_excuse(tx, call, reader, speech))
-    return speech.card(
-        name_series(tx, series, speech),
-        speech.paragraph(*join_facts(when, (Strong(call.topic),) if call.topic else ())),
-        *(_describe_exceptions(tx, series, speech) if reader else ()),
-        describe_end(tx, series, speech),
+        return l10n.card(l10n.words("{group}’s regular calls have ended", group=group))
+    when = l10n.say(marked("Now: {at}") if call.is_live(tx.now) else marked("Next: {at}"), at=call.starts_at)
+    buttons = calls.list_buttons(call, tx.now, l10n, calls.choose_excuse(tx, call, reader, l10n))
+    return l10n.card(
+        name_series(tx, series, l10n),
+        l10n.paragraph(*join_facts(when, (Strong(call.topic),) if call.topic else ())),
+        *(_describe_exceptions(tx, series, l10n) if reader else ()),
+        describe_end(tx, series, l10n),
         *buttons[:2],
         *(replace(button, style=Style.MUTED) for button in buttons[2:] if reader),
     )
 
 
-def render_notice(tx: Transaction, call: Call, speech: Speech) -> Card:
+def render_notice(tx: Transaction, call: Call, l10n: Localizer) -> Card:
     """A call in a channel. The message of a series' first call stands for all of them."""
     series = tx.calls.get_series(call.id)
-    return render_series(tx, series, None, speech) if series else calls.render_call(tx, call, speech)
+    return render_series(tx, series, None, l10n) if series else calls.render_call(tx, call, l10n)

@@ -19,7 +19,7 @@ from bot.facts.people import list_confirmers, mention
 from bot.facts.update_buttons import offer_update
 from bot.groups.cards.overview import render_purpose
 from bot.groups.cards.updates import render_latest_line
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Link, Spans, Strong, Style, join_sentences
 
@@ -28,15 +28,15 @@ MOST_GROUPS = 5
 LONGEST_PURPOSE = 140
 
 
-def find_purpose(tx: Transaction, group: Group, speech: Speech) -> str:
+def find_purpose(tx: Transaction, group: Group, l10n: Localizer) -> str:
     """What a group is for. Without a purpose of its own, the first objective of its mandate says it."""
     if group.entry.purpose:
-        return group.purpose_in(speech.language)
+        return group.purpose_in(l10n.language)
     mandate = tx.mandates.get_current(group.id)
     if mandate is None:
         return ""
     texts = next((objective.texts for objective in mandate.charter.objectives), mandate.charter.purpose)
-    return choose_name(texts, speech.language)
+    return choose_name(texts, l10n.language)
 
 
 def list_open_groups(tx: Transaction, own: Collection[int]) -> list[Group]:
@@ -44,79 +44,75 @@ def list_open_groups(tx: Transaction, own: Collection[int]) -> list[Group]:
     return [g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE and g.id in own)]
 
 
-def build_group_button(group: Group, own: Collection[int], speech: Speech) -> Button:
+def build_group_button(group: Group, own: Collection[int], l10n: Localizer) -> Button:
     if group.id in own or not can_be_joined(group):
-        return speech.button("Show {group}", "show", group.slug, group=group)
-    return speech.button("Join {group}", "join", group.slug, group=group)
+        return l10n.button("Show {group}", "show", group.slug, group=group)
+    return l10n.button("Join {group}", "join", group.slug, group=group)
 
 
 def render_choice(
-    tx: Transaction, groups: Sequence[Group], own: Collection[int], speech: Speech
+    tx: Transaction, groups: Sequence[Group], own: Collection[int], l10n: Localizer
 ) -> Iterator[Element]:
     """Each group with its purpose and its button. Of many, those with the latest news come first."""
     if len(groups) > MOST_GROUPS:
         posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, with_news=True)}
         groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
     for group in groups[:MOST_GROUPS]:
-        purpose = speech.prose(quote_plain(find_purpose(tx, group, speech))).excerpt(LONGEST_PURPOSE)
-        about = speech.words("you are in it") if group.id in own else purpose
-        yield speech.paragraph(Strong(group.title_in(speech.language)), *((" · ", about) if about else ()))
-        yield Actions((build_group_button(group, own, speech),))
-    if others := tuple(build_group_button(group, own, speech) for group in groups[MOST_GROUPS:]):
-        yield Actions(others, speech.words("More groups"))
+        purpose = l10n.prose(quote_plain(find_purpose(tx, group, l10n))).excerpt(LONGEST_PURPOSE)
+        about = l10n.words("you are in it") if group.id in own else purpose
+        yield l10n.paragraph(Strong(group.title_in(l10n.language)), *((" · ", about) if about else ()))
+        yield Actions((build_group_button(group, own, l10n),))
+    if others := tuple(build_group_button(group, own, l10n) for group in groups[MOST_GROUPS:]):
+        yield Actions(others, l10n.words("More groups"))
 
 
 def render_welcome(
-    tx: Transaction, group: Group, member: Member, speech: Speech, *, has_news: bool = True
+    tx: Transaction, group: Group, member: Member, l10n: Localizer, *, has_news: bool = True
 ) -> Card:
     """Who leads a group, what comes next, where its channel is, and one thing to do."""
     lead = find_lead(tx, group)
     call = tx.calls.get_next(group.id) if has_news else None
-    latest = render_latest_line(tx, group, speech) if has_news else []
+    latest = render_latest_line(tx, group, l10n) if has_news else []
     link = find_channel_link(tx, group.id, member.id)
-    channel = Link(speech.words("the group’s channel"), link)
+    channel = Link(l10n.words("the group’s channel"), link)
     outlook = join_sentences(
-        speech.say("{person} leads it.", person=mention(tx, lead.id))
-        if lead and lead.id != member.id
-        else (),
-        speech.say("Next call: {at}.", at=call.starts_at) if call else (),
-        speech.say("News appears in {channel}.", channel=channel) if link else (),
+        l10n.say("{person} leads it.", person=mention(tx, lead.id)) if lead and lead.id != member.id else (),
+        l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
+        l10n.say("News appears in {channel}.", channel=channel) if link else (),
     )
-    show = speech.button("Show the group", "show", group.slug)
-    return speech.card(
-        speech.words("Welcome to {group}", group=group),
-        speech.paragraph(*outlook) if outlook else None,
-        *(latest or render_purpose(group, speech)),
-        Actions((show, offer_update(tx, member, group, speech))),
-        speech.paragraph(*_describe_role(tx, group, member, speech), style=Style.MUTED),
+    show = l10n.button("Show the group", "show", group.slug)
+    return l10n.card(
+        l10n.words("Welcome to {group}", group=group),
+        l10n.paragraph(*outlook) if outlook else None,
+        *(latest or render_purpose(group, l10n)),
+        Actions((show, offer_update(tx, member, group, l10n))),
+        l10n.paragraph(*_describe_role(tx, group, member, l10n), style=Style.MUTED),
     )
 
 
-def _describe_role(tx: Transaction, group: Group, member: Member, speech: Speech) -> Spans:
+def _describe_role(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> Spans:
     """For whom a member is in a group, and from when that organisation can vote there."""
     held = (m for m in tx.memberships.of_member(member.id) if m.group_id == group.id)
     own = next((m for m in held if m.role is Role.REPRESENTATIVE), None)
     if own is None:
         name = tx.organisations.get(expect(member.organisation_id)).name
-        return speech.say("You represent {organisation} as an observer, without a vote.", organisation=name)
+        return l10n.say("You represent {organisation} as an observer, without a vote.", organisation=name)
     unit = tx.organisations.of_unit(own.organisation_id)
     wait = tx.community.founding_period
     organisation = unit[own.organisation_id]
     if group.kind is not GroupKind.WORKING:
-        return speech.say("You represent {organisation}.", organisation=organisation.name)
+        return l10n.say("You represent {organisation}.", organisation=organisation.name)
     if not tx.community.has_group_vote(organisation):
-        return speech.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
+        return l10n.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
     if _lacks_voter(tx, group, organisation):
-        return speech.say(
+        return l10n.say(
             "You represent {organisation}. Nobody votes for it yet.", organisation=organisation.name
         )
     related = (m for other in unit for m in tx.memberships.list_representatives(group.id, other))
     begins = min(m.since if m.founder else m.since + wait for m in related)
     if begins <= tx.now:
-        return speech.say(
-            "You represent {organisation}, which can vote here.", organisation=organisation.name
-        )
-    return speech.say(
+        return l10n.say("You represent {organisation}, which can vote here.", organisation=organisation.name)
+    return l10n.say(
         "You represent {organisation}, which can vote here from {at}.",
         organisation=organisation.name,
         at=begins,
@@ -129,15 +125,15 @@ def _lacks_voter(tx: Transaction, group: Group, organisation: Organisation) -> b
     return not voters and any(profile.body is Body.GROUP for profile in tx.community.profiles)
 
 
-def render_joined(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_joined(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     """The answer to a wish that was kept until the member was confirmed."""
     group = tx.groups.get(prompt.subject_id)
     if list_held_roles(tx, group.id, member.id):
-        return render_welcome(tx, group, member, speech, has_news=not _has_gone_on(tx, group, prompt.due_at))
+        return render_welcome(tx, group, member, l10n, has_news=not _has_gone_on(tx, group, prompt.due_at))
     if can_be_joined(group):
         return None
-    title = speech.words("You are confirmed, but {group} takes no new members now", group=group)
-    return speech.card(title, speech.button("See groups", "groups"))
+    title = l10n.words("You are confirmed, but {group} takes no new members now", group=group)
+    return l10n.card(title, l10n.button("See groups", "groups"))
 
 
 def _has_gone_on(tx: Transaction, group: Group, since: datetime) -> bool:
@@ -146,50 +142,50 @@ def _has_gone_on(tx: Transaction, group: Group, since: datetime) -> bool:
     return any(update.posted_at > since for update in latest) or bool(tx.calls.list_held(group.id, since))
 
 
-def name_wished_groups(tx: Transaction, member_id: int, speech: Speech) -> str:
+def name_wished_groups(tx: Transaction, member_id: int, l10n: Localizer) -> str:
     """The groups that somebody will join once they are confirmed."""
-    return ", ".join(tx.groups.get(g).name_in(speech.language) for g in tx.join_wishes.of_member(member_id))
+    return ", ".join(tx.groups.get(g).name_in(l10n.language) for g in tx.join_wishes.of_member(member_id))
 
 
 def render_waiting(
-    tx: Transaction, claim: Claim, speech: Speech, *more: Button, is_admitted: bool = True
+    tx: Transaction, claim: Claim, l10n: Localizer, *more: Button, is_admitted: bool = True
 ) -> Card:
     """What somebody waits for whose organisation is not confirmed, and who was asked."""
     organisation = tx.organisations.get(claim.organisation_id)
-    wished = name_wished_groups(tx, claim.member_id, speech)
+    wished = name_wished_groups(tx, claim.member_id, l10n)
     names = {"group": wished, "organisation": organisation.name}
     if organisation.unlisted and wished:
-        title = speech.words("You will join {group} once {organisation} is added", **names)
+        title = l10n.words("You will join {group} once {organisation} is added", **names)
     elif organisation.unlisted:
-        title = speech.words("{organisation} is not added yet", **names)
+        title = l10n.words("{organisation} is not added yet", **names)
     elif wished:
-        title = speech.words("You will join {group} once {organisation} confirms you", **names)
+        title = l10n.words("You will join {group} once {organisation} confirms you", **names)
     else:
-        title = speech.words("You work for {organisation}: not confirmed yet", **names)
+        title = l10n.words("You work for {organisation}: not confirmed yet", **names)
     asked = [
         confirmer
         for confirmer in list_confirmers(tx, organisation.id)
         if "secretary" not in confirmer.community_roles
     ]
     delegate = next((confirmer for confirmer in asked if tx.accounts.of_member(confirmer.id)), None)
-    change = speech.button("Change organisation", "organisation", style=Style.MUTED)
-    return speech.card(
+    change = l10n.button("Change organisation", "organisation", style=Style.MUTED)
+    return l10n.card(
         title,
-        speech.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)
+        l10n.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)
         if delegate
-        else speech.text("I asked the secretariat {at}.", at=claim.made_at),
-        speech.button("See groups", "groups") if is_admitted and not wished else None,
-        speech.button("Write to the secretariat", "contact", form=True) if is_admitted else None,
+        else l10n.text("I asked the secretariat {at}.", at=claim.made_at),
+        l10n.button("See groups", "groups") if is_admitted and not wished else None,
+        l10n.button("Write to the secretariat", "contact", form=True) if is_admitted else None,
         None if organisation.is_person else change,
         *more,
     )
 
 
-def build_newcomer_buttons(speech: Speech) -> tuple[Button, Button]:
+def build_newcomer_buttons(l10n: Localizer) -> tuple[Button, Button]:
     """The two ways to be confirmed."""
     return (
-        speech.button("My organisation", "organisation", style=Style.PRIMARY),
-        speech.button("I have a code", "link", ENTER, form=True),
+        l10n.button("My organisation", "organisation", style=Style.PRIMARY),
+        l10n.button("I have a code", "link", ENTER, form=True),
     )
 
 

@@ -11,7 +11,7 @@ from bot.domain.groups.mandates import sort_deliverables
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text, join_facts
 
@@ -21,40 +21,40 @@ WAITING = frozenset({GroupState.PROPOSED, GroupState.DORMANT})
 """In these states, the meaning of the state already says what is missing."""
 
 
-def render_gaps(tx: Transaction, group: Group, speech: Speech) -> list[Text]:
+def render_gaps(tx: Transaction, group: Group, l10n: Localizer) -> list[Text]:
     """What needs attention, the most urgent first, without names of people."""
     if group.state in ENDED_STATES:
         return []
-    return [speech.paragraph(*gap, style=Style.NOTICE) for gap in _list_gaps(tx, group, speech)]
+    return [l10n.paragraph(*gap, style=Style.NOTICE) for gap in _list_gaps(tx, group, l10n)]
 
 
-def _list_gaps(tx: Transaction, group: Group, speech: Speech) -> Iterator[Spans]:
+def _list_gaps(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Spans]:
     if group.state in WAITING:
-        yield speech.say(_MEANS[group.state])
+        yield l10n.say(_MEANS[group.state])
     if group.state is GroupState.PROPOSED:
         return
-    yield from _list_mandate_gaps(tx, find_mandate_life(tx, group), speech)
+    yield from _list_mandate_gaps(tx, find_mandate_life(tx, group), l10n)
     for role in list_vacant_roles(tx, group):
-        yield speech.say("It has no {role}.", role=speech.name("role", role.value))
+        yield l10n.say("It has no {role}.", role=l10n.name("role", role.value))
 
 
-def _list_mandate_gaps(tx: Transaction, life: GroupLife, speech: Speech) -> Iterator[Spans]:
+def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Iterator[Spans]:
     if life.mandate is None:
         return
     charter = life.mandate.charter
     if life.is_over(tx.now):
-        yield speech.say("Its mandate ended on {day}.", day=charter.end)
+        yield l10n.say("Its mandate ended on {day}.", day=charter.end)
         if life.dormant_at:
-            yield speech.say("Unless that is renewed, the group is dormant from {at} on.", at=life.dormant_at)
+            yield l10n.say("Unless that is renewed, the group is dormant from {at} on.", at=life.dormant_at)
     elif life.is_to_be_renewed(tx.now):
-        yield speech.say("Its mandate ends on {day}: it is time to renew it.", day=charter.end)
+        yield l10n.say("Its mandate ends on {day}: it is time to renew it.", day=charter.end)
     if since := life.unreviewed_since(tx.now):
-        yield speech.say("Its review was due {at}.", at=since)
+        yield l10n.say("Its review was due {at}.", at=since)
     if late := len(sort_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
-        yield speech.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
+        yield l10n.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
     units = tx.memberships.count_represented(life.group.id)
     if units < charter.minimum_units:
-        yield speech.count(
+        yield l10n.count(
             "{count} organisation is represented; its mandate asks for {least}.",
             "{count} organisations are represented; its mandate asks for {least}.",
             units,
@@ -76,106 +76,104 @@ _MEANS = {
 }
 
 
-def render_decision(at: datetime, decision: str, speech: Speech) -> Text:
-    return speech.text("Decided {at}, under: {decision}.", at=at, decision=Strong(decision))
+def render_decision(at: datetime, decision: str, l10n: Localizer) -> Text:
+    return l10n.text("Decided {at}, under: {decision}.", at=at, decision=Strong(decision))
 
 
-def render_ending(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
+def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """How and why a group has ended or is ending; empty for other groups."""
     decided = next((step for step in tx.groups.steps(group.id) if step.state in ENDED_STATES), None)
     if group.state not in ENDED_STATES or decided is None:
         return []
-    body: list[Element] = [speech.paragraph(*_explain_state(tx, group, speech), style=Style.NOTICE)]
+    body: list[Element] = [l10n.paragraph(*_explain_state(tx, group, l10n), style=Style.NOTICE)]
     if decided.decision:
-        body.append(render_decision(decided.at, decided.decision, speech))
+        body.append(render_decision(decided.at, decided.decision, l10n))
     if decided.report:
-        body += [speech.text("Final report", Style.HEADING), speech.paragraph(decided.report)]
+        body += [l10n.text("Final report", Style.HEADING), l10n.paragraph(decided.report)]
     if decided.reason:
-        body.append(speech.text("Without a final report: {reason}", reason=decided.reason))
+        body.append(l10n.text("Without a final report: {reason}", reason=decided.reason))
     return body
 
 
-def _explain_state(tx: Transaction, group: Group, speech: Speech) -> Spans:
+def _explain_state(tx: Transaction, group: Group, l10n: Localizer) -> Spans:
     if group.state not in WINDING_UP:
-        return speech.say(_MEANS[group.state])
+        return l10n.say(_MEANS[group.state])
     waiting = ", ".join(str(vote.id) for vote in tx.votes.open_in(group.id))
-    return speech.say(
+    return l10n.say(
         "It is closing and takes nothing new. Its open votes still end as planned: {numbers}.",
         numbers=waiting,
     )
 
 
 def render_new_state(
-    state: GroupState, tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    state: GroupState, tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     if group.state is not state:
         return None
-    buttons = [speech.button("Show the group", "show", group.slug)]
+    buttons = [l10n.button("Show the group", "show", group.slug)]
     if group.state is GroupState.PROPOSED:
-        buttons.append(speech.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
-    body = render_ending(tx, group, speech) or render_last_step(tx, group, speech)
-    return speech.card(name_with_state(group, speech), *body, *buttons)
+        buttons.append(l10n.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
+    body = render_ending(tx, group, l10n) or render_last_step(tx, group, l10n)
+    return l10n.card(name_with_state(group, l10n), *body, *buttons)
 
 
-def render_state(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_state(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     """What an old message about a group's state says."""
     group = tx.groups.get(prompt.subject_id)
-    return speech.card(
-        name_with_state(group, speech),
-        speech.paragraph(*_explain_state(tx, group, speech)),
-        speech.button("Show the group", "show", group.slug),
+    return l10n.card(
+        name_with_state(group, l10n),
+        l10n.paragraph(*_explain_state(tx, group, l10n)),
+        l10n.button("Show the group", "show", group.slug),
     )
 
 
-def name_with_state(group: Group, speech: Speech) -> str:
-    return speech.words("{group}: {state}", group=group, state=speech.name("group state", group.state.value))
+def name_with_state(group: Group, l10n: Localizer) -> str:
+    return l10n.words("{group}: {state}", group=group, state=l10n.name("group state", group.state.value))
 
 
-def render_last_step(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
-    body: list[Element] = (
-        [] if group.state in WAITING else [speech.paragraph(*_explain_state(tx, group, speech))]
-    )
+def render_last_step(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
+    body: list[Element] = [] if group.state in WAITING else [l10n.paragraph(*_explain_state(tx, group, l10n))]
     step = next(reversed(tx.groups.steps(group.id)), None)
     if step and step.decision:
-        body.append(render_decision(step.at, step.decision, speech))
+        body.append(render_decision(step.at, step.decision, l10n))
     if step and step.report:
-        body.append(speech.text("Outcome of the review: {outcome}", outcome=step.report))
-    return [*body, *render_gaps(tx, group, speech)]
+        body.append(l10n.text("Outcome of the review: {outcome}", outcome=step.report))
+    return [*body, *render_gaps(tx, group, l10n)]
 
 
-def render_steps(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
+def render_steps(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     steps = tx.groups.steps(group.id)[-MOST_STEPS:]
     if not steps:
         return []
     lines = (
         join_facts(
-            speech.say("{at}", at=step.at),
-            (speech.name("group state", step.state.value),),
-            (tx.people.member(step.member_id).name if step.member_id else speech.words("by itself"),),
+            l10n.say("{at}", at=step.at),
+            (l10n.name("group state", step.state.value),),
+            (tx.people.member(step.member_id).name if step.member_id else l10n.words("by itself"),),
             tuple(filter(None, (step.decision or step.reason,))),
         )
         for step in steps
     )
-    return [speech.text("Life of the group", Style.HEADING), *(speech.paragraph(*line) for line in lines)]
+    return [l10n.text("Life of the group", Style.HEADING), *(l10n.paragraph(*line) for line in lines)]
 
 
 def render_rest_proposal(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     proposed = find_group_life(tx, group).rest_proposal(tx.now)
     if proposed is None:
         return None
     why = (
-        speech.text("No update, vote or meeting for half a year.")
+        l10n.text("No update, vote or meeting for half a year.")
         if proposed[0] is RestReason.IDLE
-        else speech.text("Nobody has led it for four weeks.")
+        else l10n.text("Nobody has led it for four weeks.")
     )
-    return speech.card(
-        speech.words("Is it still active? {group}", group=group),
+    return l10n.card(
+        l10n.words("Is it still active? {group}", group=group),
         why,
-        speech.text("Shall it rest? A dormant group takes nothing new until an update wakes it."),
-        speech.button("Make it dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
-        speech.button("Show the group", "show", group.slug),
+        l10n.text("Shall it rest? A dormant group takes nothing new until an update wakes it."),
+        l10n.button("Make it dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
+        l10n.button("Show the group", "show", group.slug),
     )

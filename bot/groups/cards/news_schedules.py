@@ -17,72 +17,74 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import is_silent
 from bot.groups.cards.call_series import name_days
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Actions, Asks, Button, Card, Element, Spans, Style, Text, TextAnswer, join_sentences
 
 
-def render_request(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_request(
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
+) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
     schedule = tx.news_schedules.get(group.id)
     if schedule is None or tx.now >= prompt.deadline or member.id in tx.news_schedules.list_muting(group.id):
         return None
     if not is_silent(tx, group, member, prompt.due_at - JUST_POSTED):
         return None
-    title, question = speech.prose(schedule.question).split_title()
-    how = speech.say("Just answer here.") if reads_in_chat(tx, member) else ()
-    card = speech.card(
-        title or speech.words("Any news for {group}?", group=group),
+    title, question = l10n.prose(schedule.question).split_title()
+    how = l10n.say("Just answer here.") if reads_in_chat(tx, member) else ()
+    card = l10n.card(
+        title or l10n.words("Any news for {group}?", group=group),
         question,
-        speech.paragraph(*join_sentences(_say_who_asks(tx, schedule, speech), how), style=Style.MUTED),
-        speech.button("Write an update", "update", group.slug, style=Style.PRIMARY),
-        speech.button("No news", "no-news", group.slug),
-        speech.button("Stop asking me", "mute-news", group.slug),
+        l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
+        l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
+        l10n.button("No news", "no-news", group.slug),
+        l10n.button("Stop asking me", "mute-news", group.slug),
     )
     return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
 
 
-def _say_who_asks(tx: Transaction, schedule: NewsSchedule, speech: Speech) -> Spans:
+def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> Spans:
     """The schedule goes on without the name of somebody who has left the group or the office."""
     group = tx.groups.get(schedule.group_id)
-    days = name_days(schedule.rhythm, schedule.begins.date(), speech)
+    days = name_days(schedule.rhythm, schedule.begins.date(), l10n)
     person = tx.people.member(schedule.member_id)
     may_ask = is_allowed(Asker(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
-        return speech.say("I ask {group} {days}.", group=group, days=days)
-    return speech.say("{person} asks {group} {days}.", person=person.name, group=group, days=days)
+        return l10n.say("I ask {group} {days}.", group=group, days=days)
+    return l10n.say("{person} asks {group} {days}.", person=person.name, group=group, days=days)
 
 
-def explain_request(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech) -> Text:
+def explain_request(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
     group = tx.groups.get(prompt.subject_id)
-    return speech.text("You are in {group}, which is asked for news regularly.", group=group)
+    return l10n.text("You are in {group}, which is asked for news regularly.", group=group)
 
 
-def render_schedule(schedule: NewsSchedule, speech: Speech) -> list[Element]:
-    days = name_days(schedule.rhythm, schedule.begins.date(), speech)
-    when = speech.text(
+def render_schedule(schedule: NewsSchedule, l10n: Localizer) -> list[Element]:
+    days = name_days(schedule.rhythm, schedule.begins.date(), l10n)
+    when = l10n.text(
         "I ask for news {days}, at {hour} in each member’s time zone.",
         days=days,
         hour=f"{schedule.begins:%H:%M}",
     )
     if not schedule.question:
         return [when]
-    return [when, speech.text("I use these words:", Style.MUTED), speech.prose(schedule.question)]
+    return [when, l10n.text("I use these words:", Style.MUTED), l10n.prose(schedule.question)]
 
 
-def offer_changes(group: Group, speech: Speech) -> tuple[Button, ...]:
+def offer_changes(group: Group, l10n: Localizer) -> tuple[Button, ...]:
     return (
-        speech.button("Change", "ask for news", *_open_schedule(group), form=True),
-        speech.button("Stop", "end-news", group.slug),
-        speech.button("Who answered", "news-answers", group.slug),
+        l10n.button("Change", "ask for news", *_open_schedule(group), form=True),
+        l10n.button("Stop", "end-news", group.slug),
+        l10n.button("Who answered", "news-answers", group.slug),
     )
 
 
-def offer_schedule(group: Group, speech: Speech, typed: Mapping[str, str] | None = None) -> Button:
+def offer_schedule(group: Group, l10n: Localizer, typed: Mapping[str, str] | None = None) -> Button:
     """Its form begins with the `typed` values, as far as a button can hold them."""
     kept = {name: value for name, value in (typed or {}).items() if len(value) <= LONGEST_ARGUMENT}
-    return speech.button("Ask regularly", "ask for news", *_open_schedule(group, **kept), form=True)
+    return l10n.button("Ask regularly", "ask for news", *_open_schedule(group, **kept), form=True)
 
 
 def _open_schedule(group: Group, **typed: str) -> tuple[str, ...]:
@@ -90,17 +92,17 @@ def _open_schedule(group: Group, **typed: str) -> tuple[str, ...]:
     return Args.from_names(values).to_button()
 
 
-def render_for_group(tx: Transaction, group: Group, reader: Member, speech: Speech) -> list[Element]:
+def render_for_group(tx: Transaction, group: Group, reader: Member, l10n: Localizer) -> list[Element]:
     """The schedule with the reader's buttons; nothing if the group has none."""
     schedule = tx.news_schedules.get(group.id)
     if schedule is None or group.state not in ACTIVE_STATES:
         return []
     buttons: list[Button] = []
     if is_allowed(Asker(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
-        buttons += offer_changes(group, speech)
+        buttons += offer_changes(group, l10n)
     if reader.id in tx.news_schedules.list_muting(group.id):
-        buttons.append(speech.button("Ask me again", "unmute-news", group.slug))
+        buttons.append(l10n.button("Ask me again", "unmute-news", group.slug))
     elif not buttons and group.id in tx.memberships.list_group_ids(reader.id):
-        buttons.append(speech.button("Stop asking me", "mute-news", group.slug))
-    lines = render_schedule(schedule, speech)
+        buttons.append(l10n.button("Stop asking me", "mute-news", group.slug))
+    lines = render_schedule(schedule, l10n)
     return [*lines, Actions(tuple(buttons))] if buttons else lines

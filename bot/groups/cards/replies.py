@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
 from bot.facts.groups import list_lead_ids
 from bot.facts.people import name_organisation
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import (
     Asks,
@@ -39,24 +39,24 @@ MOST_TOLD = 5
 """Replies in one private message."""
 
 
-def offer_reply(update: Update, speech: Speech) -> Button:
-    return speech.button("Reply", REPLY, str(update.id), form=True)
+def offer_reply(update: Update, l10n: Localizer) -> Button:
+    return l10n.button("Reply", REPLY, str(update.id), form=True)
 
 
-def offer_replies(update: Update, count: int, speech: Speech) -> Button:
+def offer_replies(update: Update, count: int, l10n: Localizer) -> Button:
     """“2 replies”, which shows them."""
-    return Button(speech.count_words("{count} reply", "{count} replies", count), "replies", (str(update.id),))
+    return Button(l10n.count_words("{count} reply", "{count} replies", count), "replies", (str(update.id),))
 
 
 def render_replies(
-    tx: Transaction, update: Update, replies: Sequence[Remark], speech: Speech, actor: Actor | None = None
+    tx: Transaction, update: Update, replies: Sequence[Remark], l10n: Localizer, actor: Actor | None = None
 ) -> list[tuple[Element, ...]]:
     """Each reply with its author and time. An `actor` gets their buttons."""
     return [
         (
-            speech.paragraph(*join_facts(_say_author(tx, reply), say_time(reply, speech))),
-            render_text(reply, speech),
-            *(render_buttons(reply, speech, actor, update.group_id) if actor else ()),
+            l10n.paragraph(*join_facts(_say_author(tx, reply), say_time(reply, l10n))),
+            render_text(reply, l10n),
+            *(render_buttons(reply, l10n, actor, update.group_id) if actor else ()),
         )
         for reply in replies
     ]
@@ -68,60 +68,62 @@ def _say_author(tx: Transaction, reply: Remark) -> Spans:
     return join_facts((name,), (organisation,) if organisation else ())
 
 
-def name_subject(tx: Transaction, update: Update, speech: Speech) -> Text:
+def name_subject(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     """Which update is meant. It quotes nothing, so it may be in an answer that Plenary cannot edit later."""
     group = tx.groups.get(update.group_id)
     if update.is_report:
-        return speech.text("About {group}’s report", Style.MUTED, group=group)
+        return l10n.text("About {group}’s report", Style.MUTED, group=group)
     person = tx.people.member(update.member_id).name
     if update.is_announcement:
-        return speech.text("About {person}’s announcement", Style.MUTED, person=person)
-    return speech.text("About {person}’s update in {group}", Style.MUTED, person=person, group=group)
+        return l10n.text("About {person}’s announcement", Style.MUTED, person=person)
+    return l10n.text("About {person}’s update in {group}", Style.MUTED, person=person, group=group)
 
 
-def quote_update(tx: Transaction, update: Update, speech: Speech) -> Text:
+def quote_update(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     """How an update begins. A report may have no text, and a withdrawn update is not quoted."""
-    words = "" if update.withdrawn_at else speech.prose(update.markdown).excerpt(FIRST_WORDS)
-    return speech.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, speech)
+    words = "" if update.withdrawn_at else l10n.prose(update.markdown).excerpt(FIRST_WORDS)
+    return l10n.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, l10n)
 
 
-def render_own_remark(tx: Transaction, remark: Remark, author: Actor, speech: Speech) -> Card:
+def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Localizer) -> Card:
     """A reply, comment or reason in its author's private conversation."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
-        return render_gone(speech)
-    card = render_remark(tx, remark, speech)
+        return render_gone(l10n)
+    card = render_remark(tx, remark, l10n)
     if update is None:
-        return speech.card(
-            card.title, *card.body, speech.button("Read comments", "comments", str(remark.vote_id))
+        return l10n.card(
+            card.title, *card.body, l10n.button("Read comments", "comments", str(remark.vote_id))
         )
-    rows = render_buttons(remark, speech, author, update.group_id) if remark.stands else ()
+    rows = render_buttons(remark, l10n, author, update.group_id) if remark.stands else ()
     buttons = (button for row in rows for button in row.buttons)
-    read = speech.button("Read replies", "replies", str(update.id))
-    return speech.card(card.title, name_subject(tx, update, speech), *card.body, *buttons, read)
+    read = l10n.button("Read replies", "replies", str(update.id))
+    return l10n.card(card.title, name_subject(tx, update, l10n), *card.body, *buttons, read)
 
 
-def build_reply_form(tx: Transaction, update: Update, speech: Speech, value: str = "") -> Form:
-    hint = speech.words("All members can read it, with your name.")
+def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, value: str = "") -> Form:
+    hint = l10n.words("All members can read it, with your name.")
     limit = LONGEST[RemarkKind.COMMENT]
-    field = Paragraph("text", speech.words("Your reply"), value, hint, limit=limit, shaped=True)
+    field = Paragraph("text", l10n.words("Your reply"), value, hint, limit=limit, shaped=True)
     args = (("update", str(update.id)),)
-    intro = tuple(dict.fromkeys((name_subject(tx, update, speech), quote_update(tx, update, speech))))
-    submit = speech.words("Post the reply")
-    return Form(speech.words("Reply"), REPLY, (field,), submit, speech.language, args, intro)
+    intro = tuple(dict.fromkeys((name_subject(tx, update, l10n), quote_update(tx, update, l10n))))
+    submit = l10n.words("Post the reply")
+    return Form(l10n.words("Reply"), REPLY, (field,), submit, l10n.language, args, intro)
 
 
-def render_thread_note(update: Update, speech: Speech) -> Card:
+def render_thread_note(update: Update, l10n: Localizer) -> Card:
     """What Plenary says once in each thread of an update."""
     if update.withdrawn_at is not None:
-        return speech.card(speech.words("This thread is closed"), speech.text("I pass no more replies on."))
-    return speech.card(
-        speech.words("Replies here are shared"),
-        speech.text("All members can read what members write in this thread, also outside this channel."),
+        return l10n.card(l10n.words("This thread is closed"), l10n.text("I pass no more replies on."))
+    return l10n.card(
+        l10n.words("Replies here are shared"),
+        l10n.text("All members can read what members write in this thread, also outside this channel."),
     )
 
 
-def render_replied(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_replied(
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
+) -> Card | None:
     """The replies of others, from the one that the prompt names until the prompt became due."""
     update = tx.updates.get(prompt.subject_id)
     if update is None or update.withdrawn_at is not None:
@@ -133,17 +135,17 @@ def render_replied(tx: Transaction, prompt: Prompt, member: Member, speech: Spee
     if not replies:
         return None
     writers = {reply.member_id for reply in replies}
-    body: list[Element] = [quote_update(tx, update, speech)]
+    body: list[Element] = [quote_update(tx, update, l10n)]
     for reply in replies[:MOST_TOLD]:
         if len(writers) > 1:
-            body.append(speech.paragraph(*_say_author(tx, reply)))
-        body.append(render_text(reply, speech))
-    card = speech.card(
-        _say_who_replied(tx, update, replies, member, speech),
+            body.append(l10n.paragraph(*_say_author(tx, reply)))
+        body.append(render_text(reply, l10n))
+    card = l10n.card(
+        _say_who_replied(tx, update, replies, member, l10n),
         *body,
-        *speech.count_more(len(replies) - MOST_TOLD),
-        offer_reply(update, speech),
-        speech.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
+        *l10n.count_more(len(replies) - MOST_TOLD),
+        offer_reply(update, l10n),
+        l10n.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
     )
     return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
 
@@ -154,60 +156,62 @@ def list_author_ids(tx: Transaction, update: Update) -> set[int]:
 
 
 def _say_who_replied(
-    tx: Transaction, update: Update, replies: Sequence[Remark], reader: Member, speech: Speech
+    tx: Transaction, update: Update, replies: Sequence[Remark], reader: Member, l10n: Localizer
 ) -> str:
     count = len({reply.member_id for reply in replies})
-    who = speech.join_some([tx.people.member(replies[0].member_id).name], count)
+    who = l10n.join_some([tx.people.member(replies[0].member_id).name], count)
     if reader.id not in list_author_ids(tx, update):
         group = tx.groups.get(update.group_id)
-        return speech.count_words(
+        return l10n.count_words(
             "{person} replied in {group}", "{person} replied in {group}", count, person=who, group=group
         )
     if update.is_report:
-        return speech.count_words(
+        return l10n.count_words(
             "{person} replied to your report", "{person} replied to your report", count, person=who
         )
-    return speech.count_words(
+    return l10n.count_words(
         "{person} replied to your update", "{person} replied to your update", count, person=who
     )
 
 
-def render_hidden(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_hidden(
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
+) -> Card | None:
     """It does not repeat the hidden words. *Edit* shows them to their author."""
     reply = tx.remarks.get(int(prompt.unit))
     if reply is None or not reply.hidden or reply.withdrawn_at:
         return None
     update = expect(tx.updates.get(prompt.subject_id))
-    return speech.card(
-        speech.words("Your reply was hidden"),
-        name_subject(tx, update, speech),
-        speech.text("Reason: {reason}", reason=reply.hidden),
-        None if update.withdrawn_at else speech.button("Edit", "reword", str(reply.id), form=True),
+    return l10n.card(
+        l10n.words("Your reply was hidden"),
+        name_subject(tx, update, l10n),
+        l10n.text("Reason: {reason}", reason=reply.hidden),
+        None if update.withdrawn_at else l10n.button("Edit", "reword", str(reply.id), form=True),
     )
 
 
-def render_unconfirmed(_tx: Transaction, _prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
-    why = speech.text("I only pass on the replies of confirmed members, and you are not one yet.")
-    return speech.card(
-        speech.words("Your reply stays in its thread"),
+def render_unconfirmed(_tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
+    why = l10n.text("I only pass on the replies of confirmed members, and you are not one yet.")
+    return l10n.card(
+        l10n.words("Your reply stays in its thread"),
         None if member.is_in_community else why,
-        speech.button("My to-do list", "home"),
+        l10n.button("My to-do list", "home"),
     )
 
 
-def render_cut(_tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_cut(_tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     """The prompt's subject is the limit."""
-    return speech.card(
-        speech.words("I shared only the beginning of your message"),
-        speech.text(
+    return l10n.card(
+        l10n.words("I shared only the beginning of your message"),
+        l10n.text(
             "I pass on {limit} characters of a message in a thread. Write the rest there as another one.",
             limit=prompt.subject_id,
         ),
     )
 
 
-def render_file_left(_tx: Transaction, _prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
-    return speech.card(
-        speech.words("Your file stays in its thread"),
-        speech.text("I store no files, so people outside that channel do not get it. Write a link instead."),
+def render_file_left(_tx: Transaction, _prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
+    return l10n.card(
+        l10n.words("Your file stays in its thread"),
+        l10n.text("I store no files, so people outside that channel do not get it. Write a link instead."),
     )

@@ -19,80 +19,80 @@ from bot.groups.cards.news_requests import offer_asking
 from bot.groups.cards.reports import count_work, name_period, offer_nothing, render_report_notice
 from bot.groups.news_requests import find_audience
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Asks, Button, Card, Style, Text, TextAnswer, join_facts
 from bot.votes.cards import endorsements
 
 
 def render_report_request(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     meeting = find_meeting_at(tx, prompt.deadline)
     group = tx.groups.get(prompt.subject_id)
     held = list_roles(tx, group, member)
     if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
         return None
-    nothing = offer_nothing(group, speech)
+    nothing = offer_nothing(group, l10n)
     can_ask = bool(find_audience(tx, group, member.id).askable)
-    card = speech.card(
-        _name_deadline(tx, group, meeting, member.zone, speech),
-        _describe_draft(tx, group, meeting, speech),
-        *endorsements.render_endorsed_mandates(tx, [group], speech, url),
-        *_explain_escalation(tx, prompt, member, held, speech),
-        speech.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-        replace(offer_asking(group, speech), label=speech.words("Ask for news")) if can_ask else None,
+    card = l10n.card(
+        _name_deadline(tx, group, meeting, member.zone, l10n),
+        _describe_draft(tx, group, meeting, l10n),
+        *endorsements.render_endorsed_mandates(tx, [group], l10n, url),
+        *_explain_escalation(tx, prompt, member, held, l10n),
+        l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
+        replace(offer_asking(group, l10n), label=l10n.words("Ask for news")) if can_ask else None,
         nothing,
     )
     answer = TextAnswer("preview-report", "text", (("group", group.slug),))
     return replace(card, asks=Asks(text=answer))
 
 
-def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, speech: Speech) -> str:
+def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, l10n: Localizer) -> str:
     """Says when a group's report is due, or that it is late."""
     due = find_report_deadline(tx, meeting)
-    day = speech.weekday(to_local(due, zone).date())
+    day = l10n.weekday(to_local(due, zone).date())
     if due < tx.now:
-        return speech.words("{group}’s report was due on {day}", group=group, day=day)
-    return speech.words("{group}’s report is due on {day}", group=group, day=day)
+        return l10n.words("{group}’s report was due on {day}", group=group, day=day)
+    return l10n.words("{group}’s report is due on {day}", group=group, day=day)
 
 
-def render_deadline(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card:
+def render_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card:
     """When a meeting's reports are due, with a button for each group of the reader that still owes one."""
     due = find_report_deadline(tx, meeting)
-    day = speech.weekday(to_local(due, member.zone).date())
+    day = l10n.weekday(to_local(due, member.zone).date())
     own = tx.memberships.list_group_ids(member.id)
     owing = [group for group in reports.list_groups_without_report(tx, meeting) if group.id in own]
     if due < tx.now:
-        title = speech.words("Reports were due on {day}", day=day)
+        title = l10n.words("Reports were due on {day}", day=day)
     else:
-        title = speech.words("Reports are due on {day}", day=day)
-    return speech.card(
+        title = l10n.words("Reports are due on {day}", day=day)
+    return l10n.card(
         title,
-        speech.text("Deadline: {at}. Late reports are accepted until the meeting begins.", at=due),
-        *(speech.button("Report of {group}", "report", group.slug, group=group) for group in owing),
-        speech.button("Reports", "digest", str(meeting.id)),
+        l10n.text("Deadline: {at}. Late reports are accepted until the meeting begins.", at=due),
+        *(l10n.button("Report of {group}", "report", group.slug, group=group) for group in owing),
+        l10n.button("Reports", "digest", str(meeting.id)),
     )
 
 
-def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, speech: Speech) -> Text:
+def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, l10n: Localizer) -> Text:
     if tx.report_drafts.get(group.id, meeting.id):
-        return speech.text("Your draft is not sent yet.")
+        return l10n.text("Your draft is not sent yet.")
     facts = reports.collect_facts(tx, group, meeting)
-    month = name_period(tx, facts, speech)
+    month = name_period(tx, facts, l10n)
     news = reports.list_attachable(tx, group, meeting)
-    if not news and month == speech.month(to_local(tx.now, tx.community.zone)):
-        return speech.text("The report has no updates yet. Two lines are enough.")
+    if not news and month == l10n.month(to_local(tx.now, tx.community.zone)):
+        return l10n.text("The report has no updates yet. Two lines are enough.")
     if not news:
-        return speech.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)
-    figures = join_facts(*count_work(len(news), facts, speech))
-    return speech.text(
+        return l10n.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)
+    figures = join_facts(*count_work(len(news), facts, l10n))
+    return l10n.text(
         "Since {month}: {figures}. Just say how the group is doing.", month=month, figures=figures
     )
 
 
 def _explain_escalation(
-    tx: Transaction, prompt: Prompt, member: Member, held: frozenset[str], speech: Speech
+    tx: Transaction, prompt: Prompt, member: Member, held: frozenset[str], l10n: Localizer
 ) -> tuple[Text, ...]:
     """Explains why somebody is asked who does not lead the group."""
     if Role.LEAD in held:
@@ -101,41 +101,41 @@ def _explain_escalation(
     others = (len(sent) for reader, sent in asked.items() if reader != member.id)
     if max(others, default=0) < MOST_UNANSWERED:
         return ()
-    return (speech.text("I ask you because nobody has answered so far.", Style.NOTICE),)
+    return (l10n.text("I ask you because nobody has answered so far.", Style.NOTICE),)
 
 
-def offer_as_report(draft: UpdateDraft, group: Group, speech: Speech, *, can_post: bool) -> Card:
+def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_post: bool) -> Card:
     """Shows what a lead has answered to the request for the report."""
     number = str(draft.id)
-    card = speech.card(
-        speech.words("Use this for {group}’s report?", group=group),
-        speech.prose(draft.text),
-        speech.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
-        speech.button("Post as update", "post-update", number, group.slug) if can_post else None,
+    card = l10n.card(
+        l10n.words("Use this for {group}’s report?", group=group),
+        l10n.prose(draft.text),
+        l10n.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
+        l10n.button("Post as update", "post-update", number, group.slug) if can_post else None,
     )
     return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))), is_step=True)
 
 
-def render_report_over(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+def render_report_over(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
     """Shows the report in place of the request, or says why it is no longer needed."""
     meeting = _find_asked_meeting(tx, prompt)
     report = tx.updates.find_report(prompt.subject_id, meeting.id) if meeting else None
     if report:
-        return render_report_notice(tx, report, speech)
+        return render_report_notice(tx, report, l10n)
     group = tx.groups.get(prompt.subject_id)
-    title = speech.words("{group}’s report", group=group)
+    title = l10n.words("{group}’s report", group=group)
     if meeting and meeting.dropped_at:
-        return speech.card(title, speech.text("{meeting} is cancelled and needs no report.", meeting=meeting))
+        return l10n.card(title, l10n.text("{meeting} is cancelled and needs no report.", meeting=meeting))
     if meeting and meeting.starts_at <= tx.now:
-        return speech.card(title, speech.text("The meeting began without it."))
+        return l10n.card(title, l10n.text("The meeting began without it."))
     if meeting and list_roles(tx, group, member) and group in reports.list_groups_without_report(tx, meeting):
-        return speech.card(
-            _name_deadline(tx, group, meeting, member.zone, speech),
-            speech.text("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at),
-            speech.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
+        return l10n.card(
+            _name_deadline(tx, group, meeting, member.zone, l10n),
+            l10n.text("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at),
+            l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
         )
-    return speech.card(
-        title, speech.text("I no longer ask you for it, because the meeting or the group has changed.")
+    return l10n.card(
+        title, l10n.text("I no longer ask you for it, because the meeting or the group has changed.")
     )
 
 
@@ -147,18 +147,20 @@ def _find_asked_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:
     return min(found, key=lambda one: one.dropped_at is not None, default=None)
 
 
-def render_trouble(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str) -> Card | None:
+def render_trouble(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
     """Tells the focal point that a group needs help or has stalled."""
     report = tx.updates.get(prompt.subject_id)
-    return render_report(tx, prompt, member, speech, url) if report and report.state in TROUBLED else None
+    return render_report(tx, prompt, member, l10n, url) if report and report.state in TROUBLED else None
 
 
-def render_report(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card | None:
+def render_report(
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
+) -> Card | None:
     report = tx.updates.get(prompt.subject_id)
-    return render_report_notice(tx, report, speech) if report and report.withdrawn_at is None else None
+    return render_report_notice(tx, report, l10n) if report and report.withdrawn_at is None else None
 
 
-def render_copied(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_copied(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     """Tells a lead that a stored text repeats an update that is gone. It does not repeat the words itself."""
     update = tx.updates.get(prompt.subject_id)
     if update is None or update.withdrawn_at is None:
@@ -170,27 +172,27 @@ def render_copied(tx: Transaction, prompt: Prompt, member: Member, speech: Speec
     if not (can_change or past):
         return None
     group = tx.groups.get(update.group_id)
-    title = speech.words("{group}’s report repeats update {number}", group=group, number=update.id)
+    title = l10n.words("{group}’s report repeats update {number}", group=group, number=update.id)
     why = (
-        speech.text("That update is hidden, but its words are still in the text of the report or its draft.")
+        l10n.text("That update is hidden, but its words are still in the text of the report or its draft.")
         if update.hidden
-        else speech.text(
+        else l10n.text(
             "That update is withdrawn, but its words are still in the text of the report or its draft."
         )
     )
     if can_change:
-        change = speech.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
+        change = l10n.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
         may_change = list_roles(tx, group, member) and group.state not in OVER
-        return speech.card(title, why, change if may_change else None)
-    too_late = speech.text(
+        return l10n.card(title, why, change if may_change else None)
+    too_late = l10n.text(
         "The meeting has begun, so you can only take down the whole report. Visitors do not read its text."
     )
-    return speech.card(title, why, too_late, speech.button("Read all", "read-update", str(past[0].id)))
+    return l10n.card(title, why, too_late, l10n.button("Read all", "read-update", str(past[0].id)))
 
 
-def render_copy_gone(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_copy_gone(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     update = expect(tx.updates.get(prompt.subject_id))
-    title = speech.words("{group}’s report", group=tx.groups.get(update.group_id))
+    title = l10n.words("{group}’s report", group=tx.groups.get(update.group_id))
     if update.withdrawn_at is None:
-        return speech.card(title, speech.text("Update {number} is back.", number=update.id))
-    return speech.card(title, speech.text("It no longer repeats update {number}.", number=update.id))
+        return l10n.card(title, l10n.text("Update {number} is back.", number=update.id))
+    return l10n.card(title, l10n.text("It no longer repeats update {number}.", number=update.id))

@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import list_group_voters, list_held_roles
 from bot.facts.organisations import has_organisations
-from bot.phrases import Speech, Value
+from bot.phrases import Localizer, Value
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style, Text
 
@@ -20,124 +20,122 @@ MEMBER = "member"
 MOST_HOLDERS = 10
 
 
-def name_role(role: Role | None, speech: Speech) -> str:
-    return speech.name("role", MEMBER if role is Role.REPRESENTATIVE else role or OUTSIDE)
+def name_role(role: Role | None, l10n: Localizer) -> str:
+    return l10n.name("role", MEMBER if role is Role.REPRESENTATIVE else role or OUTSIDE)
 
 
-def label_choice(role: Role | None, speech: Speech) -> str:
-    return name_role(role, speech).capitalize() if role else speech.words("Remove from the group")
+def label_choice(role: Role | None, l10n: Localizer) -> str:
+    return name_role(role, l10n).capitalize() if role else l10n.words("Remove from the group")
 
 
-def label_choices(roles: Iterable[Role | None], speech: Speech) -> list[tuple[str, str]]:
-    return [(role.value if role else OUTSIDE, label_choice(role, speech)) for role in roles]
+def label_choices(roles: Iterable[Role | None], l10n: Localizer) -> list[tuple[str, str]]:
+    return [(role.value if role else OUTSIDE, label_choice(role, l10n)) for role in roles]
 
 
-def _join_roles(roles: Roles, speech: Speech) -> str:
-    return ", ".join(name_role(role, speech) for role in BY_RANK if role in roles)
+def _join_roles(roles: Roles, l10n: Localizer) -> str:
+    return ", ".join(name_role(role, l10n) for role in BY_RANK if role in roles)
 
 
-def render_holders(tx: Transaction, group: Group, speech: Speech) -> list[Element]:
+def render_holders(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """Who has another role than that of a member."""
     officers = sorted(tx.memberships.list_officers(group.id), key=lambda held: BY_RANK.index(held.role))
     holders = list(collect_roles(officers).items())
     lines = [
-        speech.paragraph(Strong(tx.people.member(member_id).name), f" · {_join_roles(roles, speech)}")
+        l10n.paragraph(Strong(tx.people.member(member_id).name), f" · {_join_roles(roles, l10n)}")
         for member_id, roles in holders[:MOST_HOLDERS]
     ]
-    return [*lines, *speech.count_more(len(holders) - MOST_HOLDERS)]
+    return [*lines, *l10n.count_more(len(holders) - MOST_HOLDERS)]
 
 
-def render_losses(change: RoleChange, speech: Speech) -> Iterator[Text]:
+def render_losses(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     """What a question says before somebody loses an office or their vote."""
     if change.ends_office:
-        yield speech.text(
-            "This ends their role as {role}.", role=_join_roles(change.ended & IN_CHARGE, speech)
-        )
+        yield l10n.text("This ends their role as {role}.", role=_join_roles(change.ended & IN_CHARGE, l10n))
     if change.given & WITHOUT_VOTE:
-        yield speech.text("Observers and guests do not vote in their group.")
+        yield l10n.text("Observers and guests do not vote in their group.")
 
 
-def render_change(group: Group, change: RoleChange, reader_id: int, speech: Speech) -> Text:
+def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Localizer) -> Text:
     names: dict[str, Value] = {
         "person": Strong(change.person.name),
-        "group": Strong(group.name_in(speech.language)),
+        "group": Strong(group.name_in(l10n.language)),
     }
     role = find_main_role(change.given or change.after)
     if role is None:
-        return speech.text("{person} is no longer in {group}.", Style.NORMAL, **names)
-    names["role"] = name_role(role, speech)
+        return l10n.text("{person} is no longer in {group}.", Style.NORMAL, **names)
+    names["role"] = name_role(role, l10n)
     if change.person.id == reader_id:
-        return speech.text("You are {role} of {group}.", Style.NORMAL, **names)
-    return speech.text("{person} is now {role} of {group}.", Style.NORMAL, **names)
+        return l10n.text("You are {role} of {group}.", Style.NORMAL, **names)
+    return l10n.text("{person} is now {role} of {group}.", Style.NORMAL, **names)
 
 
-def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], speech: Speech) -> list[Text]:
+def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l10n: Localizer) -> list[Text]:
     """What the changes mean for the group's votes. They have been made."""
     concerned = [change for change in changes if change.concerns_vote]
     if not concerned:
         return []
     if group.kind not in JOINABLE:
-        return [speech.text("Roles do not change who votes in {group}.", group=group)]
-    lines = [line for change in concerned for line in _explain_vote(tx, group, change, speech)]
-    return [*dict.fromkeys(lines), *_explain_open_votes(tx, group, speech)]
+        return [l10n.text("Roles do not change who votes in {group}.", group=group)]
+    lines = [line for change in concerned for line in _explain_vote(tx, group, change, l10n)]
+    return [*dict.fromkeys(lines), *_explain_open_votes(tx, group, l10n)]
 
 
-def _explain_vote(tx: Transaction, group: Group, change: RoleChange, speech: Speech) -> Iterator[Text]:
+def _explain_vote(tx: Transaction, group: Group, change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     name, home = change.person.name, change.person.organisation_id
     if change.after & WITHOUT_VOTE:
-        yield speech.text("{person} has no vote in {group}.", person=name, group=group)
+        yield l10n.text("{person} has no vote in {group}.", person=name, group=group)
     elif not has_organisations(tx) and change.after:
-        yield speech.text("{person} can take part in its new votes.", person=name)
+        yield l10n.text("{person} can take part in its new votes.", person=name)
     elif not has_organisations(tx):
-        yield speech.text("{person} is left out of its new votes.", person=name)
+        yield l10n.text("{person} is left out of its new votes.", person=name)
     if has_organisations(tx) and home is not None:
-        yield _explain_organisation(tx, group, home, speech)
+        yield _explain_organisation(tx, group, home, l10n)
 
 
-def _explain_organisation(tx: Transaction, group: Group, organisation_id: int, speech: Speech) -> Text:
+def _explain_organisation(tx: Transaction, group: Group, organisation_id: int, l10n: Localizer) -> Text:
     organisation = tx.organisations.get(organisation_id)
     related = tx.organisations.of_unit(organisation_id)
     is_represented = any(tx.memberships.list_representatives(group.id, other) for other in related)
     if not (is_represented and tx.community.has_group_vote(organisation)):
-        return speech.text("{organisation} is left out of its new votes.", organisation=organisation.name)
+        return l10n.text("{organisation} is left out of its new votes.", organisation=organisation.name)
     if voters := list_group_voters(tx, group.id, organisation_id):
         names = ", ".join(voter.name for voter in voters)
-        return speech.text(
+        return l10n.text(
             "Who votes for {organisation} here: {people}.", organisation=organisation.name, people=names
         )
-    return speech.text(
+    return l10n.text(
         "Nobody votes for {organisation} here until it has a delegate for this group.",
         Style.NOTICE,
         organisation=organisation.name,
     )
 
 
-def _explain_open_votes(tx: Transaction, group: Group, speech: Speech) -> Iterator[Text]:
+def _explain_open_votes(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Text]:
     if tx.votes.open_in(group.id):
-        yield speech.text("Open votes keep their list of voters and their quorum. Votes already given count.")
+        yield l10n.text("Open votes keep their list of voters and their quorum. Votes already given count.")
 
 
 def render_own_change(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     """Tells somebody what another person has made them; None if that has changed again."""
     group = tx.groups.get(prompt.subject_id)
     role = find_main_role(frozenset(list_held_roles(tx, group.id, member.id)))
     if (role or OUTSIDE) != prompt.unit:
         return None
-    card = render_own_role(tx, prompt, member, speech, url)
-    return card if role else replace(card, title=speech.words("You were removed from {group}", group=group))
+    card = render_own_role(tx, prompt, member, l10n, url)
+    return card if role else replace(card, title=l10n.words("You were removed from {group}", group=group))
 
 
-def render_own_role(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card:
+def render_own_role(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
     """What the reader is in a group now."""
     group = tx.groups.get(prompt.subject_id)
     held = frozenset(list_held_roles(tx, group.id, member.id))
     role = find_main_role(held)
-    show = speech.button("Show the group", "show", group.slug)
+    show = l10n.button("Show the group", "show", group.slug)
     if role is None:
-        return speech.card(speech.words("You are no longer in {community}", community=group), show)
-    title = speech.words("Your role in {group}: {role}", group=group, role=name_role(role, speech))
+        return l10n.card(l10n.words("You are no longer in {community}", community=group), show)
+    title = l10n.words("Your role in {group}: {role}", group=group, role=name_role(role, l10n))
     if held.isdisjoint(WITHOUT_VOTE) or group.kind not in JOINABLE:
-        return speech.card(title, show)
-    return speech.card(title, speech.text("You have no vote there. Votes already given count."), show)
+        return l10n.card(title, show)
+    return l10n.card(title, l10n.text("You have no vote there. Votes already given count."), show)

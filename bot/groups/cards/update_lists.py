@@ -10,7 +10,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.text_limits import LIMIT
 from bot.groups.cards.replies import offer_replies, offer_reply
 from bot.groups.cards.updates import cut_content, offer_all, render_author, render_listed
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Prose, Text, plain
 
@@ -51,15 +51,15 @@ def fit_content(content: list[Element], room: int, weigh: Weigh) -> list[Element
     return shown
 
 
-def is_shortened(tx: Transaction, update: Update, speech: Speech) -> bool:
+def is_shortened(tx: Transaction, update: Update, l10n: Localizer) -> bool:
     """Whether even a list with the whole `ROOM` shows only a part of it."""
-    return update.is_report or weigh_in_chat(render_listed(tx, update, speech)) > ROOM - AROUND
+    return update.is_report or weigh_in_chat(render_listed(tx, update, l10n)) > ROOM - AROUND
 
 
 def render_list(
     tx: Transaction,
     updates: Sequence[Update],
-    speech: Speech,
+    l10n: Localizer,
     room: int = ROOM,
     *,
     group: Group | None = None,
@@ -75,29 +75,29 @@ def render_list(
     body: list[Element] = []
     replies = tx.remarks.count_replies([update.id for update in updates[:PAGE]])
     for at, update in enumerate(updates[:PAGE]):
-        content = render_listed(tx, update, speech)
+        content = render_listed(tx, update, l10n)
         room -= AROUND
         if at and weigh_in_chat(content) > room:
             return body, updates[at:]
         shown = fit_content(content, room, weigh_in_chat)
         room -= weigh_in_chat(content)
-        author = render_author(tx, update, speech, names_group=group is None, is_dated=is_dated)
+        author = render_author(tx, update, l10n, names_group=group is None, is_dated=is_dated)
         body += [replace(author, spans=(f"{update.id}. ", *author.spans)) if is_numbered else author, *shown]
         if update.withdrawn_at is None:
-            more = [offer_all(update, speech)] if shown != content or update.is_report else []
-            answers = offer_discussion(update, replies[update.id], speech)
+            more = [offer_all(update, l10n)] if shown != content or update.is_report else []
+            answers = offer_discussion(update, replies[update.id], l10n)
             if not counts_replies:
-                answers[1:] = [replace(one, label=speech.words("Read replies")) for one in answers[1:]]
+                answers[1:] = [replace(one, label=l10n.words("Read replies")) for one in answers[1:]]
             body.append(Actions((*answers, *more, *offer(update))))
     return body, updates[PAGE:]
 
 
-def offer_discussion(update: Update, replies: int, speech: Speech) -> list[Button]:
-    return [offer_reply(update, speech), *([offer_replies(update, replies, speech)] if replies else [])]
+def offer_discussion(update: Update, replies: int, l10n: Localizer) -> list[Button]:
+    return [offer_reply(update, l10n), *([offer_replies(update, replies, l10n)] if replies else [])]
 
 
 def render_news_of(
-    tx: Transaction, updates: Sequence[Update], speech: Speech, room: int, group: Group | None = None
+    tx: Transaction, updates: Sequence[Update], l10n: Localizer, room: int, group: Group | None = None
 ) -> list[Element]:
     """The updates of a period, or of one group's week. Those that do not fit are behind *Read all*.
 
@@ -105,11 +105,11 @@ def render_news_of(
     """
     is_week = group is not None
     body, rest = render_list(
-        tx, updates, speech, room, group=group, is_dated=not is_week, counts_replies=not is_week
+        tx, updates, l10n, room, group=group, is_dated=not is_week, counts_replies=not is_week
     )
     if rest:
-        read = speech.button("Read all", "updates", *point_at(rest[0], group))
-        body += [*speech.count_more(len(rest)), Actions((read,))]
+        read = l10n.button("Read all", "updates", *point_at(rest[0], group))
+        body += [*l10n.count_more(len(rest)), Actions((read,))]
     return body
 
 

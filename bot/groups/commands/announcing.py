@@ -31,7 +31,7 @@ def _list_groups(ctx: Context) -> list[Group]:
 
 
 def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
-    everybody = ctx.speech.words("All members")
+    everybody = ctx.l10n.words("All members")
     return [
         (group.slug, everybody if group.kind is GroupKind.PLENARY else group.title_in(ctx.language))
         for group in _list_groups(ctx)
@@ -112,14 +112,14 @@ def announce(ctx: Context) -> Reply:
 
 
 def _ask_first(ctx: Context, group: Group, text: str) -> None:
-    speech = ctx.speech
+    l10n = ctx.l10n
     reach = find_reach(ctx.tx, group, ctx.member.id, mails=ctx.mails)
     if group.kind is GroupKind.PLENARY:
-        title = speech.count_words(
+        title = l10n.count_words(
             "Send this to {count} member?", "Send this to all {count} members?", reach.size
         )
     else:
-        title = speech.count_words(
+        title = l10n.count_words(
             "Send this to {count} person in {group}?",
             "Send this to the {count} people in {group}?",
             reach.size,
@@ -129,36 +129,36 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
     ctx.exact |= {"group": group.slug, "text": text}
     ctx.confirm(
         title,
-        speech.prose(text),
-        speech.paragraph(*ways, style=Style.MUTED) if ways else None,
-        yes=speech.words("Send it"),
+        l10n.prose(text),
+        l10n.paragraph(*ways, style=Style.MUTED) if ways else None,
+        yes=l10n.words("Send it"),
     )
 
 
 def _describe_reach(ctx: Context, group: Group, reach: Reach) -> Iterator[Spans]:
-    speech = ctx.speech
+    l10n = ctx.l10n
     if reach.in_channels:
         names = (
-            known.entrance.name or speech.words("a channel") for known in ctx.tx.rosters.list_known(group.id)
+            known.entrance.name or l10n.words("a channel") for known in ctx.tx.rosters.list_known(group.id)
         )
         channels = ", ".join(dict.fromkeys(names))
-        yield speech.count(
+        yield l10n.count(
             "{count} reads it in {channels}.",
             "{count} read it in {channels}.",
             reach.in_channels,
             channels=channels,
         )
     if reach.last_at > ctx.now:
-        yield speech.count(
+        yield l10n.count(
             "{count} gets a message, {at}.",
             "{count} get a message, the last {at}.",
             reach.in_private,
             at=reach.last_at,
         )
     elif reach.in_private:
-        yield speech.count("{count} gets a message now.", "{count} get a message now.", reach.in_private)
+        yield l10n.count("{count} gets a message now.", "{count} get a message now.", reach.in_private)
     if reach.unreached:
         named = [member.name for member in reach.unreached[:MOST_NAMED]]
-        yield speech.say("I cannot reach {names}.", names=speech.join_some(named, len(reach.unreached)))
+        yield l10n.say("I cannot reach {names}.", names=l10n.join_some(named, len(reach.unreached)))
     if reach.has_newcomers:
-        yield speech.say("People must sign in before I can send them announcements.")
+        yield l10n.say("People must sign in before I can send them announcements.")

@@ -62,14 +62,14 @@ def list_calls(ctx: Context) -> Reply:
         ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True) if can_plan else None
     )
     if not coming:
-        return ctx.show(ctx.speech.words("No call is planned"), plan)
+        return ctx.show(ctx.l10n.words("No call is planned"), plan)
     listed = coming if group else keep_next_of_series(coming)
     shown = listed[: MOST_LISTED if ctx.in_chat else None]
-    more = ctx.speech.count_more(len(listed) - len(shown))
+    more = ctx.l10n.count_more(len(listed) - len(shown))
     if EXPECTED.name in ctx.values:
         return _show_expected(ctx, shown, *more)
-    title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.speech)
-    reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech) if group else None
+    title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.l10n)
+    reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n) if group else None
     return ctx.show(title, *_describe_calls(ctx, shown, is_whole=group is not None), *more, plan, reminders)
 
 
@@ -77,35 +77,35 @@ def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply
     body: list[Element] = []
     for call in shown:
         body += (
-            ctx.speech.paragraph(count_expected(ctx.tx, call, ctx.speech), style=Style.HEADING),
-            cards.describe_call(call, ctx.speech),
-            render_expected(ctx.tx, call, ctx.speech, is_host=ctx.may_run(call.group_id)),
+            ctx.l10n.paragraph(count_expected(ctx.tx, call, ctx.l10n), style=Style.HEADING),
+            cards.describe_call(call, ctx.l10n),
+            render_expected(ctx.tx, call, ctx.l10n, is_host=ctx.may_run(call.group_id)),
         )
-    title = count_expected(ctx.tx, shown[0], ctx.speech)
+    title = count_expected(ctx.tx, shown[0], ctx.l10n)
     return ctx.show(title, *body[1:], *more, ctx.button("See calls", "calls"))
 
 
 def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> Iterator[Element]:
     """Each call with its buttons. The next call of a series also has its rhythm."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     own = list_own_groups(ctx)
     missed = ctx.tx.calls.list_missed(ctx.member.id, shown)
     running = {series.id: series for series in ctx.tx.calls.list_series({call.group_id for call in shown})}
     for call in shown:
         if call is shown[0]:
-            yield cards.describe_topic(call, speech)
+            yield cards.describe_topic(call, l10n)
         else:
-            yield speech.paragraph(cards.name_call(ctx.tx, call, speech), style=Style.HEADING)
-            yield cards.describe_call(call, speech)
+            yield l10n.paragraph(cards.name_call(ctx.tx, call, l10n), style=Style.HEADING)
+            yield cards.describe_call(call, l10n)
         has_hosts = call.group_id in own and apologies.list_hosts(ctx.tx, call, ctx.member.id)
-        excuse = cards.offer_excuse(call, speech, is_absent=call.id in missed) if has_hosts else None
-        yield Actions((*cards.list_buttons(call, ctx.now, speech, excuse), *list_changes(ctx, call)))
+        excuse = cards.offer_excuse(call, l10n, is_absent=call.id in missed) if has_hosts else None
+        yield Actions((*cards.list_buttons(call, ctx.now, l10n, excuse), *list_changes(ctx, call)))
         is_muted = not is_whole and ctx.tx.calls.is_muted(call.group_id, ctx.member.id)
-        if is_muted and (back := cards.offer_reminders(ctx.tx, call.group_id, ctx.member, speech)):
+        if is_muted and (back := cards.offer_reminders(ctx.tx, call.group_id, ctx.member, l10n)):
             yield Actions((back,))
         if series := running.pop(call.series_id or 0, None):
-            yield describe_pattern(series, speech)
-            dates = () if is_whole else (offer_dates(ctx.tx, series, speech),)
+            yield describe_pattern(series, l10n)
+            dates = () if is_whole else (offer_dates(ctx.tx, series, l10n),)
             if buttons := (*dates, *list_series_changes(ctx, call)):
                 yield Actions(buttons)
 
@@ -146,7 +146,7 @@ def check_in(ctx: Context) -> Reply:
     organisation = ctx.own_organisation()
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
     counts = ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name)
-    card = cards.render_start(ctx.tx, call, ctx.member, ctx.speech)
+    card = cards.render_start(ctx.tx, call, ctx.member, ctx.l10n)
     return ctx.show(card.title, *card.body, None if organisation.is_person else counts)
 
 
@@ -179,15 +179,15 @@ def excuse_from_call(ctx: Context) -> Reply:
     group = ctx.tx.groups.get(call.group_id)
     hosts = apologies.list_hosts(ctx.tx, call, ctx.member.id)
     _store_answer(ctx, call, is_absent=True)
-    facts = cards.describe_call(call, ctx.speech)
-    title = ctx.speech.words("Not coming to the {group} call?", group=group)
-    ctx.propose(title, facts, yes=ctx.speech.words("Tell the lead"))
+    facts = cards.describe_call(call, ctx.l10n)
+    title = ctx.l10n.words("Not coming to the {group} call?", group=group)
+    ctx.propose(title, facts, yes=ctx.l10n.words("Tell the lead"))
     names = ", ".join(ctx.tx.people.member(host).name for host in sorted(hosts))
     return ctx.show(
-        ctx.speech.words("You are not coming to the {group} call", group=group),
+        ctx.l10n.words("You are not coming to the {group} call", group=group),
         facts,
         ctx.muted("I will tell {names}.", names=names),
-        cards.put_in_place(cards.offer_excuse(call, ctx.speech, is_absent=True)),
+        cards.put_in_place(cards.offer_excuse(call, ctx.l10n, is_absent=True)),
     )
 
 
@@ -214,11 +214,11 @@ def take_back_excuse(ctx: Context) -> Reply:
     call = plan_coming_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     _store_answer(ctx, call, is_absent=False)
-    excuse = cards.choose_excuse(ctx.tx, call, ctx.member, ctx.speech)
+    excuse = cards.choose_excuse(ctx.tx, call, ctx.member, ctx.l10n)
     return ctx.show(
-        ctx.speech.words("You are coming to the {group} call", group=group),
-        cards.describe_call(call, ctx.speech),
-        *cards.list_buttons(call, ctx.now, ctx.speech, excuse and cards.put_in_place(excuse)),
+        ctx.l10n.words("You are coming to the {group} call", group=group),
+        cards.describe_call(call, ctx.l10n),
+        *cards.list_buttons(call, ctx.now, ctx.l10n, excuse and cards.put_in_place(excuse)),
         *list_changes(ctx, call),
     )
 
@@ -253,20 +253,20 @@ def switch_reminders(ctx: Context) -> Reply:
     group = ctx.group()
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
-    switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.speech)
+    switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n)
     if is_muted:
         return ctx.show(
-            ctx.speech.words("You get no reminders of {group}’s calls", group=group),
-            ctx.speech.text("You still hear when a call is planned, changed or cancelled."),
+            ctx.l10n.words("You get no reminders of {group}’s calls", group=group),
+            ctx.l10n.text("You still hear when a call is planned, changed or cancelled."),
             switch,
         )
     if ctx.member.wants_fewer:
         return ctx.show(
-            ctx.speech.words("You get fewer messages"),
-            ctx.speech.text("Reminders of calls only come if you get all messages."),
+            ctx.l10n.words("You get fewer messages"),
+            ctx.l10n.text("Reminders of calls only come if you get all messages."),
             ctx.button("Get all messages", "fewer", "back"),
         )
-    return ctx.show(ctx.speech.words("You get reminders of {group}’s calls again", group=group), switch)
+    return ctx.show(ctx.l10n.words("You get reminders of {group}’s calls again", group=group), switch)
 
 
 def _require_membership(ctx: Context, group: Group) -> None:

@@ -107,10 +107,10 @@ def change_series(ctx: Context, first: Call, time: CallTime, *, restarts: bool =
     call = expect(ctx.tx.calls.get(first.id))
     keep_exact(ctx, call, wanted.rhythm)
     ctx.confirm(
-        ctx.speech.words("Change this call and all later ones?"),
-        describe_with_link(call, ctx.speech),
-        cards.describe_pattern(wanted, ctx.speech),
-        yes=ctx.speech.words("Change the series"),
+        ctx.l10n.words("Change this call and all later ones?"),
+        describe_with_link(call, ctx.l10n),
+        cards.describe_pattern(wanted, ctx.l10n),
+        yes=ctx.l10n.words("Change the series"),
     )
     return show_planned(ctx, call, first, is_changed=True)
 
@@ -148,10 +148,10 @@ def cancel_calls(ctx: Context) -> Reply:
     series = expect(ctx.tx.calls.get_series(first.series_id))
     cancel_rest(ctx.tx, series, first.starts_at, ctx.member.id)
     ctx.confirm(
-        ctx.speech.words("Cancel this call and all later ones?"),
-        ctx.speech.paragraph(cards.name_series(ctx.tx, series, ctx.speech)),
-        ctx.speech.text("The first cancelled call would be {at}.", at=first.starts_at),
-        yes=ctx.speech.words("Cancel the series"),
+        ctx.l10n.words("Cancel this call and all later ones?"),
+        ctx.l10n.paragraph(cards.name_series(ctx.tx, series, ctx.l10n)),
+        ctx.l10n.text("The first cancelled call would be {at}.", at=first.starts_at),
+        yes=ctx.l10n.words("Cancel the series"),
     )
     ended = expect(ctx.tx.calls.get_series(series.id))
-    return Reply(cards.render_ended(ctx.tx, ended, ctx.speech))
+    return Reply(cards.render_ended(ctx.tx, ended, ctx.l10n))

@@ -59,7 +59,7 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     held = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
     known = {"link": held[-1].link if held else "", **values}
     params, shown = prepare_inputs(ctx, known, None, has_once=True)
-    title = ctx.speech.words("Plan a call of {group}", group=group) if group else ""
+    title = ctx.l10n.words("Plan a call of {group}", group=group) if group else ""
     return build_group_form(ctx, group, params, shown, title=title)
 
 
@@ -144,14 +144,14 @@ def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str)
     announce_call(ctx.tx, call, ctx.member.id)
     keep_exact(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
     series = ctx.tx.calls.get_series(call.series_id)
-    title = ctx.speech.words("Plan a call of {group}?", group=group)
-    yes = ctx.speech.words("Plan the call")
-    pattern = describe_pattern(series, ctx.speech) if series else None
-    channels = cards.render_channels(ctx.tx, call, ctx.speech)
+    title = ctx.l10n.words("Plan a call of {group}?", group=group)
+    yes = ctx.l10n.words("Plan the call")
+    pattern = describe_pattern(series, ctx.l10n) if series else None
+    channels = cards.render_channels(ctx.tx, call, ctx.l10n)
     # The buttons of earlier versions have agreed to these words.
-    ctx.propose(title, cards.describe_with_link(call, ctx.speech), pattern, channels, yes=yes)
+    ctx.propose(title, cards.describe_with_link(call, ctx.l10n), pattern, channels, yes=yes)
     ask = ctx.confirm if time.is_later else ctx.propose
-    ask(title, *cards.describe_proposed(call, time.zone, ctx.member, ctx.speech), pattern, channels, yes=yes)
+    ask(title, *cards.describe_proposed(call, time.zone, ctx.member, ctx.l10n), pattern, channels, yes=yes)
     return call
 
 
@@ -161,14 +161,12 @@ def _complete_call(ctx: Context, before: Call, wanted: Call) -> Call:
     overwrites = before.link not in ("", call.link) or before.topic not in ("", call.topic)
     if overwrites or call.ends_at < before.ends_at or (call != before and ctx.request.args.fields):
         ctx.confirm(
-            ctx.speech.words("Change the call?"),
-            ctx.speech.text(
-                "{group} has a call at this time already:", group=ctx.tx.groups.get(call.group_id)
-            ),
-            cards.describe_with_link(before, ctx.speech),
-            ctx.speech.text("It would become:"),
-            cards.describe_with_link(call, ctx.speech),
-            yes=ctx.speech.words("Change the call"),
+            ctx.l10n.words("Change the call?"),
+            ctx.l10n.text("{group} has a call at this time already:", group=ctx.tx.groups.get(call.group_id)),
+            cards.describe_with_link(before, ctx.l10n),
+            ctx.l10n.text("It would become:"),
+            cards.describe_with_link(call, ctx.l10n),
+            yes=ctx.l10n.words("Change the call"),
         )
     return call
 
@@ -179,10 +177,10 @@ def _change_call(ctx: Context, before: Call, wanted: Call) -> Call:
         tell_of_change(ctx.tx, before, call, ctx.member.id)
         keep_exact(ctx, call)
         ctx.propose(
-            ctx.speech.words("Change the call?"),
-            cards.describe_with_link(call, ctx.speech),
-            cards.render_channels(ctx.tx, call, ctx.speech),
-            yes=ctx.speech.words("Change the call"),
+            ctx.l10n.words("Change the call?"),
+            cards.describe_with_link(call, ctx.l10n),
+            cards.render_channels(ctx.tx, call, ctx.l10n),
+            yes=ctx.l10n.words("Change the call"),
         )
     return call
 
@@ -229,10 +227,10 @@ def move_call(ctx: Context) -> Reply:
     ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
     if call.starts_at != before.starts_at:
         ask(
-            ctx.speech.words("Move the call?"),
-            cards.describe_with_link(call, ctx.speech),
+            ctx.l10n.words("Move the call?"),
+            cards.describe_with_link(call, ctx.l10n),
             ctx.muted("So far it is planned for {at}.", at=before.starts_at),
-            yes=ctx.speech.words("Move the call"),
+            yes=ctx.l10n.words("Move the call"),
         )
     return show_planned(ctx, call, before)
 
@@ -251,14 +249,14 @@ def cancel_call(ctx: Context) -> Reply:
     before = lock_coming_call(ctx)
     call = _change_call(ctx, before, replace(before, cancelled_at=ctx.now))
     top_up(ctx.tx, call.series_id)
-    name = Strong(cards.name_call(ctx.tx, call, ctx.speech))
+    name = Strong(cards.name_call(ctx.tx, call, ctx.l10n))
     ctx.confirm(
-        ctx.speech.words("Cancel the call?"),
-        ctx.speech.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at),
+        ctx.l10n.words("Cancel the call?"),
+        ctx.l10n.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at),
         ctx.button("Cancel the series", "cancel calls", ctx.exact["call"]) if call.series_id else None,
-        yes=ctx.speech.words("Cancel the call"),
+        yes=ctx.l10n.words("Cancel the call"),
     )
-    return Reply(cards.render_call(ctx.tx, call, ctx.speech))
+    return Reply(cards.render_call(ctx.tx, call, ctx.l10n))
 
 
 def _require_repeatable(ctx: Context) -> None:

@@ -95,11 +95,11 @@ def follow(ctx: Context) -> Reply:
     _show_group(ctx, conversation.id, _choose_languages(ctx, conversation))
     reply = ctx.done(
         "This channel now follows a group",
-        ctx.speech.text(
+        ctx.l10n.text(
             "This channel now gets {group}’s news, calls and votes.",
             group=Strong(group.name_in(ctx.language)),
         ),
-        ctx.speech.text("A channel shows one group, so {group} no longer appears here.", group=before)
+        ctx.l10n.text("A channel shows one group, so {group} no longer appears here.", group=before)
         if before and before.id != group.id
         else None,
         ctx.button("Stop showing it", "unfollow", group.slug),
@@ -120,7 +120,7 @@ def _choose_languages(ctx: Context, channel: Conversation) -> tuple[str, ...]:
 
 def _read_languages(ctx: Context) -> tuple[str, ...]:
     """The languages by codes or names, each once: “FR, en” or “French and English”."""
-    vocabularies = [ctx.speeches(code).vocabulary for code in ctx.tx.community.languages]
+    vocabularies = [ctx.localizers(code).vocabulary for code in ctx.tx.community.languages]
     joining = frozenset().union(*(words.words("and", "or") for words in vocabularies))
     words = filter(None, re.split(r"[\s,;/&+]+", ctx.text("languages")))
     return tuple(dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in joining))
@@ -177,8 +177,8 @@ def ask_for_channel(ctx: Context) -> Reply:
     group = ctx.group()
     channel = _find_wanted_channel(ctx)
     if channel.follows == group.id:
-        return ctx.show(ctx.speech.words("This channel already shows {group}", group=group))
-    name = ctx.speech.excerpt(ctx.request.channel_name or ctx.text("name"), LONGEST_NAME)
+        return ctx.show(ctx.l10n.words("This channel already shows {group}", group=group))
+    name = ctx.l10n.excerpt(ctx.request.channel_name or ctx.text("name"), LONGEST_NAME)
     request = ChannelRequest(channel.id, ctx.identity.id, _choose_languages(ctx, channel), name)
     readers = sorted(list_lead_ids(ctx.tx, group.id) or list_secretary_ids(ctx.tx))
     ctx.tx.groups.lock(group.id)
@@ -186,7 +186,7 @@ def ask_for_channel(ctx: Context) -> Reply:
     names = ", ".join(ctx.tx.people.member(reader).name for reader in readers)
     return ctx.done(
         "Request for a channel",
-        ctx.speech.text("I have asked {names} to show {group} in the channel.", names=names, group=group),
+        ctx.l10n.text("I have asked {names} to show {group} in the channel.", names=names, group=group),
     )
 
 
@@ -228,7 +228,7 @@ def allow_channel(ctx: Context) -> Reply:
         asker = expect(channel_requests.find_asker(ctx.tx, prompt))
         key = channel_requests.build_answer_key(prompt)
         tell(ctx.tx, key, CHANNEL_ALLOWED, group.id, [asker.id], prompt.unit)
-    return Reply(expect(channel_requests.render_allowed(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url)))
+    return Reply(expect(channel_requests.render_allowed(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url)))
 
 
 def _require_followed(ctx: Context) -> None:
@@ -254,10 +254,10 @@ def unfollow(ctx: Context) -> Reply:
     conversation = expect(_find_channel(ctx))
     ctx.tx.conversations.follow(conversation.id, None, ())
     if conversation.key != ctx.request.conversation:
-        return ctx.show(ctx.speech.words("That channel no longer shows {group}", group=group))
+        return ctx.show(ctx.l10n.words("That channel no longer shows {group}", group=group))
     return ctx.done(
         "No longer shown here",
-        ctx.speech.text(
+        ctx.l10n.text(
             "Nothing new from {group} appears here any more.", group=Strong(group.name_in(ctx.language))
         ),
     )

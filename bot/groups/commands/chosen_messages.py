@@ -75,15 +75,13 @@ def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
     """Asks only once per message, even if several people suggest it."""
     if posted:
         group = ctx.tx.groups.get(posted.group_id)
-        title = ctx.speech.words(
-            "{person} has already posted this to {group}", person=author.name, group=group
-        )
+        title = ctx.l10n.words("{person} has already posted this to {group}", person=author.name, group=group)
         return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
     if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
-        return ctx.show(ctx.speech.words("I have already asked {person} about this", person=author.name))
+        return ctx.show(ctx.l10n.words("I have already asked {person} about this", person=author.name))
     draft = ctx.tx.update_drafts.add(author.id, check_text(ctx.text("text")), ctx.request.origin)
     suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
     return ctx.show(
-        ctx.speech.words("I will ask {person} to post this", person=author.name),
-        ctx.speech.text("It is their news, so it appears under their name."),
+        ctx.l10n.words("I will ask {person} to post this", person=author.name),
+        ctx.l10n.text("It is their news, so it appears under their name."),
     )

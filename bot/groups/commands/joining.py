@@ -37,13 +37,13 @@ def list_groups(ctx: Context) -> Reply:
     if ctx.is_brief and (offered := cards.list_open_groups(ctx.tx, own)):
         return ctx.done(
             "Working groups",
-            *cards.render_choice(ctx.tx, offered, own, ctx.speech),
-            *render_endorsed_mandates(ctx.tx, offered, ctx.speech, ctx.url),
+            *cards.render_choice(ctx.tx, offered, own, ctx.l10n),
+            *render_endorsed_mandates(ctx.tx, offered, ctx.l10n, ctx.url),
             ctx.button("Details", "groups", "everything", style=Style.MUTED),
             *offer_new_group(ctx),
         )
     buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in groups)
-    endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.speech, ctx.url)
+    endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.l10n, ctx.url)
     return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons), *offer_new_group(ctx))
 
 
@@ -55,27 +55,27 @@ def _count_units(ctx: Context, group: Group) -> str:
 
 
 def _build_table(ctx: Context, own: Collection[int]) -> Table:
-    speech = ctx.speech
+    l10n = ctx.l10n
     header = (
-        speech.words("Group"),
-        speech.words("Kind"),
-        speech.words("State"),
-        speech.words("Organisations"),
-        speech.words("You are in it"),
-        speech.words("Purpose"),
+        l10n.words("Group"),
+        l10n.words("Kind"),
+        l10n.words("State"),
+        l10n.words("Organisations"),
+        l10n.words("You are in it"),
+        l10n.words("Purpose"),
     )
     rows = (
         (
             group.name_in(ctx.language),
-            name_kind(group, speech),
-            speech.name("group state", group.state.value),
+            name_kind(group, l10n),
+            l10n.name("group state", group.state.value),
             _count_units(ctx, group),
-            speech.words("yes") if group.id in own else "",
-            cards.find_purpose(ctx.tx, group, speech),
+            l10n.words("yes") if group.id in own else "",
+            cards.find_purpose(ctx.tx, group, l10n),
         )
         for group in ctx.tx.groups.all()
     )
-    return speech.table(header, rows)
+    return l10n.table(header, rows)
 
 
 def _require_joinable(ctx: Context) -> None:
@@ -115,11 +115,11 @@ def join(ctx: Context) -> Reply:
     role = _read_role(ctx)
     # The sender sees this question only if the parser has guessed the command.
     ctx.propose(
-        ctx.speech.words("Join {group}?", group=group),
-        *render_purpose(group, ctx.speech),
-        ctx.speech.text("Your role: {role}.", role=ctx.speech.name("role", role.value)),
+        ctx.l10n.words("Join {group}?", group=group),
+        *render_purpose(group, ctx.l10n),
+        ctx.l10n.text("Your role: {role}.", role=ctx.l10n.name("role", role.value)),
         _offer_observing(ctx, group) if role is Role.REPRESENTATIVE else None,
-        yes=ctx.speech.words("Join the group"),
+        yes=ctx.l10n.words("Join the group"),
     )
     if ctx.member.organisation_id is None:
         return _keep_wish(ctx, group, role)
@@ -132,7 +132,7 @@ def join(ctx: Context) -> Reply:
         change_roles(ctx.tx, group, [change], ctx.member.id)
     elif IN_CHARGE.isdisjoint(change.before):  # a lead may be in it without having joined
         raise Refusal("You are already in {group}.", group=group).offer("Show the group", "show", group.slug)
-    return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.speech))
+    return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.l10n))
 
 
 def _offer_observing(ctx: Context, group: Group) -> Button | None:
@@ -144,13 +144,13 @@ def _offer_observing(ctx: Context, group: Group) -> Button | None:
 def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
     ctx.tx.join_wishes.keep(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
-        return Reply(cards.render_waiting(ctx.tx, claim, ctx.speech))
+        return Reply(cards.render_waiting(ctx.tx, claim, ctx.l10n))
     if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
         return ctx.commands["organisation"].handler(ctx)
     return ctx.show(
-        ctx.speech.words("Which organisation do you work for?"),
-        ctx.speech.text("Once that is confirmed, you join {group}.", group=group),
-        *cards.build_newcomer_buttons(ctx.speech),
+        ctx.l10n.words("Which organisation do you work for?"),
+        ctx.l10n.text("Once that is confirmed, you join {group}.", group=group),
+        *cards.build_newcomer_buttons(ctx.l10n),
     )
 
 
@@ -188,9 +188,9 @@ def leave(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
-    ctx.propose(ctx.speech.words("Leave {group}?", group=group), yes=ctx.speech.words("Leave the group"))
+    ctx.propose(ctx.l10n.words("Leave {group}?", group=group), yes=ctx.l10n.words("Leave the group"))
     if ctx.tx.join_wishes.drop(ctx.member.id, group.id):
-        return ctx.show(ctx.speech.words("You will not join {group}", group=group))
+        return ctx.show(ctx.l10n.words("You will not join {group}", group=group))
     ctx.authorise(Action.TAKE_PART)
     held = list_held_roles(ctx.tx, group.id, ctx.member.id)
     if not held:
@@ -199,8 +199,8 @@ def leave(ctx: Context) -> Reply:
         _confirm_leaving(ctx, group, given)
     lapsed = change_roles(ctx.tx, group, [plan_role(ctx.tx, group, ctx.member, None)], ctx.member.id)
     return ctx.show(
-        ctx.speech.words("You have left: {group}", group=group),
-        *render_lapses(ctx.tx, lapsed, ctx.speech),
+        ctx.l10n.words("You have left: {group}", group=group),
+        *render_lapses(ctx.tx, lapsed, ctx.l10n),
         ctx.button("Join again", "join", group.slug) if can_be_joined(group) else None,
     )
 
@@ -210,13 +210,13 @@ _GIVEN = IN_CHARGE | {Role.GUEST}
 
 
 def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> None:
-    names = ", ".join(ctx.speech.name("role", role.value) for role in roles)
+    names = ", ".join(ctx.l10n.name("role", role.value) for role in roles)
     ctx.confirm(
-        ctx.speech.words("Leave {group} and end your role?", group=group),
-        ctx.speech.text("You lead {group}. Joining again does not bring that back.", group=group)
+        ctx.l10n.words("Leave {group} and end your role?", group=group),
+        ctx.l10n.text("You lead {group}. Joining again does not bring that back.", group=group)
         if LEADING.intersection(roles)
-        else ctx.speech.text("Your role there: {role}. Joining again does not bring it back.", role=names),
+        else ctx.l10n.text("Your role there: {role}. Joining again does not bring it back.", role=names),
         ctx.button("Show the group", "show", group.slug),
-        yes=ctx.speech.words("Leave the group"),
+        yes=ctx.l10n.words("Leave the group"),
         erases=True,
     )

@@ -41,7 +41,7 @@ UNTIL = Param("until", Takes.MOMENT, "Until the end of", after="until", day=True
 def _list_steps(ctx: Context) -> list[tuple[str, str]]:
     allowed = list(GroupMove) if ctx.is_allowed(Action.ADMINISTER) else [GroupMove.DORMANT]
     moves = (move for move in allowed if move is not GroupMove.EXTEND or uses_mandates(ctx.tx))
-    return [(move.value, ctx.speech.name("group step", move.value)) for move in moves]
+    return [(move.value, ctx.l10n.name("group step", move.value)) for move in moves]
 
 
 STEP = Param("step", Takes.WORD, "Step", options=_list_steps, key=True)
@@ -66,7 +66,7 @@ _ACTS = {
 
 def _name_step(ctx: Context, group: Group, move: GroupMove) -> tuple[str, str]:
     """The title and the button of a step's form."""
-    return ctx.speech.words(_TITLES[move], group=group), ctx.speech.words(_ACTS[move])
+    return ctx.l10n.words(_TITLES[move], group=group), ctx.l10n.words(_ACTS[move])
 
 
 def _is_formal(ctx: Context, group: Group) -> bool:
@@ -91,7 +91,7 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params: tuple[Param, ...] = (DECISION,)
     intro: list[Element] = []
     if move is GroupMove.APPROVE and (draft := ctx.tx.mandates.get_draft(group.id)):
-        intro = mandates.render_draft(draft.charter, ctx.speech)
+        intro = mandates.render_draft(draft.charter, ctx.l10n)
     elif move is GroupMove.EXTEND:
         params = (UNTIL, DECISION)
     elif move is GroupMove.DORMANT:
@@ -122,7 +122,7 @@ def _require_possible_step(ctx: Context) -> None:
         raise Refusal(
             "{group} is {state} now, so this step cannot be taken.",
             group=group,
-            state=ctx.speech.name("group state", group.state.value),
+            state=ctx.l10n.name("group state", group.state.value),
         ).offer("Show the group", "show", group.slug)
 
 
@@ -159,7 +159,7 @@ def _read_move(ctx: Context) -> GroupMove:
             step=ctx.text("step"),
             remedy=phrase(
                 "Steps: {steps}.",
-                steps=", ".join(ctx.speech.name("group step", offered.value) for offered in GroupMove),
+                steps=", ".join(ctx.l10n.name("group step", offered.value) for offered in GroupMove),
             ),
         )
     return move
@@ -216,9 +216,9 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
         ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
     )
     ctx.confirm(
-        ctx.speech.words("End {group}?", group=group),
+        ctx.l10n.words("End {group}?", group=group),
         *describe_values(ctx, {"decision": decision, "report": report, "reason": "" if report else reason}),
-        ctx.speech.text("You cannot undo this."),
+        ctx.l10n.text("You cannot undo this."),
         yes=_name_step(ctx, group, move)[1],
         erases=True,
     )
@@ -231,10 +231,10 @@ def _needs_report(ctx: Context, group: Group, move: GroupMove) -> bool:
 
 def _explain_ending(ctx: Context, group: Group) -> Element:
     if list_lead_ids(ctx.tx, group.id):
-        return ctx.speech.text("Somebody leads this group, so it closes with a final report.")
+        return ctx.l10n.text("Somebody leads this group, so it closes with a final report.")
     if group.state is GroupState.PROPOSED:
-        return ctx.speech.text("It is only proposed. Say why you do not approve it.")
-    return ctx.speech.text("Nobody leads this group: it may close without a final report, for a reason.")
+        return ctx.l10n.text("It is only proposed. Say why you do not approve it.")
+    return ctx.l10n.text("Nobody leads this group: it may close without a final report, for a reason.")
 
 
 def _can_rest_freely(ctx: Context, group: Group) -> bool:
@@ -266,16 +266,16 @@ def _take_step(ctx: Context, group: Group, move: GroupMove, step: GroupStep) -> 
     title, act = _name_step(ctx, group, move)
     until = ctx.text("until") if move is GroupMove.EXTEND else ""
     facts = describe_values(ctx, {"decision": step.decision, "until": until})
-    ctx.propose(ctx.speech.words("{act}?", act=title), *facts, yes=act)
+    ctx.propose(ctx.l10n.words("{act}?", act=title), *facts, yes=act)
     take_step(ctx.tx, group.id, step)
     changed = ctx.tx.groups.get(group.id)
     return ctx.show(
         changed.name_in(ctx.language),
         *(
-            lifecycle.render_ending(ctx.tx, changed, ctx.speech)
-            or lifecycle.render_last_step(ctx.tx, changed, ctx.speech)
+            lifecycle.render_ending(ctx.tx, changed, ctx.l10n)
+            or lifecycle.render_last_step(ctx.tx, changed, ctx.l10n)
         ),
-        ctx.speech.text("Its members get a message."),
+        ctx.l10n.text("Its members get a message."),
         ctx.button("Show the group", "show", changed.slug),
     )
 
@@ -311,11 +311,11 @@ def prolong(ctx: Context) -> Reply:
     """Nobody gets a message, because nothing changes for the members."""
     groups = list_outdated_groups(ctx.tx)
     day = _read_later_day(ctx, date.min)
-    decision = ctx.speech.words("Extended by the secretariat")
+    decision = ctx.l10n.words("Extended by the secretariat")
     in_force = ctx.tx.mandates.all_current()
     for group in groups:
         ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
         plan_next_step(ctx.tx, group)
     names = ", ".join(group.name_in(ctx.language) for group in groups)
-    return ctx.done("Mandates extended", ctx.speech.text("Until {day}: {groups}.", day=day, groups=names))
+    return ctx.done("Mandates extended", ctx.l10n.text("Until {day}: {groups}.", day=day, groups=names))

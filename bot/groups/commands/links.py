@@ -36,7 +36,7 @@ LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a
 def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Without typed links it only asks whose links to show."""
     form = build_form(ctx, ctx.command, values)
-    return form if "links" in values else replace(form, submit=ctx.speech.words("Show the links"))
+    return form if "links" in values else replace(form, submit=ctx.l10n.words("Show the links"))
 
 
 def _require_right_to_add(ctx: Context) -> None:
@@ -69,9 +69,9 @@ def show_or_add_links(ctx: Context) -> Reply:
         added = _read_links(ctx, words)
         _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *added])
         ctx.propose(
-            ctx.speech.words("Add to the links of {group}?", group=group),
-            *(ctx.speech.paragraph(Link(link.title, link.url)) for link in added),
-            yes=ctx.speech.words("Add the links"),
+            ctx.l10n.words("Add to the links of {group}?", group=group),
+            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in added),
+            yes=ctx.l10n.words("Add the links"),
         )
     return _show_links(ctx, group)
 
@@ -89,7 +89,7 @@ def _write_links(links: Iterable[GroupLink]) -> str:
 def _build_editing_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form = build_form(ctx, ctx.command, values)
     group = ctx.optional_group()
-    return replace(form, title=ctx.speech.words("Links: {group}", group=group)) if group else form
+    return replace(form, title=ctx.l10n.words("Links: {group}", group=group)) if group else form
 
 
 @router.command(
@@ -121,9 +121,9 @@ def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     _store_links(ctx, group, wanted)
     if removed and SEEN not in ctx.request.args.fields:
         ctx.confirm(
-            ctx.speech.words("Remove these links?"),
-            *(ctx.speech.paragraph(Link(link.title, link.url)) for link in removed),
-            yes=ctx.speech.words("Remove the links"),
+            ctx.l10n.words("Remove these links?"),
+            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed),
+            yes=ctx.l10n.words("Remove the links"),
             erases=True,
         )
 
@@ -131,8 +131,8 @@ def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
 def _show_links(ctx: Context, group: Group) -> Reply:
     can_edit = ctx.may_run(group.id)
     return ctx.show(
-        ctx.speech.words("Links: {group}", group=group),
-        *(render_links(ctx.tx, group, ctx.speech) or [ctx.speech.text("There is no link yet.")]),
+        ctx.l10n.words("Links: {group}", group=group),
+        *(render_links(ctx.tx, group, ctx.l10n) or [ctx.l10n.text("There is no link yet.")]),
         ctx.button("Edit links", "edit links", group.slug, form=True) if can_edit else None,
         ctx.button("Show the group", "show", group.slug),
     )
@@ -158,7 +158,7 @@ def _read_link(ctx: Context, line: str) -> GroupLink:
     if len(addresses) != 1:
         raise Refusal(
             "“{line}” needs exactly one address.",
-            line=ctx.speech.excerpt(line, LONGEST_QUOTE),
+            line=ctx.l10n.excerpt(line, LONGEST_QUOTE),
             remedy=phrase("Write a title, then the whole address, one link per line."),
         )
     url = check_link(_IN_BRACKETS.sub(r"\1", addresses[0]))

@@ -82,21 +82,21 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     language = _read_language(ctx)
     original = ctx.tx.community.languages[0]
-    title = ctx.speech.words("Amend {group}’s mandate", group=group)
+    title = ctx.l10n.words("Amend {group}’s mandate", group=group)
     intro: list[Element] = [
-        ctx.speech.text(
+        ctx.l10n.text(
             "The mandate changes only with a decision: a vote of the group, or one that the "
             "secretariat names."
         )
     ]
     if language != original:
         base = _find_base(ctx, group)
-        name = ctx.speech.name("language", language)
-        title = ctx.speech.words("{group}’s mandate: {language}", group=group, language=name)
+        name = ctx.l10n.name("language", language)
+        title = ctx.l10n.words("{group}’s mandate: {language}", group=group, language=name)
         intro.append(
-            ctx.speech.text("The original prevails. If you leave a text empty, readers see the original.")
+            ctx.l10n.text("The original prevails. If you leave a text empty, readers see the original.")
         )
-        intro += cards.render_draft(base, ctx.speeches(original)) if base is not EMPTY else []
+        intro += cards.render_draft(base, ctx.localizers(original)) if base is not EMPTY else []
     params = (GROUP, LANGUAGE, *_list_fields(ctx, language))
     return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
@@ -185,18 +185,18 @@ def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language:
     if any(all(drafted[name] not in fields[name] for fields in kept) for name in TRANSLATED):
         person = ctx.tx.people.member(draft.member_id).name
         ctx.confirm(
-            ctx.speech.words("Replace a text in the draft?"),
+            ctx.l10n.words("Replace a text in the draft?"),
             ctx.muted("{person} kept this draft {at}:", person=person, at=draft.at),
-            *cards.render_difference(draft.charter, charter, ctx.speech),
-            yes=ctx.speech.words("Replace the text"),
+            *cards.render_difference(draft.charter, charter, ctx.l10n),
+            yes=ctx.l10n.words("Replace the text"),
         )
 
 
 def _show_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Charter]) -> Reply:
     changed = (
-        cards.render_difference(earlier[-1], charter, ctx.speech)
+        cards.render_difference(earlier[-1], charter, ctx.l10n)
         if earlier
-        else cards.render_draft(charter, ctx.speech)
+        else cards.render_draft(charter, ctx.l10n)
     )
     translations = (
         ctx.button("Translate it", "amend", group.slug, "in", code) for code in ctx.tx.community.languages[1:]
@@ -214,15 +214,15 @@ def _show_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Char
 def _build_adoption_form(ctx: Context, values: Mapping[str, str]) -> Form:
     group = find_named_group(ctx, values)
     changes = _render_changes(ctx, _find_adoptable_draft(ctx, group)) if group else []
-    title = ctx.speech.words("Adopt {group}’s mandate", group=group) if group else ""
+    title = ctx.l10n.words("Adopt {group}’s mandate", group=group) if group else ""
     return build_group_form(ctx, group, ctx.command.params, values, title=title, intro=changes)
 
 
 def _render_changes(ctx: Context, draft: MandateDraft) -> list[Element]:
     in_force = ctx.tx.mandates.get_current(draft.group_id)
     if in_force is None:
-        return cards.render_draft(draft.charter, ctx.speech)
-    return cards.render_difference(in_force.charter, draft.charter, ctx.speech)
+        return cards.render_draft(draft.charter, ctx.l10n)
+    return cards.render_difference(in_force.charter, draft.charter, ctx.l10n)
 
 
 def _require_adoptable_draft(ctx: Context) -> None:
@@ -253,10 +253,10 @@ def adopt(ctx: Context) -> Reply:
             remedy="Put it to another vote.",
         ).offer("Show the mandate", "mandate", group.slug)
     ctx.propose(
-        ctx.speech.words("Put {group}’s new mandate into force?", group=group),
+        ctx.l10n.words("Put {group}’s new mandate into force?", group=group),
         *describe_values(ctx, {"decision": decision}),
         *_render_changes(ctx, draft),
-        yes=ctx.speech.words("Put it into force"),
+        yes=ctx.l10n.words("Put it into force"),
     )
     mandate = ctx.tx.mandates.adopt(group.id, draft.charter, decision)
     ctx.tx.mandates.delete_draft(group.id)
@@ -264,9 +264,9 @@ def adopt(ctx: Context) -> Reply:
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
     take_step(ctx.tx, group.id, step, MANDATE_ADOPTED, str(mandate.version))
     return ctx.show(
-        cards.name_version(group, mandate.version, ctx.speech),
-        ctx.speech.text("It is in force from now on. Its members get a message."),
-        *cards.render_version(ctx.tx, group, mandate, ctx.speech, ctx.url, ()),
+        cards.name_version(group, mandate.version, ctx.l10n),
+        ctx.l10n.text("It is in force from now on. Its members get a message."),
+        *cards.render_version(ctx.tx, group, mandate, ctx.l10n, ctx.url, ()),
         ctx.button("Show the mandate", "mandate", group.slug),
     )
 

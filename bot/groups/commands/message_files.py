@@ -45,7 +45,7 @@ def attach_files(ctx: Context) -> Reply:
             "Your message reached me without its attachments.",
             remedy="To share a file, put its link in the text.",
         )
-    return ctx.show(ctx.speech.words("Done"))
+    return ctx.show(ctx.l10n.words("Done"))
 
 
 @router.command(
@@ -71,12 +71,12 @@ def detach_files(ctx: Context) -> Reply:
 
     if not _change_text(ctx, drop_links):
         raise Refusal("I no longer have this text.")
-    return ctx.show(ctx.speech.words("Done"))
+    return ctx.show(ctx.l10n.words("Done"))
 
 
 def _find_sole_link(ctx: Context, line: str) -> str:
     """The URL of a line of Markdown that is nothing but one link, as a file's line is; otherwise ""."""
-    runs = [run for parsed in ctx.speech.prose(line).lines for run in parsed.runs]
+    runs = [run for parsed in ctx.l10n.prose(line).lines for run in parsed.runs]
     return runs[0].url if len(runs) == 1 else ""
 
 

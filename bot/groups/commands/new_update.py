@@ -100,8 +100,8 @@ def write_update(ctx: Context) -> Reply:
     if ctx.request.is_edit:
         return revise_text(ctx, text, objective)
     if group and is_nothing(ctx, text):
-        title = ctx.speech.words("Tell {group} that you have nothing to report?", group=group)
-        ctx.propose(title, yes=ctx.speech.words("Nothing to report"))
+        title = ctx.l10n.words("Tell {group} that you have nothing to report?", group=group)
+        ctx.propose(title, yes=ctx.l10n.words("Nothing to report"))
     elif ctx.request.is_guess or group is None or must_join(ctx, group):
         return preview_text(ctx, text, objective)
     ctx.authorise(Action.TAKE_PART)
@@ -110,7 +110,7 @@ def write_update(ctx: Context) -> Reply:
 
 
 def offer_writing(ctx: Context, group: Group | None = None) -> Button:
-    return offer_update(ctx.tx, ctx.member, group or find_channel_group(ctx), ctx.speech)
+    return offer_update(ctx.tx, ctx.member, group or find_channel_group(ctx), ctx.l10n)
 
 
 def suggest_writing(ctx: Context, refusal: Refusal, group: Group | None = None) -> Refusal:
@@ -145,7 +145,7 @@ def post_text(ctx: Context, group: Group, words: str, objective: str, draft: Upd
         return show_posted(ctx, update, further)
     args = ("report-from", group.slug, "update", str(update.id))
     as_report = ctx.button("Use as the report", *args, style=Style.PRIMARY, form=True)
-    missing = ctx.speech.text("{group}’s report is still missing.", group=group)
+    missing = ctx.l10n.text("{group}’s report is still missing.", group=group)
     return show_posted(ctx, update, missing, as_report, further)
 
 
@@ -169,9 +169,9 @@ def show_posted(ctx: Context, update: Update, *offers: Text | Button | None) -> 
     card = cards.render_posted(
         ctx.tx,
         update,
-        ctx.speech,
+        ctx.l10n,
         *offers,
-        *endorsements.render_endorsed_mandates(ctx.tx, [group], ctx.speech, ctx.url),
+        *endorsements.render_endorsed_mandates(ctx.tx, [group], ctx.l10n, ctx.url),
         *offer_changes(ctx, update),
     )
     return Reply(card, quotes=Key.POSTED.of(update.id))
@@ -179,7 +179,7 @@ def show_posted(ctx: Context, update: Update, *offers: Text | Button | None) -> 
 
 def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:
     """Unless the update is one of a list, *Withdraw* replaces its message in a chat."""
-    return cards.offer_changes(ctx.tx, update, ctx.actor, ctx.speech, in_place=ctx.in_chat and not is_listed)
+    return cards.offer_changes(ctx.tx, update, ctx.actor, ctx.l10n, in_place=ctx.in_chat and not is_listed)
 
 
 def revise_text(ctx: Context, words: str, objective: str) -> Reply:
@@ -189,7 +189,7 @@ def revise_text(ctx: Context, words: str, objective: str) -> Reply:
     if update and update.withdrawn_at is None and not update.is_report:
         text, number = read_update(ctx, ctx.tx.groups.get(update.group_id), words, objective)
         posted = show_posted(ctx, publishing.edit_update(ctx, update, text, number or update.objective))
-        return replace(posted, view=replace(posted.view, title=ctx.speech.words("Update changed")))
+        return replace(posted, view=replace(posted.view, title=ctx.l10n.words("Update changed")))
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
         raise refuse_edit()
@@ -225,7 +225,7 @@ def note_no_news(ctx: Context) -> Reply:
     elif not list_postable(ctx):
         raise Refusal("You are in no group yet.", remedy="Join one first.").offer("See groups", "groups")
     if ctx.request.is_guess:  # also if nothing will change, because the answer would still say “Noted”
-        ctx.confirm(ctx.speech.words("Answer that you have no news?"), yes=ctx.speech.words("No news"))
+        ctx.confirm(ctx.l10n.words("Answer that you have no news?"), yes=ctx.l10n.words("No news"))
     groups = (
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )
@@ -235,4 +235,4 @@ def note_no_news(ctx: Context) -> Reply:
     listed = ctx.muted(
         "It counts as taking part. The list of updates shows “Nothing to report” with your name."
     )
-    return ctx.show(ctx.speech.words("Noted: no news"), listed if groups else None, offer_writing(ctx, group))
+    return ctx.show(ctx.l10n.words("Noted: no news"), listed if groups else None, offer_writing(ctx, group))

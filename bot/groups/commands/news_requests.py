@@ -48,7 +48,7 @@ MOST_NAMED = 8
 
 ASKED = replace(REPORTED, key=True)
 QUESTION = Param("text", Takes.TEXT, "Question", optional=True, shaped=True, limit=LONGEST_REQUEST)
-REPEAT = replace(HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.speech.words("Once, now")), *list_rhythms(ctx)])
+REPEAT = replace(HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.l10n.words("Once, now")), *list_rhythms(ctx)])
 DAY = replace(WEEKDAY, hint=marked("Day and hour matter only if it repeats."))
 HOUR = Param("hour", Takes.WORD, "Hour, in each member’s time zone", optional=True)
 
@@ -59,7 +59,7 @@ def _find_audience(ctx: Context) -> Audience:
     audience = find_audience(ctx.tx, group, ctx.member.id)
     if audience.askable:
         return audience
-    regularly = offer_schedule(group, ctx.speech).args
+    regularly = offer_schedule(group, ctx.l10n).args
     if audience.asks_again is None:
         raise Refusal("There is nobody left to ask").offer("Ask regularly", "ask for news", *regularly)
     raise Refusal(
@@ -79,7 +79,7 @@ def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """*Change* names only a rhythm, and gets the stored schedule."""
     if "group" not in ctx.values:
-        typed = split_schedule(values.get(QUESTION.name, ""), ctx.speech.vocabulary)
+        typed = split_schedule(values.get(QUESTION.name, ""), ctx.l10n.vocabulary)
         return build_form(ctx, ctx.command, {**values, **(describe_typed(ctx, typed) if typed else {})})
     ctx.check_preconditions()
     group = ctx.group()
@@ -98,8 +98,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         replace(param, optional=False) for param in (REPEAT if audience.askable else HOW_OFTEN, DAY, HOUR)
     )
     form = build_form(ctx, replace(ctx.command, params=(ASKED, QUESTION, *when)), shown)
-    form = replace(form, title=ctx.speech.words("Ask {group} for news", group=group))
-    return _add_people(ctx, form, audience) if is_once else replace(form, submit=ctx.speech.words("Save"))
+    form = replace(form, title=ctx.l10n.words("Ask {group} for news", group=group))
+    return _add_people(ctx, form, audience) if is_once else replace(form, submit=ctx.l10n.words("Save"))
 
 
 def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
@@ -109,11 +109,9 @@ def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
     options = tuple((str(person.id), describe_member(ctx.tx, person)) for person in people)
     sent = ctx.request.args.fields.get(CHOSEN)
     chosen = [str(person.id) for person in proposed] if sent is None else sent.split(",")
-    hint = ctx.speech.words("You can ask each person once a week. A regular request goes to everybody.")
-    choice = Several(CHOSEN, ctx.speech.words("Who gets it"), options, tuple(chosen), hint, optional=True)
-    return replace(
-        form, intro=(count_silent(len(audience.silent), ctx.speech),), inputs=(*form.inputs, choice)
-    )
+    hint = ctx.l10n.words("You can ask each person once a week. A regular request goes to everybody.")
+    choice = Several(CHOSEN, ctx.l10n.words("Who gets it"), options, tuple(chosen), hint, optional=True)
+    return replace(form, intro=(count_silent(len(audience.silent), ctx.l10n),), inputs=(*form.inputs, choice))
 
 
 @router.command(
@@ -132,7 +130,7 @@ def ask_for_news(ctx: Context) -> Reply:
     if ctx.text(REPEAT.name) not in ("", ONCE):
         return save_schedule(ctx)
     typed = "" if ctx.request.args.fields else ctx.text("text")
-    if schedule := split_schedule(typed, ctx.speech.vocabulary):
+    if schedule := split_schedule(typed, ctx.l10n.vocabulary):
         return propose_schedule(ctx, schedule)
     if ctx.means("schedule", "stop", typed):
         return end_schedule(ctx)
@@ -154,14 +152,14 @@ def _ask_once(ctx: Context) -> Reply:
     key = join_key("news", group.id, ctx.now)
     deadline = meeting.starts_at if meeting else ctx.now + ASKED_APART
     tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, readers, ctx.quote(ctx.text("text")), deadline)
-    title = ctx.speech.count_words(
+    title = ctx.l10n.count_words(
         "I ask {count} person for news", "I ask {count} people for news", len(readers)
     )
     answers = ctx.button("Who answered", "news-answers", group.slug)
     if meeting is None:
         return ctx.show(title, answers)
     finish = ctx.button("Finish the report", "report", group.slug, form=True)
-    return ctx.show(title, ctx.speech.text("Their updates will be attached to the report."), finish, answers)
+    return ctx.show(title, ctx.l10n.text("Their updates will be attached to the report."), finish, answers)
 
 
 def _read_chosen(ctx: Context, audience: Audience) -> frozenset[int]:
@@ -177,12 +175,10 @@ def _confirm_proposed(ctx: Context, readers: Collection[int]) -> None:
     names = [describe_member(ctx.tx, person) for person in _list_people(ctx, readers)[:MOST_NAMED]]
     sentence = ctx.text("text")
     ctx.confirm(
-        ctx.speech.words("Ask {group} for news?", group=ctx.group()),
-        ctx.speech.text(
-            "Nothing for four weeks from: {names}", names=ctx.speech.join_some(names, len(readers))
-        ),
+        ctx.l10n.words("Ask {group} for news?", group=ctx.group()),
+        ctx.l10n.text("Nothing for four weeks from: {names}", names=ctx.l10n.join_some(names, len(readers))),
         ctx.muted("I ask now, with these words:") if sentence else None,
         # With a sentence, the question gets the button *Edit*, which opens the same form.
-        ctx.speech.prose(sentence) if sentence else offer_asking(ctx.group(), ctx.speech),
-        yes=ctx.speech.words("Ask for news"),
+        ctx.l10n.prose(sentence) if sentence else offer_asking(ctx.group(), ctx.l10n),
+        yes=ctx.l10n.words("Ask for news"),
     )

@@ -44,7 +44,7 @@ def describe_schedule(schedule: NewsSchedule) -> dict[str, str]:
 
 def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
     """The form's values for a typed schedule. A rhythm that the form lacks becomes a weekly one."""
-    repetition = read_repetition(typed.rhythm, ctx.speech.vocabulary)
+    repetition = read_repetition(typed.rhythm, ctx.l10n.vocabulary)
     values = {"repeat": Rhythm.WEEKLY.value, "hour": typed.hour, "text": typed.question}
     if repetition.rhythms:
         today = to_local(ctx.now, ctx.member.zone).date()
@@ -54,11 +54,11 @@ def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
 
 def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
     """Shows how a typed line was read. If it leaves the day or the hour in doubt, its form opens."""
-    vocabulary = ctx.speech.vocabulary
+    vocabulary = ctx.l10n.vocabulary
     repetition = read_repetition(typed.rhythm, vocabulary)
     goes_on = typed.question[:1].islower()  # “every Friday afternoon”
     if not repetition.rhythms or (goes_on and names_end(typed.question, vocabulary)):
-        offer = cards.offer_schedule(ctx.group(), ctx.speech, describe_typed(ctx, typed))
+        offer = cards.offer_schedule(ctx.group(), ctx.l10n, describe_typed(ctx, typed))
         raise Refusal(
             "I can ask every week, every two or four weeks, or every month, until you stop it."
         ).offer("Ask regularly", "ask for news", *offer.args)
@@ -69,10 +69,10 @@ def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
         return Reply(open_form(ctx, {"group": ctx.group().slug, **describe_schedule(schedule)}))
     ctx.exact |= describe_schedule(schedule)
     ctx.confirm(
-        ctx.speech.words("Ask {group} for news regularly?", group=ctx.group()),
-        *cards.render_schedule(schedule, ctx.speech),
+        ctx.l10n.words("Ask {group} for news regularly?", group=ctx.group()),
+        *cards.render_schedule(schedule, ctx.l10n),
         _name_next(ctx, schedule),
-        yes=ctx.speech.words("Ask regularly"),
+        yes=ctx.l10n.words("Ask regularly"),
     )
     return _store_schedule(ctx, schedule)
 
@@ -84,7 +84,7 @@ def save_schedule(ctx: Context) -> Reply:
 def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, question: str) -> NewsSchedule:
     """If the rhythm and the weekday stay the same, so do the weeks in which the group is asked."""
     with name_parameter("hour"):
-        hour = read_hour(hour_words, ctx.speech.vocabulary) if hour_words else USUAL_HOUR
+        hour = read_hour(hour_words, ctx.l10n.vocabulary) if hour_words else USUAL_HOUR
     now = to_local(ctx.now, ctx.member.zone)
     earliest = now.date() if now.time() < hour else now.date() + timedelta(days=1)
     first = repetition.find_first_day(earliest)
@@ -106,10 +106,10 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
         ctx.tx.deliveries.take_back(NEWS_SCHEDULED.name, group.id)
     ctx.tx.news_schedules.save(schedule)
     return ctx.show(
-        ctx.speech.words("I ask {group} for news regularly", group=group),
-        *cards.render_schedule(schedule, ctx.speech),
+        ctx.l10n.words("I ask {group} for news regularly", group=group),
+        *cards.render_schedule(schedule, ctx.l10n),
         _name_next(ctx, schedule),
-        *cards.offer_changes(group, ctx.speech),
+        *cards.offer_changes(group, ctx.l10n),
     )
 
 
@@ -134,11 +134,11 @@ def _name_next(ctx: Context, schedule: NewsSchedule) -> Text:
 def end_schedule(ctx: Context) -> Reply:
     group = ctx.group()
     if schedule := ctx.tx.news_schedules.get(group.id):
-        title = ctx.speech.words("Stop asking {group} for news?", group=group)
-        ctx.confirm(title, *cards.render_schedule(schedule, ctx.speech), yes=ctx.speech.words("Stop asking"))
+        title = ctx.l10n.words("Stop asking {group} for news?", group=group)
+        ctx.confirm(title, *cards.render_schedule(schedule, ctx.l10n), yes=ctx.l10n.words("Stop asking"))
         ctx.tx.news_schedules.delete(group.id)
         ctx.tx.deliveries.take_back(NEWS_SCHEDULED.name, group.id)
-    title = ctx.speech.words("{group} gets no regular request for news", group=group)
+    title = ctx.l10n.words("{group} gets no regular request for news", group=group)
     return ctx.show(title, ctx.button("Show the group", "show", group.slug))
 
 
@@ -156,7 +156,7 @@ def end_schedule(ctx: Context) -> Reply:
 def mute_requests(ctx: Context) -> Reply:
     group = ctx.group()
     ctx.tx.news_schedules.set_muted(group.id, ctx.member.id, is_muted=True)
-    title = ctx.speech.words("{group}’s regular request is off for you", group=group)
+    title = ctx.l10n.words("{group}’s regular request is off for you", group=group)
     return ctx.show(title, ctx.button("Ask me again", "unmute-news", group.slug))
 
 
@@ -174,7 +174,7 @@ def mute_requests(ctx: Context) -> Reply:
 def unmute_requests(ctx: Context) -> Reply:
     group = ctx.group()
     ctx.tx.news_schedules.set_muted(group.id, ctx.member.id, is_muted=False)
-    title = ctx.speech.words("{group}’s regular request is on for you", group=group)
+    title = ctx.l10n.words("{group}’s regular request is on for you", group=group)
     return ctx.show(title, ctx.button("Stop asking me", "mute-news", group.slug))
 
 
@@ -195,20 +195,20 @@ def show_answers(ctx: Context) -> Reply:
     asked = [person for person in people if person.id in asked_at]
     read = ctx.button("Read updates", "updates", group.slug)
     if not asked:
-        return ctx.show(ctx.speech.words("Nobody in {group} has been asked lately", group=group), read)
+        return ctx.show(ctx.l10n.words("Nobody in {group} has been asked lately", group=group), read)
     silent_ids = {person.id for person in asked if is_silent(ctx.tx, group, person, asked_at[person.id])}
     answered = [person for person in asked if person.id not in silent_ids]
     lists = {
-        ctx.speech.words("Answered"): answered,
-        ctx.speech.words("No answer yet"): [person for person in asked if person.id in silent_ids],
-        ctx.speech.words("Not asked"): [person for person in people if person.id not in asked_at],
+        ctx.l10n.words("Answered"): answered,
+        ctx.l10n.words("No answer yet"): [person for person in asked if person.id in silent_ids],
+        ctx.l10n.words("Not asked"): [person for person in people if person.id not in asked_at],
     }
     return ctx.show(
-        ctx.speech.words(
+        ctx.l10n.words(
             "Answers in {group}: {done} of {all}", group=group, done=len(answered), all=len(asked)
         ),
         ctx.muted("Since {at}.", at=min(asked_at.values())),
-        ctx.speech.fields((label, _join_names(ctx, some)) for label, some in lists.items() if some),
+        ctx.l10n.fields((label, _join_names(ctx, some)) for label, some in lists.items() if some),
         read,
     )
 
@@ -223,4 +223,4 @@ def _find_last_round(ctx: Context) -> Mapping[int, datetime]:
 
 def _join_names(ctx: Context, people: Sequence[Member]) -> str:
     names = sorted(person.name for person in people)
-    return ctx.speech.join_some(names[:MOST_NAMED], len(names))
+    return ctx.l10n.join_some(names[:MOST_NAMED], len(names))

@@ -51,7 +51,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
             buttons.append(ctx.button("Read updates", "updates", group.slug))
     else:
         body = _describe(ctx, group)
-    body += news_schedules.render_for_group(ctx.tx, group, ctx.member, ctx.speech)
+    body += news_schedules.render_for_group(ctx.tx, group, ctx.member, ctx.l10n)
     active = group.state in ACTIVE_STATES
     if not mine:
         buttons.append(ctx.button("Join", "join", group.slug, style=Style.PRIMARY))
@@ -85,13 +85,13 @@ def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
 def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
     """What the group is for, and how to get in."""
     if ctx.is_brief:
-        about = cards.render_summary(ctx.tx, group, ctx.speech, names=False)
+        about = cards.render_summary(ctx.tx, group, ctx.l10n, names=False)
     else:
-        about = cards.render_mandate(ctx.tx, group, ctx.speech, ctx.url)
+        about = cards.render_mandate(ctx.tx, group, ctx.l10n, ctx.url)
     return ctx.show(
         group.title_in(ctx.language),
         *about,
-        *seats.render_seats(ctx.tx, group, ctx.speech, persons=False),
+        *seats.render_seats(ctx.tx, group, ctx.l10n, persons=False),
         ctx.muted("You can read its updates once you are confirmed."),
         _offer_way_in(ctx, group),
         ctx.button("Details", "show", group.slug, "everything") if ctx.is_brief else None,
@@ -101,16 +101,16 @@ def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
 def _offer_way_in(ctx: Context, group: Group) -> Button | None:
     if can_be_joined(group):
         return ctx.button("Join", "join", group.slug, style=Style.PRIMARY)
-    return offer_confirmation(ctx.tx, ctx.member, ctx.speech)
+    return offer_confirmation(ctx.tx, ctx.member, ctx.l10n)
 
 
 def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
     return [
-        *cards.render_summary(ctx.tx, group, ctx.speech, names=True),
-        *lifecycle.render_ending(ctx.tx, group, ctx.speech),
-        *seats.render_seats(ctx.tx, group, ctx.speech, persons=True),
-        *render_links(ctx.tx, group, ctx.speech),
-        *updates.render_latest_line(ctx.tx, group, ctx.speech),
+        *cards.render_summary(ctx.tx, group, ctx.l10n, names=True),
+        *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
+        *seats.render_seats(ctx.tx, group, ctx.l10n, persons=True),
+        *render_links(ctx.tx, group, ctx.l10n),
+        *updates.render_latest_line(ctx.tx, group, ctx.l10n),
     ]
 
 
@@ -119,13 +119,13 @@ def _describe(ctx: Context, group: Group) -> list[Element]:
         "Work of groups is shared, not endorsed, unless {body} has voted for it.", body=ctx.tx.groups.plenary
     )
     return [
-        *cards.render_mandate(ctx.tx, group, ctx.speech, ctx.url),
-        *lifecycle.render_ending(ctx.tx, group, ctx.speech),
-        *seats.render_seats(ctx.tx, group, ctx.speech, persons=True),
-        *render_links(ctx.tx, group, ctx.speech),
-        *cards.render_people(ctx.tx, group, ctx.speech),
-        *lifecycle.render_steps(ctx.tx, group, ctx.speech),
-        *cards.render_outputs(ctx.tx, group, ctx.speech, ctx.url),
-        *updates.render_latest(ctx.tx, group, ctx.speech),
+        *cards.render_mandate(ctx.tx, group, ctx.l10n, ctx.url),
+        *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
+        *seats.render_seats(ctx.tx, group, ctx.l10n, persons=True),
+        *render_links(ctx.tx, group, ctx.l10n),
+        *cards.render_people(ctx.tx, group, ctx.l10n),
+        *lifecycle.render_steps(ctx.tx, group, ctx.l10n),
+        *cards.render_outputs(ctx.tx, group, ctx.l10n, ctx.url),
+        *updates.render_latest(ctx.tx, group, ctx.l10n),
         *([shared] if uses_mandates(ctx.tx) else ()),
     ]

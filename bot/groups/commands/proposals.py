@@ -42,7 +42,7 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if values.get("name") and kind is GroupKind.WORKING:
         needed |= {OBJECTIVES.name, PURPOSE.name, END.name}
     params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)
-    remark = ctx.speech.text("A working group also needs objectives, a purpose and an end.")
+    remark = ctx.l10n.text("A working group also needs objectives, a purpose and an end.")
     intro = () if values.get("name") else (remark,)
     form = build_form(ctx, replace(ctx.command, params=params), {**values, KIND.name: kind.value}, intro)
     translations = build_translations(ctx, "name", ctx.request.args.by_name)
@@ -85,15 +85,15 @@ def propose(ctx: Context) -> Reply:
     ctx.log("group-proposed", Key.GROUP.of(proposed.id), group=entry.slug)
     secretaries = set(list_secretary_ids(ctx.tx)) - {ctx.member.id}
     tell_members(ctx.tx, proposed.id, COME_TO[GroupState.PROPOSED], secretaries)
-    told = ctx.speech.text(
+    told = ctx.l10n.text(
         "I have told the secretariat. Once it approves the group, organisations can join; "
         "those of the first {days} days are its founders.",
         days=ctx.tx.community.founding_period.days,
     )
     return ctx.done(
         "Group proposed",
-        ctx.speech.text("{group}", group=proposed),
-        *(cards.render_draft(charter, ctx.speech) if charter else render_purpose(proposed, ctx.speech)),
+        ctx.l10n.text("{group}", group=proposed),
+        *(cards.render_draft(charter, ctx.l10n) if charter else render_purpose(proposed, ctx.l10n)),
         ctx.button("Approve it", "group", entry.slug, "approve", style=Style.PRIMARY)
         if is_secretary
         else told,
@@ -104,10 +104,10 @@ def propose(ctx: Context) -> Reply:
 
 def _refuse_mandate(ctx: Context) -> Reply:
     """Returns the form with all that was written, so that the writer can change the kind or the texts."""
-    reason = ctx.speech.words(
+    reason = ctx.l10n.words(
         "Only working groups have objectives, deliverables and an end. Remove these, or change the kind."
     )
-    notice = ctx.speech.paragraph(reason, style=Style.NOTICE)
+    notice = ctx.l10n.paragraph(reason, style=Style.NOTICE)
     form = open_form(ctx, ctx.words)
     return Reply(replace(form, intro=(notice, *form.intro)), refused=True, about=KIND.name, error=reason)
 

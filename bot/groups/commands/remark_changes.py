@@ -51,10 +51,10 @@ def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     remark = _find_rewordable(ctx)
     if update := _find_update(ctx, remark):
-        subject = name_subject(ctx.tx, update, ctx.speech)
+        subject = name_subject(ctx.tx, update, ctx.l10n)
     else:
-        subject = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.speech)
-    return remark_forms.build_rewording_form(remark, subject, ctx.speech, values.get("text", ""))
+        subject = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.l10n)
+    return remark_forms.build_rewording_form(remark, subject, ctx.l10n, values.get("text", ""))
 
 
 def _find_own_remark(ctx: Context) -> Remark:
@@ -91,7 +91,7 @@ def reword(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
     return _show(
-        ctx, ctx.speech.words("Nothing changed") if changed.hidden else ctx.speech.words("Changed"), changed
+        ctx, ctx.l10n.words("Nothing changed") if changed.hidden else ctx.l10n.words("Changed"), changed
     )
 
 
@@ -110,14 +110,14 @@ def unsay(ctx: Context) -> Reply:
     remark = _find_remark(ctx)
     if remark.withdrawn_at is None:
         ctx.confirm(
-            ctx.speech.words("Take this back?"),
-            ctx.speech.prose(remark.markdown),
-            yes=ctx.speech.words("Take it back"),
+            ctx.l10n.words("Take this back?"),
+            ctx.l10n.prose(remark.markdown),
+            yes=ctx.l10n.words("Take it back"),
             erases=True,
             quotes=Key.REMARK.of(remark.id),
         )
     withdrawn = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
-    return _show(ctx, ctx.speech.words("Taken back"), withdrawn)
+    return _show(ctx, ctx.l10n.words("Taken back"), withdrawn)
 
 
 def _require_right_to_hide(ctx: Context) -> None:
@@ -147,13 +147,13 @@ def hide(ctx: Context) -> Reply:
     author = {remark.member_id} - {ctx.member.id}
     tell(ctx.tx, key, REPLY_HIDDEN if update else HIDDEN, subject_id, author, str(remark.id))
     ctx.confirm(
-        ctx.speech.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
-        None if is_gone else ctx.speech.prose(remark.markdown),
-        ctx.speech.text("Reason: {reason}", reason=remark.hidden),
-        yes=ctx.speech.words("Hide it"),
+        ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
+        None if is_gone else ctx.l10n.prose(remark.markdown),
+        ctx.l10n.text("Reason: {reason}", reason=remark.hidden),
+        yes=ctx.l10n.words("Hide it"),
         erases=True,
     )
-    return _show(ctx, ctx.speech.words("Hidden"), remark)
+    return _show(ctx, ctx.l10n.words("Hidden"), remark)
 
 
 def _find_remark(ctx: Context) -> Remark:

@@ -54,7 +54,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     text = values.get("text", "")
     update = _find_update(ctx) if text and ctx.is_allowed(Action.SEE) else _find_answerable(ctx)
-    return cards.build_reply_form(ctx.tx, update, ctx.speech, text)
+    return cards.build_reply_form(ctx.tx, update, ctx.l10n, text)
 
 
 @router.command(
@@ -75,29 +75,29 @@ def reply_to_update(ctx: Context) -> Reply:
     text = ctx.text("text")
     if not text:
         return Reply(open_form(ctx, ctx.words))
-    speech = ctx.speech
+    l10n = ctx.l10n
     ctx.propose(
-        speech.words("Post this reply?"),
-        cards.name_subject(ctx.tx, update, speech),
-        speech.prose(text),
-        yes=speech.words("Post the reply"),
+        l10n.words("Post this reply?"),
+        cards.name_subject(ctx.tx, update, l10n),
+        l10n.prose(text),
+        yes=l10n.words("Post the reply"),
     )
-    return show_reply(ctx, speech.words("Your reply is posted"), update, replies.add_reply(ctx, update, text))
+    return show_reply(ctx, l10n.words("Your reply is posted"), update, replies.add_reply(ctx, update, text))
 
 
 def _show_gone(ctx: Context) -> Reply:
-    gone = render_gone(ctx.speech)
+    gone = render_gone(ctx.l10n)
     return ctx.show(gone.title, *gone.body, ctx.button("Read updates", "updates"))
 
 
 def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply:
     if update.withdrawn_at is not None:
         return _show_gone(ctx)
-    rows = render_buttons(reply, ctx.speech, ctx.actor, update.group_id) if reply.stands else ()
+    rows = render_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.stands else ()
     return ctx.show(
         title,
-        cards.name_subject(ctx.tx, update, ctx.speech),
-        render_text(reply, ctx.speech),
+        cards.name_subject(ctx.tx, update, ctx.l10n),
+        render_text(reply, ctx.l10n),
         *(button for row in rows for button in row.buttons),
         ctx.button("Read replies", "replies", str(update.id)),
         quotes=Key.REMARK.of(reply.id) if reply.stands else "",
@@ -125,16 +125,16 @@ def list_replies(ctx: Context) -> Reply:
     before = ctx.number("before")
     earlier = [reply for reply in ctx.tx.remarks.of_update(update.id) if not before or reply.id < before]
     page = earlier[-PAGE:]
-    rows = cards.render_replies(ctx.tx, update, page, ctx.speech, ctx.actor)
+    rows = cards.render_replies(ctx.tx, update, page, ctx.l10n, ctx.actor)
     older = None
     if len(earlier) > PAGE:
         older = ctx.button("Earlier replies", "replies", str(update.id), "before", str(page[0].id))
     return ctx.show(
-        ctx.speech.words("Replies"),
-        cards.name_subject(ctx.tx, update, ctx.speech),
+        ctx.l10n.words("Replies"),
+        cards.name_subject(ctx.tx, update, ctx.l10n),
         *(part for row in rows for part in row),
-        None if rows else ctx.speech.text("Nobody has said anything yet."),
-        cards.offer_reply(update, ctx.speech),
+        None if rows else ctx.l10n.text("Nobody has said anything yet."),
+        cards.offer_reply(update, ctx.l10n),
         older,
         quotes=Key.THREAD.of(update.id),
     )

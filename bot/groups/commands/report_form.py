@@ -46,9 +46,9 @@ def _list_offered(ctx: Context) -> list[tuple[str, str]]:
     meeting = _find_meeting(ctx)
     left_out = _read_stored(ctx, meeting).left_out
     most = MOST_IN_CHAT if ctx.in_chat else MOST_ON_PAGE
-    speech = ctx.speech
+    l10n = ctx.l10n
     return [
-        (str(u.id), f"{cards.write_day(ctx.tx, u, speech)} · {speech.prose(u.markdown).excerpt(IN_OPTION)}")
+        (str(u.id), f"{cards.write_day(ctx.tx, u, l10n)} · {l10n.prose(u.markdown).excerpt(IN_OPTION)}")
         for place, u in enumerate(list_attachable(ctx.tx, ctx.group(), meeting))
         if place < most or u.id in left_out
     ]
@@ -59,7 +59,7 @@ STATE = Param(
     Takes.WORD,
     "How is the group doing?",
     optional=True,
-    options=lambda ctx: [(state.value, cards.name_state(state, ctx.speech)) for state in ReportState],
+    options=lambda ctx: [(state.value, cards.name_state(state, ctx.l10n)) for state in ReportState],
 )
 REQUEST = Param(
     "request", Takes.TEXT, "What do you need from the meeting?", optional=True, limit=LONGEST_REQUEST
@@ -72,7 +72,7 @@ KEEP = Param(
     optional=True,
     several=True,
     rare=True,
-    options=lambda ctx: [("yes", ctx.speech.words("Keep as a draft"))],
+    options=lambda ctx: [("yes", ctx.l10n.words("Keep as a draft"))],
 )
 LEAVING_OUT = Param(LEFT_OUT, Takes.WORD, "Leave out", optional=True, several=True, options=_list_offered)
 
@@ -137,43 +137,43 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
     shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
     form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
-    menu = ctx.speech.words("Choose updates")
+    menu = ctx.l10n.words("Choose updates")
     inputs = (
         replace(field, hint=plain(attached.spans), menu=menu)
         if isinstance(field, Several) and field.name == LEFT_OUT
         else field
         for field in form.inputs
     )
-    return replace(form, title=ctx.speech.words("{group}’s report", group=group), inputs=tuple(inputs))
+    return replace(form, title=ctx.l10n.words("{group}’s report", group=group), inputs=tuple(inputs))
 
 
 def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
     if saved is None:
         return
-    yield from cards.render_copy_warning(list_copied(ctx.tx, ctx.group().id, saved), ctx.speech)
+    yield from cards.render_copy_warning(list_copied(ctx.tx, ctx.group().id, saved), ctx.l10n)
     if saved.is_draft:
-        yield ctx.speech.text("Your draft is not sent yet.")
+        yield ctx.l10n.text("Your draft is not sent yet.")
     else:
-        yield ctx.speech.text("You can change it until the meeting begins.")
+        yield ctx.l10n.text("You can change it until the meeting begins.")
     if not has_text:
-        page = Link(ctx.speech.words("Change it on the web"), f"{ctx.url}/groups/{ctx.group().slug}/report")
-        yield ctx.speech.paragraph(
-            *ctx.speech.say("“In short” is too long for this form, and stays as it is."), " ", page
+        page = Link(ctx.l10n.words("Change it on the web"), f"{ctx.url}/groups/{ctx.group().slug}/report")
+        yield ctx.l10n.paragraph(
+            *ctx.l10n.say("“In short” is too long for this form, and stays as it is."), " ", page
         )
 
 
 def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> Text:
-    speech = ctx.speech
+    l10n = ctx.l10n
     left_out = values.get(LEFT_OUT, "").split(",")
     attached = sum(str(update.id) not in left_out for update in list_attachable(ctx.tx, ctx.group(), meeting))
     since = to_local(find_period_start(ctx.tx, ctx.group(), meeting), ctx.tx.community.zone)
-    updates = speech.count_text(
+    updates = l10n.count_text(
         "{count} update since {month} is attached, and later ones will be.",
         "{count} updates since {month} are attached, and later ones will be.",
         attached,
-        month=speech.month(since),
+        month=l10n.month(since),
     )
-    return updates if attached else speech.text("Updates that come before the meeting will be attached.")
+    return updates if attached else l10n.text("Updates that come before the meeting will be attached.")
 
 
 @router.command(
@@ -210,7 +210,7 @@ def send_report(ctx: Context) -> Reply:
     if ctx.text("keep"):
         publishing.keep_draft(ctx, group, meeting, content, known)
         finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        return ctx.show(ctx.speech.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
+        return ctx.show(ctx.l10n.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
     sent = reports.drop_nothing(ctx, content)
     if sent.state is None and not (sent.is_nothing and is_nothing(ctx, content.text)):
         with name_parameter("state"):

@@ -122,8 +122,8 @@ def _keep_subject(ctx: Context, text: str) -> str:
 def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
     """The state before a colon, as in “on track: We met”, and the rest of the text."""
     head, _, rest = text.partition(":")
-    speeches = [ctx.speeches(code) for code in ctx.tx.community.languages]
-    names = {fold_text(name_state(state, speech)): state for state in ReportState for speech in speeches}
+    localizers = [ctx.localizers(code) for code in ctx.tx.community.languages]
+    names = {fold_text(name_state(state, l10n)): state for state in ReportState for l10n in localizers}
     state = names.get(fold_text(head))
     return state, rest.strip() if state else text
 
@@ -138,23 +138,23 @@ def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
     if _list_reported_groups(ctx):  # each button would lead to a form
         _find_next_meeting(ctx, None)
     buttons = (Button(g.name_in(ctx.language), "report", (g.slug, *filter(None, [text]))) for g in groups)
-    return ctx.done("The report of which group?", Actions(tuple(buttons), ctx.speech.words("Choose a group")))
+    return ctx.done("The report of which group?", Actions(tuple(buttons), ctx.l10n.words("Choose a group")))
 
 
 def _show_report(ctx: Context, group: Group) -> Reply:
     meetings = filter(None, (ctx.tx.meetings.next(), ctx.tx.meetings.last()))
     for meeting in meetings:
         if report := ctx.tx.updates.find_report(group.id, meeting.id):
-            card = render_update(ctx.tx, report, ctx.speech, ctx.url)
+            card = render_update(ctx.tx, report, ctx.l10n, ctx.url)
             # *Read all* shows it in parts, if a chat has to shorten this answer.
             read_all = (
-                offer_all(report, ctx.speech) if ctx.in_chat and weigh_in_chat(card.body) > ROOM else None
+                offer_all(report, ctx.l10n) if ctx.in_chat and weigh_in_chat(card.body) > ROOM else None
             )
-            return ctx.show(card.title, *card.body, read_all, offer_reply(report, ctx.speech))
+            return ctx.show(card.title, *card.body, read_all, offer_reply(report, ctx.l10n))
     require_reporting(ctx, group)
     return ctx.show(
-        ctx.speech.words("{group} has no report yet", group=group),
-        ctx.speech.text("Its leads write it, and the group’s updates are attached."),
+        ctx.l10n.words("{group} has no report yet", group=group),
+        ctx.l10n.text("Its leads write it, and the group’s updates are attached."),
         ctx.button("Write an update", "update", group.slug) if group in list_postable(ctx) else None,
         ctx.button("Read updates", "updates", group.slug),
     )
@@ -207,10 +207,10 @@ def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
     if len(both) <= LONGEST_REPORT:
         return both
     ctx.confirm(
-        ctx.speech.words("Begin again with the new text?"),
-        ctx.speech.text("Both texts together are too long for a report."),
-        *render_saved(ctx.tx, saved, ctx.speech),
-        yes=ctx.speech.words("Use the new text"),
+        ctx.l10n.words("Begin again with the new text?"),
+        ctx.l10n.text("Both texts together are too long for a report."),
+        *render_saved(ctx.tx, saved, ctx.l10n),
+        yes=ctx.l10n.words("Use the new text"),
     )
     return text
 
@@ -230,7 +230,7 @@ def show_sent(ctx: Context, report: Update) -> Reply:
     posted = show_posted(ctx, report)
     copied = report_drafts.list_copied(ctx.tx, report.group_id, report_drafts.read_sent(ctx.tx, report))
     if isinstance(posted.view, Card):
-        return replace(posted, view=posted.view.add_notes(*render_copy_warning(copied, ctx.speech)))
+        return replace(posted, view=posted.view.add_notes(*render_copy_warning(copied, ctx.l10n)))
     return posted
 
 
@@ -256,7 +256,7 @@ def preview_report(ctx: Context) -> Reply:
         ctx.member.id, check_text(ctx.text("text"), LONGEST_REPORT), ctx.request.origin or None
     )
     return Reply(
-        report_messages.offer_as_report(draft, group, ctx.speech, can_post=group in list_postable(ctx))
+        report_messages.offer_as_report(draft, group, ctx.l10n, can_post=group in list_postable(ctx))
     )
 
 

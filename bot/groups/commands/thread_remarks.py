@@ -22,7 +22,7 @@ from bot.domain.votes.remarks import LONGEST, RemarkKind, is_discussed
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
 from bot.groups import replies
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.votes import remarks
 
@@ -63,7 +63,7 @@ def share_message(ctx: Context) -> Reply:
         _share_reply(ctx, int(number))
     else:
         raise Refusal("Write this in the thread of a vote or an update.")
-    return ctx.show(ctx.speech.words("Done"))
+    return ctx.show(ctx.l10n.words("Done"))
 
 
 def _share_comment(ctx: Context, vote_id: int) -> None:
@@ -86,7 +86,7 @@ def _share_reply(ctx: Context, update_id: int) -> None:
 
 def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
     whole = shape_words(ctx, ctx.request.args.by_name.get("text", ""))
-    text = _cut_markdown(whole, LONGEST[kind], ctx.speech)
+    text = _cut_markdown(whole, LONGEST[kind], ctx.l10n)
     if text:
         keep(text)
     if text != whole:
@@ -96,11 +96,11 @@ def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
         _tell_writer(ctx, replies.FILE_LEFT, 0)
 
 
-def _cut_markdown(markdown: str, limit: int, speech: Speech) -> str:
+def _cut_markdown(markdown: str, limit: int, l10n: Localizer) -> str:
     """The beginning that fits the limit together with its marks and addresses."""
     if len(markdown) <= limit:
         return markdown
-    prose = speech.prose(markdown)
+    prose = l10n.prose(markdown)
     excerpts = (write_markdown(prose.cut(characters=room).lines) for room in range(limit, 0, -_STEP))
     return next((excerpt for excerpt in excerpts if len(excerpt) <= limit), "…")
 

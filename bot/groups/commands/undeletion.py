@@ -43,4 +43,4 @@ def restore_message(ctx: Context) -> Reply:
         remarks.restore_remark(ctx.tx, remark)
     else:
         raise Refusal("I no longer have this text.")
-    return ctx.show(ctx.speech.words("Done"))
+    return ctx.show(ctx.l10n.words("Done"))

@@ -49,7 +49,7 @@ IN_OPTION = 45
 def _describe_updates(ctx: Context, updates: Iterable[Update]) -> list[tuple[str, str]]:
     """Updates as the options of a form: their group, and how they begin."""
     named = ((update, ctx.tx.groups.get(update.group_id).name_in(ctx.language)) for update in updates)
-    return [(str(u.id), f"{group}: {cards.shorten_update(u, IN_OPTION, ctx.speech)}") for u, group in named]
+    return [(str(u.id), f"{group}: {cards.shorten_update(u, IN_OPTION, ctx.l10n)}") for u, group in named]
 
 
 def _list_own(ctx: Context) -> list[tuple[str, str]]:
@@ -105,7 +105,7 @@ def _read_saved_update(ctx: Context) -> Saved | None:
         return None
     objective = str(update.objective)
     values = {
-        "text": update.markdown or ctx.speech.name("update", "nothing to report"),
+        "text": update.markdown or ctx.l10n.name("update", "nothing to report"),
         "objective": objective if objective in dict(_list_objectives(ctx)) else "",
     }
     earlier = ctx.tx.updates.earlier_wordings(update.id)
@@ -149,15 +149,15 @@ def edit_update(ctx: Context) -> Reply:
     if objective is None and not ctx.request.args.fields:
         objective = before.objective  # a typed command without an objective does not change it
     ctx.propose(
-        ctx.speech.words("Change your update?"),
-        ctx.muted("Before: {text}", text=cards.shorten_update(before, EXCERPT, ctx.speech)),
-        render_text(text, ctx.speech),
-        yes=ctx.speech.words("Save the update"),
+        ctx.l10n.words("Change your update?"),
+        ctx.muted("Before: {text}", text=cards.shorten_update(before, EXCERPT, ctx.l10n)),
+        render_text(text, ctx.l10n),
+        yes=ctx.l10n.words("Save the update"),
     )
     edited = publishing.edit_update(ctx, before, text, objective)
     return ctx.show(
-        ctx.speech.words("Update changed"),
-        *cards.render_body(ctx.tx, edited, ctx.speech),
+        ctx.l10n.words("Update changed"),
+        *cards.render_body(ctx.tx, edited, ctx.l10n),
         *offer_changes(ctx, edited),
         ctx.button("Earlier versions", "history", str(edited.id)),
         quotes=Key.POSTED.of(edited.id),
@@ -197,8 +197,8 @@ def withdraw_update(ctx: Context) -> Reply:
         ctx.tx.updates.keep_withdrawn(update.id)
     group = ctx.tx.groups.get(update.group_id)
     return ctx.show(
-        ctx.speech.words("Withdrawn"),
-        ctx.speech.text(
+        ctx.l10n.words("Withdrawn"),
+        ctx.l10n.text(
             "The group’s report still repeats it. I have asked for it to be taken out.", Style.NOTICE
         )
         if list_copying_reports(ctx.tx, update)
@@ -212,14 +212,14 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
     """Shows the update. The number may be meant for a draft of a vote, which is offered too."""
     place = {IN_PLACE: "yes"} if IN_PLACE in ctx.request.args.by_name else {}
     keeping = Args.from_names({"update": str(update.id), **place})
-    title = ctx.speech.words("Withdraw update {number}?", number=update.id)
+    title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(
-        ctx.speech.words("Withdraw this announcement?") if update.is_announcement else title,
-        *cards.render_body(ctx.tx, update, ctx.speech),
+        ctx.l10n.words("Withdraw this announcement?") if update.is_announcement else title,
+        *cards.render_body(ctx.tx, update, ctx.l10n),
         _warn_of_loss(ctx, update),
         ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
         ctx.button("Keep it", "read-update", *keeping.to_button()),
-        yes=ctx.speech.words("Yes, withdraw it"),
+        yes=ctx.l10n.words("Yes, withdraw it"),
         erases=True,
         quotes=Key.POSTED.of(update.id),
     )
@@ -244,8 +244,8 @@ def _find_hideable(ctx: Context) -> Update:
 
 
 def _warn_of_hiding(ctx: Context, update: Update) -> tuple[Element, ...]:
-    text = ctx.speech.paragraph(cards.shorten_update(update, 3 * EXCERPT, ctx.speech))
-    return (cards.render_author(ctx.tx, update, ctx.speech), text, _warn_of_loss(ctx, update))
+    text = ctx.l10n.paragraph(cards.shorten_update(update, 3 * EXCERPT, ctx.l10n))
+    return (cards.render_author(ctx.tx, update, ctx.l10n), text, _warn_of_loss(ctx, update))
 
 
 def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -278,10 +278,10 @@ def hide_update(ctx: Context) -> Reply:
     if update.withdrawn_at is None:
         reason = check_reason(ctx.text("reason"))
         ctx.confirm(
-            ctx.speech.words("Hide this update?"),
+            ctx.l10n.words("Hide this update?"),
             *_warn_of_hiding(ctx, update),
-            ctx.speech.text("Everybody reads your reason: {reason}", reason=reason),
-            yes=ctx.speech.words("Hide the update"),
+            ctx.l10n.text("Everybody reads your reason: {reason}", reason=reason),
+            yes=ctx.l10n.words("Hide the update"),
             erases=True,
             quotes=Key.OPENED.of(update.id),
         )
@@ -291,8 +291,8 @@ def hide_update(ctx: Context) -> Reply:
     elif update.is_deleted:
         ctx.tx.updates.keep_withdrawn(update.id, check_reason(ctx.text("reason")))
     return ctx.show(
-        ctx.speech.words("Hidden"),
-        *cards.render_body(ctx.tx, find_update(ctx), ctx.speech),
+        ctx.l10n.words("Hidden"),
+        *cards.render_body(ctx.tx, find_update(ctx), ctx.l10n),
         ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug),
     )
 

@@ -79,8 +79,8 @@ def join_and_post(ctx: Context) -> Reply:
     group = ctx.group()
     if draft.text and must_join(ctx, group):
         join(ctx)
-        title = ctx.speech.words("Join {group} and post this?", group=group)
-        ctx.propose(title, ctx.speech.prose(draft.text), yes=ctx.speech.words("Join and post"))
+        title = ctx.l10n.words("Join {group} and post this?", group=group)
+        ctx.propose(title, ctx.l10n.prose(draft.text), yes=ctx.l10n.words("Join and post"))
     return post_draft(ctx)
 
 
@@ -116,4 +116,4 @@ def drop_draft(ctx: Context) -> Reply:
     if update := _find_posted(ctx, draft):
         return show_posted(ctx, update)
     ctx.tx.update_drafts.reword(draft.id, "")
-    return ctx.show(ctx.speech.words("Not posted"), ctx.speech.prose(draft.text))
+    return ctx.show(ctx.l10n.words("Not posted"), ctx.l10n.prose(draft.text))

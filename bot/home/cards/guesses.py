@@ -13,7 +13,7 @@ from bot.domain.policy import Action, Target, can_be_allowed, depends_on_group, 
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.home.cards.offers import Offer
 from bot.home.listed_commands import is_in_use
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Args, Reply
 from bot.views import Button
 
@@ -110,7 +110,7 @@ def build_button(
     opens_form: bool = True,
 ) -> Button:
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
-    label = ctx.speech.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
+    label = ctx.l10n.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
     command = ctx.commands[offer.command]
     params = _find_params(offer, command, values)
     named = {
@@ -154,14 +154,14 @@ def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dic
     return {param.name: shape_words(ctx, text) if param.shaped else text} if text else {}
 
 
-def offer_secretariat(typed: str, speech: Speech) -> Button:
+def offer_secretariat(typed: str, l10n: Localizer) -> Button:
     """The button that passes the words on. With too many, it opens a form."""
-    return speech.button(
+    return l10n.button(
         "Write to the secretariat", "contact", *([typed] if len(typed) <= LONGEST_ARGUMENT else ())
     )
 
 
-def ask_what_is_meant(buttons: Sequence[Button], typed: str, speech: Speech) -> Reply:
+def ask_what_is_meant(buttons: Sequence[Button], typed: str, l10n: Localizer) -> Reply:
     """The guesses, and a way to reach a person."""
-    title = speech.words("What would you like to do?")
-    return Reply(speech.card(title, *buttons, offer_secretariat(typed, speech)), refused=True)
+    title = l10n.words("What would you like to do?")
+    return Reply(l10n.card(title, *buttons, offer_secretariat(typed, l10n)), refused=True)

@@ -25,38 +25,38 @@ SHORT_FORMS = {
 
 
 def render_main_commands(ctx: Context) -> Iterator[Text]:
-    speech = ctx.speech
+    l10n = ctx.l10n
     for noun in ("group", "update", "poll"):
         yield from _render_short_form(ctx, noun)
-    meetings = speech.write_command("meetings")
+    meetings = l10n.write_command("meetings")
     if may_start(ctx.actor):
-        yield speech.paragraph(Typed(speech.words("vote Adopt the work plan?")))
-        yield speech.paragraph(meetings)
+        yield l10n.paragraph(Typed(l10n.words("vote Adopt the work plan?")))
+        yield l10n.paragraph(meetings)
     else:
-        yield speech.paragraph(speech.write_command("votes"), " · ", meetings)
-    word = speech.name("noun verb", Verb.HELP)
+        yield l10n.paragraph(l10n.write_command("votes"), " · ", meetings)
+    word = l10n.name("noun verb", Verb.HELP)
     yield ctx.muted(
-        "Add “{word}” to any of them: {command}", word=word, command=speech.write_command("poll", word)
+        "Add “{word}” to any of them: {command}", word=word, command=l10n.write_command("poll", word)
     )
 
 
 def render_noun_help(ctx: Context, noun: str) -> Card:
     """An example for each verb that the reader may use."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     own = list_postable_groups(ctx.tx, ctx.member)
     group = shorten_name(own[0].entry if own else find_example_group(ctx.tx.community), ctx.language)
     lines = [*_render_short_form(ctx, noun)]
     for verb, first in NOUNS[noun].items():
         if routes := list_usable(ctx, first):
-            lines.append(speech.paragraph(Typed(write_line(noun, verb, routes[0], group, speech))))
+            lines.append(l10n.paragraph(Typed(write_line(noun, verb, routes[0], group, l10n))))
     if noun == "poll":
-        anonymous, several, limit = (speech.name("poll setting", name) for name in SETTINGS)
+        anonymous, several, limit = (l10n.name("poll setting", name) for name in SETTINGS)
         lines.append(
             ctx.muted("After quoted options you can add: {words}", words=f"{anonymous}, {several}, {limit} 2")
         )
     if not ctx.is_allowed(Action.SEE):
         lines.append(ctx.muted("You can do more once you are confirmed as a member."))
-    return speech.card(speech.words("Help: {topic}", topic=speech.name("noun", noun)), *lines)
+    return l10n.card(l10n.words("Help: {topic}", topic=l10n.name("noun", noun)), *lines)
 
 
 def _render_short_form(ctx: Context, noun: str) -> list[Text]:
@@ -67,4 +67,4 @@ def _render_short_form(ctx: Context, noun: str) -> list[Text]:
         return []
     if noun != "poll" and not ctx.is_allowed(Action.TAKE_PART):
         return []
-    return [ctx.speech.paragraph(Typed(ctx.speech.words(SHORT_FORMS[noun], group=group)))]
+    return [ctx.l10n.paragraph(Typed(ctx.l10n.words(SHORT_FORMS[noun], group=group)))]

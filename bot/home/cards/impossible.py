@@ -99,12 +99,12 @@ def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None
     if intention not in IMPOSSIBLE or any(can_use(offer, ctx) for offer in OFFERS[intention]):
         return None
     sentence, offers = IMPOSSIBLE[intention]
-    speech = ctx.speech
+    l10n = ctx.l10n
     text = shape_words(ctx, typed)
     values = _collect_values(text, ctx)
     buttons = (
         Button(
-            speech.words(offer.label),
+            l10n.words(offer.label),
             offer.command,
             tuple(word.format_map(values) for word in offer.args.split()),
             form=EDIT in offer.args,
@@ -112,8 +112,8 @@ def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None
         for offer in offers
         if values.keys() >= offer.placeholders and can_use(offer, ctx)
     )
-    contact = None if ctx.is_allowed(Action.ADMINISTER) else offer_secretariat(typed, speech)
-    return Reply(speech.card(speech.words(sentence), speech.prose(text), *buttons, contact), refused=True)
+    contact = None if ctx.is_allowed(Action.ADMINISTER) else offer_secretariat(typed, l10n)
+    return Reply(l10n.card(l10n.words(sentence), l10n.prose(text), *buttons, contact), refused=True)
 
 
 def _collect_values(text: str, ctx: Context) -> dict[str, str]:

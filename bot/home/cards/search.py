@@ -32,7 +32,7 @@ from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
 from bot.minutes.cards.minutes import name_minutes, write_number
 from bot.minutes.search import EDITIONS, write_edition
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions
@@ -59,9 +59,9 @@ class Hit:
         return f"/{kind}s/{self.piece.number}"
 
 
-def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
+def read_search(tx: Transaction, text: str, localizers: Localizers) -> Wanted:
     """The search for a question: its important words in any language of the community, or a group."""
-    spoken = (speeches(code).vocabulary for code in tx.community.languages)
+    spoken = (localizers(code).vocabulary for code in tx.community.languages)
     terms = parse_terms(
         text, frozenset().union(*(words.words("small", "courtesy", "asking") for words in spoken))
     )
@@ -73,7 +73,7 @@ def read_search(tx: Transaction, text: str, speeches: Speeches) -> Wanted:
 def list_hits(
     tx: Transaction,
     pieces: Iterable[Piece],
-    speech: Speech,
+    l10n: Localizer,
     url: str,
     terms: Collection[Term] = (),
     *,
@@ -83,32 +83,32 @@ def list_hits(
     for piece in pieces:
         match piece.kind:
             case PieceKind.VOTE if vote := tx.votes.get(piece.number):
-                yield _describe_vote(tx, piece, vote, speech, terms)
+                yield _describe_vote(tx, piece, vote, l10n, terms)
             case PieceKind.DECISION if entry := tx.decisions.get_by_id(piece.number):
-                yield _describe_decision(tx, piece, entry, speech, terms)
+                yield _describe_decision(tx, piece, entry, l10n, terms)
             case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
-                yield _describe_output(tx, piece, output, speech, url, terms)
+                yield _describe_output(tx, piece, output, l10n, url, terms)
             case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
-                yield _describe_update(tx, piece, update, speech, terms)
+                yield _describe_update(tx, piece, update, l10n, terms)
             case PieceKind.CALL if call := tx.calls.get(piece.number):
-                yield _describe_call(tx, piece, call, speech, terms)
+                yield _describe_call(tx, piece, call, l10n, terms)
             case PieceKind.MINUTES | PieceKind.PUBLIC_MINUTES:
-                yield _describe_minutes(tx, piece, speech, terms)
+                yield _describe_minutes(tx, piece, l10n, terms)
 
 
 def render_piece(
-    tx: Transaction, piece: Piece, reader: Member | None, speech: Speech, url: str, *, only_endorsed: bool
+    tx: Transaction, piece: Piece, reader: Member | None, l10n: Localizer, url: str, *, only_endorsed: bool
 ) -> Card | None:
     """A complete result that is not a vote; None if it does not exist."""
     match piece.kind:
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
-            return decisions.render_decision(tx, entry, speech)
+            return decisions.render_decision(tx, entry, l10n)
         case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
-            return speech.card(output.title, *endorsements.render_output(tx, output, speech, url))
+            return l10n.card(output.title, *endorsements.render_output(tx, output, l10n, url))
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
-            return updates.render_update(tx, update, speech, url)
+            return updates.render_update(tx, update, l10n, url)
         case PieceKind.CALL if call := tx.calls.get(piece.number):
-            return calls.render_call(tx, call, speech, reader=reader)
+            return calls.render_call(tx, call, l10n, reader=reader)
         case _:
             return None
 
@@ -122,16 +122,18 @@ def _mark_matches(text: str, terms: Collection[Term], longest: int = LIMIT) -> S
     return tuple(Strong(words) if hit else words for words, hit in cut_excerpt(text, terms, longest))
 
 
-def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, terms: Collection[Term]) -> Hit:
-    group = tx.groups.get(vote.group_id).name_in(speech.language)
-    question = plain(questions.say_question(vote.rule, speech))
-    worth = _describe_result(tx, vote, speech)
+def _describe_vote(
+    tx: Transaction, piece: Piece, vote: Vote, l10n: Localizer, terms: Collection[Term]
+) -> Hit:
+    group = tx.groups.get(vote.group_id).name_in(l10n.language)
+    question = plain(questions.say_question(vote.rule, l10n))
+    worth = _describe_result(tx, vote, l10n)
     if is_endorsing(tx, vote):
-        worth = (Strong(speech.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
+        worth = (Strong(l10n.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
     at = vote.ended_at if vote.state in COUNTED_STATES else vote.opened_at or vote.drafted_at
     return Hit(
         piece,
-        name_vote(vote, speech),
+        name_vote(vote, l10n),
         group,
         at,
         _mark_matches(question, terms),
@@ -140,63 +142,65 @@ def _describe_vote(tx: Transaction, piece: Piece, vote: Vote, speech: Speech, te
     )
 
 
-def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state is VoteState.VOID:
-        return speech.say("This vote is cancelled.")
+        return l10n.say("This vote is cancelled.")
     if vote.state not in COUNTED_STATES or vote.result is None:
         if vote.rule.kind is Kind.CONSENSUS:
-            return consensus.say_call_end(tx, vote, speech)
-        return speech.say("Closes {at}.", at=vote.closes_at)
-    worth = (text.spans for text in endorsements.render_worth(tx, vote, speech))
-    return join_sentences(say_outcome(tx, vote, speech), *worth)
+            return consensus.say_call_end(tx, vote, l10n)
+        return l10n.say("Closes {at}.", at=vote.closes_at)
+    worth = (text.spans for text in endorsements.render_worth(tx, vote, l10n))
+    return join_sentences(say_outcome(tx, vote, l10n), *worth)
 
 
 def _describe_decision(
-    tx: Transaction, piece: Piece, entry: Entry, speech: Speech, terms: Collection[Term]
+    tx: Transaction, piece: Piece, entry: Entry, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
     meeting = read_meeting(tx, entry.meeting_id)
-    name = speech.words("Decision {number}", number=entry.reference)
-    worth = decisions.render_worth(speech)
+    name = l10n.words("Decision {number}", number=entry.reference)
+    worth = decisions.render_worth(l10n)
     excerpt = _mark_matches(entry.text, terms, EXCERPT)
-    return Hit(piece, name, speech.title(meeting), entry.at, excerpt, worth.spans)
+    return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth.spans)
 
 
 def _describe_output(
-    tx: Transaction, piece: Piece, output: Output, speech: Speech, url: str, terms: Collection[Term]
+    tx: Transaction, piece: Piece, output: Output, l10n: Localizer, url: str, terms: Collection[Term]
 ) -> Hit:
     latest = output.latest
     endorsement = find_endorsement(tx, Subject.of_output(output))
     return Hit(
         piece,
-        speech.words("Output {number}, version {version}", number=output.id, version=latest.number),
-        tx.groups.get(output.group_id).name_in(speech.language),
+        l10n.words("Output {number}, version {version}", number=output.id, version=latest.number),
+        tx.groups.get(output.group_id).name_in(l10n.language),
         latest.at,
         _mark_matches(output.title, terms),
-        endorsements.say_endorsement(tx, endorsement, speech, url),
+        endorsements.say_endorsement(tx, endorsement, l10n, url),
     )
 
 
 def _describe_update(
-    tx: Transaction, piece: Piece, update: Update, speech: Speech, terms: Collection[Term]
+    tx: Transaction, piece: Piece, update: Update, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
-    group = tx.groups.get(update.group_id).name_in(speech.language)
-    name = speech.words("Update {number}", number=update.id)
+    group = tx.groups.get(update.group_id).name_in(l10n.language)
+    name = l10n.words("Update {number}", number=update.id)
     if update.is_report:
-        name = speech.words("Report {number}", number=update.id)
-    excerpt = _mark_matches(f"{speech.prose(update.markdown).words} {update.request}", terms, EXCERPT)
+        name = l10n.words("Report {number}", number=update.id)
+    excerpt = _mark_matches(f"{l10n.prose(update.markdown).words} {update.request}", terms, EXCERPT)
     return Hit(piece, name, group, update.posted_at, excerpt, ())
 
 
-def _describe_minutes(tx: Transaction, piece: Piece, speech: Speech, terms: Collection[Term]) -> Hit:
+def _describe_minutes(tx: Transaction, piece: Piece, l10n: Localizer, terms: Collection[Term]) -> Hit:
     minutes = expect(tx.minutes.get(piece.number))
-    name = f"{name_minutes(tx, speech)} {write_number(tx, minutes)}"
-    meeting = speech.title(read_meeting(tx, piece.number))
-    excerpt = _mark_matches(write_edition(tx, minutes, piece.kind, speech), terms, EXCERPT)
+    name = f"{name_minutes(tx, l10n)} {write_number(tx, minutes)}"
+    meeting = l10n.title(read_meeting(tx, piece.number))
+    excerpt = _mark_matches(write_edition(tx, minutes, piece.kind, l10n), terms, EXCERPT)
     return Hit(piece, name, meeting, expect(minutes.published_at), excerpt, ())
 
 
-def _describe_call(tx: Transaction, piece: Piece, call: Call, speech: Speech, terms: Collection[Term]) -> Hit:
-    group = tx.groups.get(call.group_id).name_in(speech.language)
-    excerpt = _mark_matches(call.topic or calls.name_call(tx, call, speech), terms)
-    state = speech.say("This call is cancelled.") if call.cancelled_at else ()
-    return Hit(piece, speech.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)
+def _describe_call(
+    tx: Transaction, piece: Piece, call: Call, l10n: Localizer, terms: Collection[Term]
+) -> Hit:
+    group = tx.groups.get(call.group_id).name_in(l10n.language)
+    excerpt = _mark_matches(call.topic or calls.name_call(tx, call, l10n), terms)
+    state = l10n.say("This call is cancelled.") if call.cancelled_at else ()
+    return Hit(piece, l10n.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)

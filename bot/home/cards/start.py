@@ -22,7 +22,7 @@ from bot.meetings.cards.sign_ups import render_participation
 from bot.people.cards import absences
 from bot.people.cards.delegates import render_vacancy
 from bot.people.cards.offices import list_seat_fields
-from bot.phrases import Cell, Speech, Speeches
+from bot.phrases import Cell, Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Divider, Element, Strong, Style, Text
 from bot.votes.cards import ballots as ballot_cards
@@ -34,40 +34,40 @@ NEWS_ROOM = 5000
 
 
 def render_start(
-    tx: Transaction, member: Member, speeches: Speeches, speech: Speech, url: str, duties: Sequence[Card]
+    tx: Transaction, member: Member, localizers: Localizers, l10n: Localizer, url: str, duties: Sequence[Card]
 ) -> Card:
     """The start page, which Slack, Teams, typed commands and the web share."""
-    title = choose_name(tx.community.names, speech.language)
+    title = choose_name(tx.community.names, l10n.language)
     if not member.is_in_community:
-        return _greet(tx, member, speeches, speech)
+        return _greet(tx, member, localizers, l10n)
     body: list[Element] = [
-        *render_part(lambda: _render_waiting(tx, member, speech, url, duties), []),
-        *render_part(lambda: _render_news(tx, member, speech), []),
+        *render_part(lambda: _render_waiting(tx, member, l10n, url, duties), []),
+        *render_part(lambda: _render_news(tx, member, l10n), []),
         Divider(),
-        *render_part(lambda: _render_groups(tx, member, speech, url), []),
-        *render_part(lambda: [*elections.render_open_nominations(tx, member, speech)], []),
+        *render_part(lambda: _render_groups(tx, member, l10n, url), []),
+        *render_part(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
     ]
     meeting = tx.meetings.next()
     if meeting:
         is_asked = any(button.command == "attend" for duty in duties for button in duty.buttons)
         body += [
             Divider(),
-            speech.text("Next meeting", Style.HEADING),
-            meetings.render_line(meeting, speech),
-            *(() if is_asked else render_participation(tx, member, meeting, speech)),
-            Actions((speech.button("Agenda", "agenda"),)),
+            l10n.text("Next meeting", Style.HEADING),
+            meetings.render_line(meeting, l10n),
+            *(() if is_asked else render_participation(tx, member, meeting, l10n)),
+            Actions((l10n.button("Agenda", "agenda"),)),
         ]
     if "secretary" in member.community_roles:
-        body += [Divider(), speech.text("Secretariat", Style.HEADING), _build_office_buttons(speech)]
+        body += [Divider(), l10n.text("Secretariat", Style.HEADING), _build_office_buttons(l10n)]
     body += [
         Divider(),
-        *render_part(lambda: render_profile(tx, member, speech), []),
-        *_render_privacy(tx, speech),
+        *render_part(lambda: render_profile(tx, member, l10n), []),
+        *_render_privacy(tx, l10n),
     ]
-    return speech.card(title, *body)
+    return l10n.card(title, *body)
 
 
-def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
+def _render_news(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
     """The button for an update, and the latest ones of the member's groups or to everybody."""
     groups = tx.memberships.list_group_ids(member.id)
     if not (groups or has_right(tx, member, Action.SEE)):
@@ -75,149 +75,149 @@ def _render_news(tx: Transaction, member: Member, speech: Speech) -> list[Elemen
     latest = tx.updates.list_of_groups([tx.groups.plenary.id, *groups], PAGE + 1)
     if not (groups or latest):
         return []
-    news, rest = render_list(tx, latest, speech, NEWS_ROOM)
-    writing = [Actions((offer_update(tx, member, None, speech),))] if groups else []
-    older = [Actions((speech.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
+    news, rest = render_list(tx, latest, l10n, NEWS_ROOM)
+    writing = [Actions((offer_update(tx, member, None, l10n),))] if groups else []
+    older = [Actions((l10n.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
     return [
         Divider(),
-        speech.text("Latest updates", Style.HEADING),
+        l10n.text("Latest updates", Style.HEADING),
         *writing,
-        *(news or [speech.text("No updates yet.")]),
+        *(news or [l10n.text("No updates yet.")]),
         *older,
     ]
 
 
-def _build_office_buttons(speech: Speech) -> Actions:
-    return Actions((speech.button("Open Secretariat", "desk"), speech.button("Enter a report", "report")))
+def _build_office_buttons(l10n: Localizer) -> Actions:
+    return Actions((l10n.button("Open Secretariat", "desk"), l10n.button("Enter a report", "report")))
 
 
-def _greet(tx: Transaction, member: Member, speeches: Speeches, speech: Speech) -> Card:
+def _greet(tx: Transaction, member: Member, localizers: Localizers, l10n: Localizer) -> Card:
     """One question to somebody new: for whom they work."""
     others = [
-        Button(speeches(code).name("language", code).capitalize(), "language", (code,))
+        Button(localizers(code).name("language", code).capitalize(), "language", (code,))
         for code in tx.community.languages
-        if code != speech.language
+        if code != l10n.language
     ]
     if claim := find_claim(tx, member):
-        return joining.render_waiting(tx, claim, speech, *others)
-    return speech.card(
-        speech.words("Which organisation do you work for?"),
-        explain_plenary(tx, speech),
-        *joining.build_newcomer_buttons(speech),
+        return joining.render_waiting(tx, claim, l10n, *others)
+    return l10n.card(
+        l10n.words("Which organisation do you work for?"),
+        explain_plenary(tx, l10n),
+        *joining.build_newcomer_buttons(l10n),
         *others,
     )
 
 
-def explain_plenary(tx: Transaction, speech: Speech) -> Text:
-    return speech.text(
+def explain_plenary(tx: Transaction, l10n: Localizer) -> Text:
+    return l10n.text(
         "Plenary is where the members of {community} join groups, post updates and vote.",
-        community=choose_name(tx.community.names, speech.language),
+        community=choose_name(tx.community.names, l10n.language),
     )
 
 
-def introduce(tx: Transaction, member: Member, speech: Speech, to_do: Card | None) -> Card:
+def introduce(tx: Transaction, member: Member, l10n: Localizer, to_do: Card | None) -> Card:
     """The first message to somebody who is known: what Plenary is, for whom they act, and what to do."""
-    lines = [explain_plenary(tx, speech)]
+    lines = [explain_plenary(tx, l10n)]
     if member.organisation_id is not None:
-        lines.append(speech.paragraph(*describe_affiliation(tx, member, speech)))
+        lines.append(l10n.paragraph(*describe_affiliation(tx, member, l10n)))
     if to_do:
         return replace(to_do, body=(*lines, *to_do.body))
-    see = speech.button("See groups", "groups", style=Style.PRIMARY)
-    title = speech.words("Welcome, {name}", name=member.name)
-    return speech.card(title, *lines, see, speech.button("Help", "help"))
+    see = l10n.button("See groups", "groups", style=Style.PRIMARY)
+    title = l10n.words("Welcome, {name}", name=member.name)
+    return l10n.card(title, *lines, see, l10n.button("Help", "help"))
 
 
 def _render_waiting(
-    tx: Transaction, member: Member, speech: Speech, url: str, duties: Iterable[Card]
+    tx: Transaction, member: Member, l10n: Localizer, url: str, duties: Iterable[Card]
 ) -> list[Element]:
     waiting = list_waiting_votes(tx, member)
-    asked = [part for duty in duties for part in render_duty(duty, speech)]
+    asked = [part for duty in duties for part in render_duty(duty, l10n)]
     if not waiting and not asked:
         return [
-            speech.text("Nothing to do.", Style.HEADING),
-            Actions((speech.button("See votes", "votes"), speech.button("Help", "help"))),
+            l10n.text("Nothing to do.", Style.HEADING),
+            Actions((l10n.button("See votes", "votes"), l10n.button("Help", "help"))),
         ]
-    elements: list[Element] = [speech.text("To do", Style.HEADING), *asked]
+    elements: list[Element] = [l10n.text("To do", Style.HEADING), *asked]
     if len(waiting) > 1:
-        fill = speech.button("Vote on all", "fill", style=Style.PRIMARY, form=True)
+        fill = l10n.button("Vote on all", "fill", style=Style.PRIMARY, form=True)
         elements.append(Actions((fill,)))
     for vote in waiting[:MOST_VOTES]:
-        elements.append(questions.render_vote_line(vote, votes.say_closing(tx, vote, speech), speech))
+        elements.append(questions.render_vote_line(vote, votes.say_closing(tx, vote, l10n), l10n))
         elements += [
-            *endorsements.render_subject(tx, vote, speech, url),
-            ballot_cards.build_ballot_buttons(tx, vote, speech),
+            *endorsements.render_subject(tx, vote, l10n, url),
+            ballot_cards.build_ballot_buttons(tx, vote, l10n),
         ]
     return elements
 
 
-def render_profile(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
+def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
     pairs: list[tuple[str, Cell]] = [
-        (speech.words("You"), Strong(member.name)),
-        *_list_organisation(tx, member, speech),
-        *list_seat_fields(tx, member, speech),
-        (speech.words("Language"), speech.name("language", member.language)),
-        (speech.words("Time zone"), member.zone),
-        *absences.render_absence(tx, member, speech),
+        (l10n.words("You"), Strong(member.name)),
+        *_list_organisation(tx, member, l10n),
+        *list_seat_fields(tx, member, l10n),
+        (l10n.words("Language"), l10n.name("language", member.language)),
+        (l10n.words("Time zone"), member.zone),
+        *absences.render_absence(tx, member, l10n),
     ]
     buttons = [
-        speech.button("Name", "name"),
-        speech.button("Language", "language"),
-        *([speech.button("Time zone", "timezone")] if member.is_in_community else ()),
-        speech.button("Link an account", "link"),
+        l10n.button("Name", "name"),
+        l10n.button("Language", "language"),
+        *([l10n.button("Time zone", "timezone")] if member.is_in_community else ()),
+        l10n.button("Link an account", "link"),
     ]
     if member.find_absence_end(tx.now):
-        buttons.insert(0, speech.button("I am back", "away", "back"))
+        buttons.insert(0, l10n.button("I am back", "away", "back"))
     if member.organisation_id is None and not find_claim(tx, member):
-        buttons.insert(0, speech.button("My organisation", "organisation", style=Style.PRIMARY))
+        buttons.insert(0, l10n.button("My organisation", "organisation", style=Style.PRIMARY))
     return [
-        speech.text("About you", Style.HEADING),
-        speech.fields(pairs),
-        *_render_vacancy(tx, member, speech),
+        l10n.text("About you", Style.HEADING),
+        l10n.fields(pairs),
+        *_render_vacancy(tx, member, l10n),
         Actions(tuple(buttons)),
     ]
 
 
-def _render_vacancy(tx: Transaction, member: Member, speech: Speech) -> list[Element]:
+def _render_vacancy(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
     """Says that nobody votes for the member's organisation, if it would have a vote."""
     if member.organisation_id is None:
         return []
     organisation = tx.organisations.get(member.organisation_id)
-    return render_vacancy(tx, organisation, member, speech) if has_a_vote(tx, member, organisation) else []
+    return render_vacancy(tx, organisation, member, l10n) if has_a_vote(tx, member, organisation) else []
 
 
-def _list_organisation(tx: Transaction, member: Member, speech: Speech) -> list[tuple[str, Cell]]:
+def _list_organisation(tx: Transaction, member: Member, l10n: Localizer) -> list[tuple[str, Cell]]:
     """The field with the member's organisation. A confirmed person who is a member themselves has none."""
     if member.organisation_id is not None:
         name = name_organisation(tx, member.organisation_id)
     elif claim := find_claim(tx, member):
         claimed = tx.organisations.get(claim.organisation_id)
-        name = speech.words("{organisation} (to be confirmed)", organisation=claimed.name)
+        name = l10n.words("{organisation} (to be confirmed)", organisation=claimed.name)
     else:
-        name = speech.words("not given yet")
-    return [(speech.words("Organisation"), name)] if name else []
+        name = l10n.words("not given yet")
+    return [(l10n.words("Organisation"), name)] if name else []
 
 
-def _render_groups(tx: Transaction, member: Member, speech: Speech, url: str) -> list[Element]:
+def _render_groups(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
     mine = tx.memberships.list_group_ids(member.id)
     joinable = joining.list_open_groups(tx, mine)
-    states = speech.words("open to you"), speech.words("you are in it")
+    states = l10n.words("open to you"), l10n.words("you are in it")
     lines: list[Element] = [
-        speech.text("Groups", Style.HEADING),
-        speech.fields((g.name_in(speech.language), states[g.id in mine]) for g in joinable),
+        l10n.text("Groups", Style.HEADING),
+        l10n.fields((g.name_in(l10n.language), states[g.id in mine]) for g in joinable),
     ]
-    lines += endorsements.render_endorsed_mandates(tx, joinable, speech, url)
-    buttons = [joining.build_group_button(g, mine, speech) for g in joinable]
+    lines += endorsements.render_endorsed_mandates(tx, joinable, l10n, url)
+    buttons = [joining.build_group_button(g, mine, l10n) for g in joinable]
     return [*lines, Actions(tuple(buttons))] if buttons else []
 
 
-def _render_privacy(tx: Transaction, speech: Speech) -> list[Element]:
+def _render_privacy(tx: Transaction, l10n: Localizer) -> list[Element]:
     return [
-        speech.text(
+        l10n.text(
             "{command} shows everything that is kept about you.",
             Style.MUTED,
-            command=speech.write_command("my data"),
+            command=l10n.write_command("my data"),
         ),
-        speech.text(
-            "Run by {operator}.", Style.MUTED, operator=choose_name(tx.community.operator, speech.language)
+        l10n.text(
+            "Run by {operator}.", Style.MUTED, operator=choose_name(tx.community.operator, l10n.language)
         ),
     ]

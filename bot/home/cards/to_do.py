@@ -12,7 +12,7 @@ from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from bot.facts.tasks import Task
 from bot.facts.to_do import list_waiting_votes
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.cards.desk import render_task, shorten_task
 from bot.views import Actions, Button, Card, Element, Moment, Strong, Style, Text, plain
@@ -27,7 +27,7 @@ Entry = tuple[Text, Actions]
 def build_to_do(
     tx: Transaction,
     member: Member,
-    speech: Speech,
+    l10n: Localizer,
     duties: Iterable[tuple[datetime, Card]],
     desk: Sequence[Task],
     first: int,
@@ -36,27 +36,27 @@ def build_to_do(
 
     If the reader asks for their task number `first`, it is at the top.
     """
-    votes_now = [(vote.closes_at, _render_vote(tx, vote, speech)) for vote in list_waiting_votes(tx, member)]
-    dated = [*votes_now, *((until, render_duty(duty, speech)) for until, duty in duties)]
+    votes_now = [(vote.closes_at, _render_vote(tx, vote, l10n)) for vote in list_waiting_votes(tx, member)]
+    dated = [*votes_now, *((until, render_duty(duty, l10n)) for until, duty in duties)]
     dated.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
     tasks = [(str(number), task) for number, (_, task) in enumerate(dated, 1)]
     tasks = tasks[max(first - 1, 0) :] + tasks[: max(first - 1, 0)]
-    to_do = speech.count_words("{count} thing to do", "{count} things to do", len(tasks))
+    to_do = l10n.count_words("{count} thing to do", "{count} things to do", len(tasks))
     if desk and not (first and tasks):
-        title = speech.count_words(
+        title = l10n.count_words(
             "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
         )
         mine = Button(to_do, "home", ("1",)) if tasks else None
-        return speech.card(title, *_render_secretariat(desk, tx.now, speech), mine)
+        return l10n.card(title, *_render_secretariat(desk, tx.now, l10n), mine)
     buttons = (
-        speech.button("See groups", "groups"),
-        speech.button("Help", "help"),
-        speech.button("Agenda", "agenda", style=Style.MUTED),
-        speech.button("Read updates", "updates", style=Style.MUTED),
-        speech.button("About you", "me", style=Style.MUTED),
+        l10n.button("See groups", "groups"),
+        l10n.button("Help", "help"),
+        l10n.button("Agenda", "agenda", style=Style.MUTED),
+        l10n.button("Read updates", "updates", style=Style.MUTED),
+        l10n.button("About you", "me", style=Style.MUTED),
     )
     if not tasks:
-        return speech.card(speech.words("Nothing to do"), *buttons)
+        return l10n.card(l10n.words("Nothing to do"), *buttons)
     heights = [*accumulate(ceil(len(plain(asked.spans)) / WIDTH) + 1 for _, (asked, _) in tasks)]
     room = LINES - 2  # without the title and the last buttons
     fit = len(tasks) if heights[-1] <= room else max(sum(height < room for height in heights), 1)
@@ -64,18 +64,18 @@ def build_to_do(
     if others := tuple(
         Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in tasks[fit:]
     ):
-        more = speech.count_words("{count} more to do", "{count} more to do", len(others))
+        more = l10n.count_words("{count} more to do", "{count} more to do", len(others))
         body.append(Actions(others, more) if len(others) > 1 else Actions((replace(others[0], label=more),)))
-    return speech.card(to_do, *body, *buttons)
+    return l10n.card(to_do, *body, *buttons)
 
 
-def _render_vote(tx: Transaction, vote: Vote, speech: Speech) -> Entry:
-    question = Strong(questions.name_question(vote.rule, speech))
-    until = speech.say("Until {at}", at=vote.closes_at)
-    return speech.paragraph(question, " ", *until), build_ballot_buttons(tx, vote, speech)
+def _render_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Entry:
+    question = Strong(questions.name_question(vote.rule, l10n))
+    until = l10n.say("Until {at}", at=vote.closes_at)
+    return l10n.paragraph(question, " ", *until), build_ballot_buttons(tx, vote, l10n)
 
 
-def render_duty(duty: Card, speech: Speech) -> Entry:
+def render_duty(duty: Card, l10n: Localizer) -> Entry:
     """A question with its answers. If it has a main button, the others go into the menu."""
     buttons = duty.buttons
     if any(button.style is Style.PRIMARY for button in buttons):
@@ -85,13 +85,13 @@ def render_duty(duty: Card, speech: Speech) -> Entry:
         ]
     first = next((part for part in duty.body if isinstance(part, Text)), None)
     at = first.spans[:1] if first and isinstance(next(iter(first.spans), None), Moment) else ()
-    return speech.paragraph(Strong(duty.title), *((" ", *at) if at else ())), Actions(tuple(buttons))
+    return l10n.paragraph(Strong(duty.title), *((" ", *at) if at else ())), Actions(tuple(buttons))
 
 
-def _render_secretariat(desk: Sequence[Task], now: datetime, speech: Speech) -> Iterator[Element | Button]:
+def _render_secretariat(desk: Sequence[Task], now: datetime, l10n: Localizer) -> Iterator[Element | Button]:
     """The most urgent task with its buttons, and how many more there are."""
     first, *others = desk
-    yield from render_task(shorten_task(first), now, speech)
+    yield from render_task(shorten_task(first), now, l10n)
     if others:
-        yield speech.count_text("and {count} more", "and {count} more", len(others))
-    yield speech.button("Open Secretariat", "desk", style=Style.PRIMARY)
+        yield l10n.count_text("and {count} more", "and {count} more", len(others))
+    yield l10n.button("Open Secretariat", "desk", style=Style.PRIMARY)

@@ -2,23 +2,23 @@
 
 from __future__ import annotations
 
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Card, Style
 
 ANY_PAGE = "https://example.org"
 """The link of an installation whose pages a phone cannot open."""
 
 
-def render_trial(code: str, speech: Speech, url: str) -> Card:
+def render_trial(code: str, l10n: Localizer, url: str) -> Card:
     """It has what platforms most often show wrongly: a list, a link, an ampersand and an accent."""
     items = (
-        speech.words("M&E has an ampersand."),
-        speech.words("Café has an accent."),
-        f"[{speech.words('This is a link.')}]({url if url.startswith('https://') else ANY_PAGE})",
+        l10n.words("M&E has an ampersand."),
+        l10n.words("Café has an accent."),
+        f"[{l10n.words('This is a link.')}]({url if url.startswith('https://') else ANY_PAGE})",
     )
-    return speech.card(
-        speech.words("A test message from Plenary"),
-        speech.text("Does this list look right, also on your phone?"),
-        speech.prose("\n".join(f"- {item}" for item in items)),
-        speech.button("It has arrived", "pong", code, style=Style.PRIMARY),
+    return l10n.card(
+        l10n.words("A test message from Plenary"),
+        l10n.text("Does this list look right, also on your phone?"),
+        l10n.prose("\n".join(f"- {item}" for item in items)),
+        l10n.button("It has arrived", "pong", code, style=Style.PRIMARY),
     )

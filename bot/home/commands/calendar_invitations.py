@@ -46,9 +46,9 @@ def add_to_calendar(ctx: Context) -> Reply:
     to = Strong(address.conversation.id)
     return ctx.done(
         "Calendars",
-        ctx.speech.text("I am mailing the invitation to {address}.", address=to)
+        ctx.l10n.text("I am mailing the invitation to {address}.", address=to)
         if missing
-        else ctx.speech.text("I have already mailed the invitation to {address}.", address=to),
+        else ctx.l10n.text("I have already mailed the invitation to {address}.", address=to),
         _explain_invitations(ctx),
         ctx.button("Details", "calendar"),
         ctx.button("Stop invitations", "calendar-mails", "off"),
@@ -69,7 +69,7 @@ def _offer_file(ctx: Context, file: str) -> Reply:
 
 
 def _explain_invitations(ctx: Context) -> Text:
-    return ctx.speech.text(
+    return ctx.l10n.text(
         "Your groups’ calls and the meetings that you sign up for come by mail, with changes."
     )
 
@@ -94,8 +94,8 @@ def set_calendar_mails(ctx: Context) -> Reply:
         _choose_invitations(ctx, is_wanted=False)
         return ctx.done(
             "Calendars",
-            ctx.speech.text("You get no more calendar invitations."),
-            ctx.speech.text("The events in your calendar stay, but I no longer update them."),
+            ctx.l10n.text("You get no more calendar invitations."),
+            ctx.l10n.text("The events in your calendar stay, but I no longer update them."),
             ctx.button("Undo", "calendar-mails"),
         )
     if word:
@@ -108,9 +108,7 @@ def set_calendar_mails(ctx: Context) -> Reply:
     _choose_invitations(ctx, is_wanted=True)
     return ctx.done(
         "Calendars",
-        ctx.speech.text(
-            "You get calendar invitations at {address}.", address=Strong(address.conversation.id)
-        ),
+        ctx.l10n.text("You get calendar invitations at {address}.", address=Strong(address.conversation.id)),
         _explain_invitations(ctx),
         ctx.button("Stop invitations", "calendar-mails", "off"),
     )

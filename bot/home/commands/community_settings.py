@@ -68,13 +68,13 @@ def show_settings(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.ADMINISTER):
         return show_profile(ctx)
     name = choose_name(ctx.tx.community.names, ctx.language)
-    return show_overview(ctx, ctx.speech.words("Settings of {community}", community=name))
+    return show_overview(ctx, ctx.l10n.words("Settings of {community}", community=name))
 
 
 def show_overview(ctx: Context, title: str) -> Reply:
     return ctx.show(
         title,
-        *cards.render_overview(ctx.tx, ctx.speech),
+        *cards.render_overview(ctx.tx, ctx.l10n),
         ctx.button("Meetings", "set-meetings", form=True),
         ctx.button("Reminders", "set-reminders", form=True),
         ctx.button("Votes", "set-votes", form=True) if cards.has_club_votes(ctx.tx) else None,
@@ -110,8 +110,8 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
 
 
 def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
-    label = cards.name_setting(setting, ctx.speech)
-    return ctx.speech.text(
+    label = cards.name_setting(setting, ctx.l10n)
+    return ctx.l10n.text(
         "{label}: {value}. Only the community file can change this (usually community.yaml).",
         label=label,
         value=value,
@@ -123,13 +123,13 @@ def render_next_invitation(ctx: Context) -> Text | None:
     if at is None:
         return None
     if at <= ctx.now:
-        return ctx.speech.text("The invitation to the next meeting is due, so it goes out now.")
-    return ctx.speech.text("The next invitation goes out on {day}.", day=name_day(ctx, at))
+        return ctx.l10n.text("The invitation to the next meeting is due, so it goes out now.")
+    return ctx.l10n.text("The next invitation goes out on {day}.", day=name_day(ctx, at))
 
 
 def name_day(ctx: Context, at: datetime) -> str:
     day = to_local(at, ctx.tx.community.zone).date()
-    words = ctx.speech.weekday(day) if day.year == ctx.now.year else ctx.speech.day(day)
+    words = ctx.l10n.weekday(day) if day.year == ctx.now.year else ctx.l10n.day(day)
     return words.removesuffix(".")  # « 17 sept. » often ends a sentence
 
 
@@ -161,7 +161,7 @@ def _name_fixed(ctx: Context, setting: Setting) -> str:
         voters = cards.count_voters(ctx.tx)
         return " / ".join(_name_quorum(ctx, quorum, voters) for quorum in quorums)
     period = collect_periods(ctx.tx.community).get(setting)
-    return "—" if period is None else cards.name_period(period, ctx.speech)
+    return "—" if period is None else cards.name_period(period, ctx.l10n)
 
 
 def _show_form(ctx: Context) -> Reply:
@@ -171,7 +171,7 @@ def _show_form(ctx: Context) -> Reply:
 
 def _read_days(ctx: Context, setting: Setting) -> timedelta:
     """Reads “14”, and also “14 days” or “2 weeks”."""
-    words = shorten_units(ctx.text(setting.key), ctx.speech.vocabulary)
+    words = shorten_units(ctx.text(setting.key), ctx.l10n.vocabulary)
     typed = re.fullmatch(r"([0-9]{1,3}) ?([dw]?)", words.strip())
     days = int(typed[1]) * (7 if typed[2] == "w" else 1) if typed else 0
     if not 1 <= days <= _MOST_DAYS:
@@ -201,15 +201,15 @@ def set_reminders(ctx: Context) -> Reply:
     wanted = {setting: _read_days(ctx, setting) for setting in _REMINDERS if ctx.text(setting.key)}
     _check_order(collect_periods(ctx.tx.community) | wanted)
     if not save_settings(ctx, {setting: write_period(period) for setting, period in wanted.items()}):
-        return show_overview(ctx, ctx.speech.words("Nothing changed"))
+        return show_overview(ctx, ctx.l10n.words("Nothing changed"))
     ctx.confirm(
-        ctx.speech.words("Change the reminders?"),
-        ctx.speech.text("From now on: {times}.", times=cards.name_reminders(ctx.tx.community, ctx.speech)),
+        ctx.l10n.words("Change the reminders?"),
+        ctx.l10n.text("From now on: {times}.", times=cards.name_reminders(ctx.tx.community, ctx.l10n)),
         render_next_invitation(ctx),
         *_render_deadlines(ctx),
-        yes=ctx.speech.words("Change the reminders"),
+        yes=ctx.l10n.words("Change the reminders"),
     )
-    return show_overview(ctx, ctx.speech.words("Settings saved"))
+    return show_overview(ctx, ctx.l10n.words("Settings saved"))
 
 
 def _check_order(periods: Mapping[Setting, timedelta]) -> None:
@@ -227,7 +227,7 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
     for meeting in ctx.tx.meetings.upcoming()[:AHEAD]:
         briefing = find_briefing_time(ctx.tx, meeting)
         if briefing > ctx.now:
-            yield ctx.speech.text(
+            yield ctx.l10n.text(
                 "Meeting on {day}: reports by {reports}, briefing on {briefing}.",
                 day=name_day(ctx, meeting.starts_at),
                 reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
@@ -238,15 +238,15 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
 
 
 def _name_quorum(ctx: Context, quorum: Quorum, voters: int) -> str:
-    speech = ctx.speech
+    l10n = ctx.l10n
     if quorum.of is QuorumOf.NONE:
-        return speech.words("no quorum")
+        return l10n.words("no quorum")
     if quorum.share is None:
-        return speech.count_words("always {count} member", "always {count} members", quorum.number)
-    share = plain(speech.phrase(name_share(quorum.share)))
+        return l10n.count_words("always {count} member", "always {count} members", quorum.number)
+    share = plain(l10n.phrase(name_share(quorum.share)))
     needed = count_needed(quorum, voters)
     return (
-        speech.words("{share} (now {needed} of {all})", share=share, needed=needed, all=voters)
+        l10n.words("{share} (now {needed} of {all})", share=share, needed=needed, all=voters)
         if voters
         else share
     )
@@ -270,8 +270,8 @@ def _explain_quorum(ctx: Context) -> Text | None:
     if not (voters and needed):
         return None
     if needed > voters:
-        return ctx.speech.text("You have fewer members than that, so no vote could pass yet.", Style.NOTICE)
-    return ctx.speech.count_text(
+        return ctx.l10n.text("You have fewer members than that, so no vote could pass yet.", Style.NOTICE)
+    return ctx.l10n.count_text(
         "A vote in the room can open if {count} member is there.",
         "A vote in the room can open if {count} members are there.",
         needed,
@@ -323,14 +323,14 @@ def set_votes(ctx: Context) -> Reply:
     if ctx.text(_OPEN_FOR.name):
         wanted[Setting.OPEN_FOR] = write_period(_read_days(ctx, Setting.OPEN_FOR))
     if not save_settings(ctx, wanted):
-        return show_overview(ctx, ctx.speech.words("Nothing changed"))
+        return show_overview(ctx, ctx.l10n.words("Nothing changed"))
     closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window
     ctx.confirm(
-        ctx.speech.words("Change the rules for votes?"),
-        ctx.speech.paragraph(*cards.say_votes(ctx.tx, ctx.speech)),
+        ctx.l10n.words("Change the rules for votes?"),
+        ctx.l10n.paragraph(*cards.say_votes(ctx.tx, ctx.l10n)),
         _explain_quorum(ctx),
-        ctx.speech.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
+        ctx.l10n.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
         ctx.muted("Open votes keep their rules."),
-        yes=ctx.speech.words("Change the rules"),
+        yes=ctx.l10n.words("Change the rules"),
     )
-    return show_overview(ctx, ctx.speech.words("Settings saved"))
+    return show_overview(ctx, ctx.l10n.words("Settings saved"))

@@ -27,7 +27,7 @@ from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
 from bot.home.grammar import NOUNS
 from bot.home.listed_commands import is_in_use, is_listed, list_params
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.requests import Reply
 from bot.views import Actions, Fields, Form, Spans, Text, Typed
 from bot.votes.cards.ballots import write_example_ballot
@@ -95,7 +95,7 @@ def _show_short(ctx: Context) -> Reply:
         return explain_admission(ctx, everything)
     if not ctx.is_allowed(Action.SEE):
         has_claimed = bool(find_claim(ctx.tx, ctx.member))
-        return ctx.done("What you can do", *_advise_newcomer(ctx.speech)[has_claimed:], mine, everything)
+        return ctx.done("What you can do", *_advise_newcomer(ctx.l10n)[has_claimed:], mine, everything)
     for_role = ctx.button("For my role", "help", _MY_ROLE) if _show_role(ctx) else None
     return ctx.done("What you can do", *render_main_commands(ctx), mine, for_role, everything)
 
@@ -107,13 +107,13 @@ def _show_role(ctx: Context) -> Reply | None:
         return None
     if ctx.is_allowed(Action.ADMINISTER):
         see = ctx.button("See what is missing", "desk")
-        return ctx.done("You run the secretariat", *_advise_secretariat(ctx.speech), see, everything)
+        return ctx.done("You run the secretariat", *_advise_secretariat(ctx.l10n), see, everything)
     if group := next((g for g in list_postable_groups(ctx.tx, ctx.member) if g.id in ctx.actor.leads), None):
-        title = ctx.speech.words("You lead {group}", group=group)
+        title = ctx.l10n.words("You lead {group}", group=group)
         write = ctx.button("Write an update", "update", group.slug)
         return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
     if voted_for := find_voted_for(ctx.tx, ctx.member):
-        title = ctx.speech.words("You vote for {organisation}", organisation=voted_for.name)
+        title = ctx.l10n.words("You vote for {organisation}", organisation=voted_for.name)
         mine = ctx.button("My to-do list", "home")
         return ctx.show(title, *islice(_advise_voter(ctx), AT_MOST), mine, everything)
     return None
@@ -135,53 +135,53 @@ def _name_group(ctx: Context, group: Group) -> str:
     return shorten_name(group.entry, ctx.language)
 
 
-def _advise_newcomer(speech: Speech) -> list[Text]:
+def _advise_newcomer(l10n: Localizer) -> list[Text]:
     return [
-        speech.text("Say who you work for: {command}", command=to_type("organisation")),
-        speech.text("See the groups: {command}", command=to_type("groups")),
-        speech.text("See the next meeting: {command}", command=to_type("meetings")),
-        speech.text("Change the language: {command}", command=to_type("language")),
-        speech.text("See what is kept about you: {command}", command=to_type("my data")),
+        l10n.text("Say who you work for: {command}", command=to_type("organisation")),
+        l10n.text("See the groups: {command}", command=to_type("groups")),
+        l10n.text("See the next meeting: {command}", command=to_type("meetings")),
+        l10n.text("Change the language: {command}", command=to_type("language")),
+        l10n.text("See what is kept about you: {command}", command=to_type("my data")),
     ]
 
 
 def _advise_voter(ctx: Context) -> Iterator[Text]:
-    speech = ctx.speech
+    l10n = ctx.l10n
     for vote in list_waiting_votes(ctx.tx, ctx.member)[:1]:
-        yield speech.text("Vote: {command}", command=Typed(write_example_ballot(vote, speech)))
-    yield speech.text("See all votes: {command}", command=to_type("votes"))
-    until = (speech.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
-    yield speech.text(
+        yield l10n.text("Vote: {command}", command=Typed(write_example_ballot(vote, l10n)))
+    yield l10n.text("See all votes: {command}", command=to_type("votes"))
+    until = (l10n.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
+    yield l10n.text(
         "Say that you are away, so that your alternate votes: {command}", command=to_type("away", *until)
     )
-    yield speech.text("Confirm colleagues: {command}", command=to_type("claims"))
-    yield speech.text("See who votes for you: {command}", command=to_type("delegates"))
-    yield speech.text("Read updates: {command}", command=to_type("updates"))
+    yield l10n.text("Confirm colleagues: {command}", command=to_type("claims"))
+    yield l10n.text("See who votes for you: {command}", command=to_type("delegates"))
+    yield l10n.text("Read updates: {command}", command=to_type("updates"))
 
 
 def _advise_lead(ctx: Context, group: str) -> list[Text]:
-    speech = ctx.speech
+    l10n = ctx.l10n
     advice = [
-        speech.text("Write the report: {command}", command=to_type("report", group))
+        l10n.text("Write the report: {command}", command=to_type("report", group))
         if list_coming_meetings(ctx.tx)
-        else speech.text("Read updates: {command}", command=to_type("updates", group)),
-        speech.text("Prepare a vote: {command}", command=to_type("motion", group)),
+        else l10n.text("Read updates: {command}", command=to_type("updates", group)),
+        l10n.text("Prepare a vote: {command}", command=to_type("motion", group)),
     ]
     if uses_outputs(ctx.tx):
-        advice.append(speech.text("Share a link: {command}", command=to_type("output", group)))
-    advice.append(speech.text("Propose an agenda item: {command}", command=to_type("item")))
+        advice.append(l10n.text("Share a link: {command}", command=to_type("output", group)))
+    advice.append(l10n.text("Propose an agenda item: {command}", command=to_type("item")))
     if has_organisations(ctx.tx):
-        advice.append(speech.text("See who takes part: {command}", command=to_type("standing", group)))
+        advice.append(l10n.text("See who takes part: {command}", command=to_type("standing", group)))
     return advice
 
 
-def _advise_secretariat(speech: Speech) -> list[Text]:
+def _advise_secretariat(l10n: Localizer) -> list[Text]:
     return [
-        speech.text("See what is missing: {command}", command=to_type("desk")),
-        speech.text("Remind those concerned: {command}", command=to_type("nudge")),
-        speech.text("Invite a person: {command}", command=to_type("invite")),
-        speech.text("See the next meeting: {command}", command=to_type("meetings")),
-        speech.text("Make a result final: {command}", command=to_type("certify")),
+        l10n.text("See what is missing: {command}", command=to_type("desk")),
+        l10n.text("Remind those concerned: {command}", command=to_type("nudge")),
+        l10n.text("Invite a person: {command}", command=to_type("invite")),
+        l10n.text("See the next meeting: {command}", command=to_type("meetings")),
+        l10n.text("Make a result final: {command}", command=to_type("certify")),
     ]
 
 
@@ -204,8 +204,8 @@ def _show_all(ctx: Context) -> Reply:
     subjects = (ctx.button(SUBJECTS[subject], "help", "all", subject) for subject in SUBJECTS)
     return ctx.done(
         "All commands",
-        ctx.speech.text("See how one works: {command}", command=to_type("help", phrase("COMMAND"))),
-        Actions(tuple(subjects), ctx.speech.words("Choose")),
+        ctx.l10n.text("See how one works: {command}", command=to_type("help", phrase("COMMAND"))),
+        Actions(tuple(subjects), ctx.l10n.words("Choose")),
         ctx.button("Search", "help", "form", form=True),
         ctx.button("My to-do list", "home"),
     )
@@ -213,7 +213,7 @@ def _show_all(ctx: Context) -> Reply:
 
 def _show_subject(ctx: Context, subject: str) -> Reply:
     return ctx.show(
-        ctx.speech.words(SUBJECTS[subject]),
+        ctx.l10n.words(SUBJECTS[subject]),
         _explain(ctx, _list_commands(ctx, subject)),
         ctx.button("All commands", "help", "all"),
     )
@@ -225,8 +225,8 @@ def _list_commands(ctx: Context, subject: str = "") -> list[Command]:
 
 
 def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
-    return ctx.speech.fields(
-        [(_list_verbs(ctx, command)[0], (ctx.speech.words(command.summary),)) for command in commands]
+    return ctx.l10n.fields(
+        [(_list_verbs(ctx, command)[0], (ctx.l10n.words(command.summary),)) for command in commands]
     )
 
 
@@ -234,20 +234,20 @@ def _show_command(ctx: Context, about: str) -> Reply:
     command = _find_command(ctx, about)
     if command is None or not command.is_offered(ctx.tx):
         return _search(ctx, about)
-    example = Typed(write_example(ctx.speech, command, ctx.tx.community))
-    fields: list[tuple[str, Spans]] = [(ctx.speech.words("Example"), (example,))]
+    example = Typed(write_example(ctx.l10n, command, ctx.tx.community))
+    fields: list[tuple[str, Spans]] = [(ctx.l10n.words("Example"), (example,))]
     if others := _list_verbs(ctx, command)[1:]:
-        fields.append((ctx.speech.words("Also called"), (", ".join(others),)))
+        fields.append((ctx.l10n.words("Also called"), (", ".join(others),)))
     needs = [
-        ctx.muted("{parameter}: optional", parameter=ctx.speech.words(param.label))
+        ctx.muted("{parameter}: optional", parameter=ctx.l10n.words(param.label))
         if param.optional
-        else ctx.muted("{parameter}: needed", parameter=ctx.speech.words(param.label))
+        else ctx.muted("{parameter}: needed", parameter=ctx.l10n.words(param.label))
         for param in list_params(ctx.tx, command)
     ]
     return ctx.done(
         "Help",
-        ctx.speech.text(command.summary),
-        ctx.speech.fields(fields),
+        ctx.l10n.text(command.summary),
+        ctx.l10n.fields(fields),
         *needs,
         ctx.button("Try it", command.name) if command.is_open_to(ctx.actor) else None,
     )
@@ -256,18 +256,18 @@ def _show_command(ctx: Context, about: str) -> Reply:
 def _search(ctx: Context, about: str) -> Reply:
     """The commands with these words in their name or explanation."""
     texts = {
-        command.name: fold_text(" ".join((*_list_verbs(ctx, command), ctx.speech.words(command.summary))))
+        command.name: fold_text(" ".join((*_list_verbs(ctx, command), ctx.l10n.words(command.summary))))
         for command in _list_commands(ctx)
     }
     wanted = fold_text(about).split()
     commands = [ctx.commands[name] for name, words in texts.items() if all(word in words for word in wanted)]
     if not commands:
         raise Refusal("I do not know “{word}”.", word=about).offer("All commands", "help", "all")
-    title = ctx.speech.count_words(
+    title = ctx.l10n.count_words(
         "{count} found for “{text}”", "{count} found for “{text}”", len(commands), text=about
     )
     return ctx.show(title, _explain(ctx, commands), ctx.button("All commands", "help", "all"))
 
 
 def _list_verbs(ctx: Context, command: Command) -> tuple[str, ...]:
-    return tuple(v.casefold() for v in ctx.speech.names("verb", command.name))
+    return tuple(v.casefold() for v in ctx.l10n.names("verb", command.name))

@@ -76,23 +76,23 @@ def _write_months(months: Sequence[int]) -> str:
 
 
 def _list_rhythms(ctx: Context) -> list[tuple[str, str]]:
-    speech = ctx.speech
-    options = {value: speech.words(label) for value, label in _RHYTHMS.items()}
+    l10n = ctx.l10n
+    options = {value: l10n.words(label) for value, label in _RHYTHMS.items()}
     days = _find_days(ctx)
     own = [days.months] if days and days.months else []
     for months in (*own, *_MONTHS):
-        options[_write_months(months)] = speech.words("In {months}", months=cards.name_months(months, speech))
-    return [*options.items(), (_NEVER, speech.words("Not regularly"))]
+        options[_write_months(months)] = l10n.words("In {months}", months=cards.name_months(months, l10n))
+    return [*options.items(), (_NEVER, l10n.words("Not regularly"))]
 
 
 def _list_weeks(ctx: Context) -> list[tuple[str, str]]:
-    return [(str(place), ctx.speech.words(label)) for place, label in _WEEKS.items()]
+    return [(str(place), ctx.l10n.words(label)) for place, label in _WEEKS.items()]
 
 
 def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
     calendar = ctx.tx.community.calendar
     lengths = {*_LENGTHS, calendar.lasts} if calendar else _LENGTHS
-    return [(write_period(length), plain(name_length(length, ctx.speech))) for length in sorted(lengths)]
+    return [(write_period(length), plain(name_length(length, ctx.l10n))) for length in sorted(lengths)]
 
 
 RHYTHM = Param("rhythm", Takes.WORD, "How often?", optional=True, options=_list_rhythms)
@@ -129,7 +129,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     community = ctx.tx.community
     calendar = community.calendar
     zone = calendar.zone if calendar else community.zone
-    intro = [ctx.muted("Time zone: {place}", place=ctx.speech.place(zone))]
+    intro = [ctx.muted("Time zone: {place}", place=ctx.l10n.place(zone))]
     needed = [RHYTHM, WEEKDAY, WEEK, HOUR, LENGTH]
     if calendar and Setting.RULE in list_read_only(community):
         intro.append(render_read_only(ctx, Setting.RULE, calendar.rule))
@@ -162,16 +162,16 @@ def set_meetings(ctx: Context) -> Reply:
     before = ctx.tx.meetings.upcoming()
     changes = save_settings(ctx, _read_wanted(ctx))
     if not changes:
-        return show_overview(ctx, ctx.speech.words("Nothing changed"))
-    speech = ctx.speech
+        return show_overview(ctx, ctx.l10n.words("Nothing changed"))
+    l10n = ctx.l10n
     calendar = ctx.tx.community.calendar
-    title = speech.words("Change the regular meetings?")
-    yes = speech.words("Change the meetings")
+    title = l10n.words("Change the regular meetings?")
+    yes = l10n.words("Change the meetings")
     if calendar is None:
-        title = speech.words("Stop meeting regularly?")
+        title = l10n.words("Stop meeting regularly?")
     elif Setting.RULE in changes:
-        title = speech.words("Meet {days}?", days=cards.name_rule(calendar, speech))
-        yes = speech.words("Change the day")
+        title = l10n.words("Meet {days}?", days=cards.name_rule(calendar, l10n))
+        yes = l10n.words("Change the day")
     ctx.confirm(
         title,
         *_render_details(ctx, changes),
@@ -180,7 +180,7 @@ def set_meetings(ctx: Context) -> Reply:
         render_next_invitation(ctx),
         yes=yes,
     )
-    return show_overview(ctx, speech.words("Settings saved"))
+    return show_overview(ctx, l10n.words("Settings saved"))
 
 
 def _read_wanted(ctx: Context) -> Settings:
@@ -197,7 +197,7 @@ def _read_wanted(ctx: Context) -> Settings:
                 raise Refusal("Choose how often you meet.")
         return {Setting.RULE: ""}
     with name_parameter(HOUR.name):
-        hour = read_hour(ctx.text(HOUR.name), ctx.speech.vocabulary)
+        hour = read_hour(ctx.text(HOUR.name), ctx.l10n.vocabulary)
     wanted = {Setting.AT: hour.isoformat("minutes"), Setting.LASTS: read_option(ctx, LENGTH), **details}
     if ctx.text(RHYTHM.name) and (days := _read_days(ctx)) != _find_days(ctx):
         wanted[Setting.RULE] = days.write_rule()
@@ -229,10 +229,10 @@ def _explain_first_day(ctx: Context) -> Text | None:
     notice = collect_periods(community).get(Setting.NOTICE, DAY)
     today = to_local(ctx.now, community.zone).date()
     if first < today + notice:
-        return ctx.speech.text(
+        return ctx.l10n.text(
             "That gives members less than your usual notice of {time}.",
             Style.NOTICE,
-            time=cards.name_period(notice, ctx.speech),
+            time=cards.name_period(notice, ctx.l10n),
         )
     if expect(_find_days(ctx)).find_first(today + DAY) < first:
         return ctx.muted("I skip earlier dates, because they are too soon for the invitation.")
@@ -240,34 +240,34 @@ def _explain_first_day(ctx: Context) -> Text | None:
 
 
 def _render_details(ctx: Context, changes: Settings) -> Iterator[Element]:
-    speech = ctx.speech
+    l10n = ctx.l10n
     calendar = ctx.tx.community.calendar
     if calendar is None:
         return
     values: dict[Setting, Cell] = {
-        Setting.AT: speech.hour(calendar.at, calendar.zone),
-        Setting.LASTS: name_length(calendar.lasts, speech),
+        Setting.AT: l10n.hour(calendar.at, calendar.zone),
+        Setting.LASTS: name_length(calendar.lasts, l10n),
         Setting.PLACE: calendar.place or "—",
         Setting.LINK: (Link(calendar.link, calendar.link),) if calendar.link else "—",
     }
-    if rows := [(cards.name_setting(one, speech), value) for one, value in values.items() if one in changes]:
-        yield speech.fields(rows)
+    if rows := [(cards.name_setting(one, l10n), value) for one, value in values.items() if one in changes]:
+        yield l10n.fields(rows)
 
 
 def _render_dates(ctx: Context, before: Sequence[Meeting]) -> Iterator[Text]:
     """What becomes of each coming meeting."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     old = {meeting.id: meeting for meeting in before}
     new = {meeting.id: meeting for meeting in ctx.tx.meetings.upcoming()}
     for number, meeting in (old | new).items():
         day = name_day(ctx, meeting.starts_at)
         if number not in new:
-            yield speech.text("The meeting on {day} is cancelled.", day=day)
+            yield l10n.text("The meeting on {day} is cancelled.", day=day)
         elif number not in old:
-            yield speech.text("I plan a meeting on {day}.", day=day)
+            yield l10n.text("I plan a meeting on {day}.", day=day)
         elif (was := name_day(ctx, old[number].starts_at)) != day:
-            yield speech.text("The meeting on {was} moves to {day}.", was=was, day=day)
+            yield l10n.text("The meeting on {was} moves to {day}.", was=was, day=day)
         elif meeting != old[number]:
-            yield speech.text("This applies to the meeting on {day}.", day=day)
+            yield l10n.text("This applies to the meeting on {day}.", day=day)
         else:
-            yield speech.text("The meeting on {day} stays as it is.", day=day)
+            yield l10n.text("The meeting on {day} stays as it is.", day=day)

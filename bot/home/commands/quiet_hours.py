@@ -71,18 +71,18 @@ def set_quiet_hours(ctx: Context) -> Reply:
     free = find_weekend(ctx.member.zone)
     days = ctx.muted(FREE[free]) if weekends else ctx.muted("On every day of the week.")
     ctx.propose(
-        ctx.speech.words("Change your quiet hours?"),
-        ctx.speech.text(
+        ctx.l10n.words("Change your quiet hours?"),
+        ctx.l10n.text(
             "I would send reminders between {start} and {end}.",
             start=f"{wanted.start:%H:%M}",
-            end=ctx.speech.hour(wanted.end, ctx.member.zone),
+            end=ctx.l10n.hour(wanted.end, ctx.member.zone),
         ),
         days,
-        yes=ctx.speech.words("Save quiet hours"),
+        yes=ctx.l10n.words("Save quiet hours"),
     )
     return ctx.done(
         "Quiet hours",
-        ctx.speech.text(
+        ctx.l10n.text(
             "I send reminders between {start} and {end}, your time ({zone}).",
             start=f"{wanted.start:%H:%M}",
             end=f"{wanted.end:%H:%M}",
@@ -145,21 +145,21 @@ def _read_pause(ctx: Context) -> Saved:
 def snooze(ctx: Context) -> Reply:
     """Pauses reminders. They still come in the last 24 hours before a deadline."""
     if ctx.means("choice", "back", ctx.text("until")):
-        ctx.propose(ctx.speech.words("Get reminders again?"), yes=ctx.speech.words("Resume reminders"))
+        ctx.propose(ctx.l10n.words("Get reminders again?"), yes=ctx.l10n.words("Resume reminders"))
         _set_snooze(ctx, None)
         return ctx.done("Reminders are on again.")
     with name_parameter("until"):
         until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
     ctx.exact["until"] = write_last_day(until, ctx.member.zone)
     ctx.propose(
-        ctx.speech.words("Pause your reminders?"),
-        ctx.speech.text("From now until {at}.", at=until),
-        yes=ctx.speech.words("Pause reminders"),
+        ctx.l10n.words("Pause your reminders?"),
+        ctx.l10n.text("From now until {at}.", at=until),
+        yes=ctx.l10n.words("Pause reminders"),
     )
     _set_snooze(ctx, until)
     return ctx.done(
         "Reminders are paused",
-        ctx.speech.text(
+        ctx.l10n.text(
             "No reminders until {at}. Then I send those that are still open in one message.", at=until
         ),
         ctx.muted("I still tell you when a vote opens, and what ends within 24 hours."),

@@ -34,34 +34,34 @@ LONGEST, LONGEST_IN_LINK = 40, 200
 )
 def find(ctx: Context) -> Reply:
     typed = keep_titles(ctx.request.args.source) or ctx.text("text")  # as typed, with quotation marks
-    short_text = ctx.speech.excerpt(ctx.text("text"), LONGEST)
-    wanted = read_search(ctx.tx, typed, ctx.speeches)
+    short_text = ctx.l10n.excerpt(ctx.text("text"), LONGEST)
+    wanted = read_search(ctx.tx, typed, ctx.localizers)
     count = ctx.tx.archive.count(wanted)
     if not count and (fewer := _drop_terms(ctx, wanted)):
         wanted = fewer
         count = ctx.tx.archive.count(wanted)
         typed = " ".join(word for term in wanted.terms for word in term.words)
-        short_text = ctx.speech.excerpt(typed, LONGEST)
+        short_text = ctx.l10n.excerpt(typed, LONGEST)
     if not count:
         return ctx.show(
-            ctx.speech.words("Nothing found for “{text}”", text=short_text),
-            ctx.speech.text("Try fewer words, or only how they begin."),
+            ctx.l10n.words("Nothing found for “{text}”", text=short_text),
+            ctx.l10n.text("Try fewer words, or only how they begin."),
             ctx.button("Decisions", "decisions"),
         )
     pieces = ctx.tx.archive.find(wanted, BEST)
     lines = [
         line
-        for hit in list_hits(ctx.tx, pieces, ctx.speech, ctx.url, wanted.terms)
+        for hit in list_hits(ctx.tx, pieces, ctx.l10n, ctx.url, wanted.terms)
         for line in _render_hit(ctx, hit)
     ]
     page_link = Link(
-        ctx.speech.words("See all on one page"),
+        ctx.l10n.words("See all on one page"),
         f"{ctx.url}/decisions?{urlencode({'q': typed[:LONGEST_IN_LINK]})}",
     )
-    title = ctx.speech.count_words(
+    title = ctx.l10n.count_words(
         "{count} found for “{text}”", "{count} found for “{text}”", count, text=short_text
     )
-    return ctx.show(title, *lines, ctx.speech.paragraph(page_link))
+    return ctx.show(title, *lines, ctx.l10n.paragraph(page_link))
 
 
 def _drop_terms(ctx: Context, wanted: Wanted) -> Wanted | None:
@@ -80,8 +80,8 @@ def _drop_terms(ctx: Context, wanted: Wanted) -> Wanted | None:
 
 
 def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:
-    at = ctx.speech.say("{at}", at=hit.at)
+    at = ctx.l10n.say("{at}", at=hit.at)
     return (
-        ctx.speech.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}", is_quote=True)),
-        ctx.speech.paragraph(f"{hit.name}, {hit.whose}, ", *at, ". ", *hit.stands, style=Style.MUTED),
+        ctx.l10n.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}", is_quote=True)),
+        ctx.l10n.paragraph(f"{hit.name}, {hit.whose}, ", *at, ". ", *hit.stands, style=Style.MUTED),
     )

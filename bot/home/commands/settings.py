@@ -51,37 +51,37 @@ def show_profile(ctx: Context) -> Reply:
         name_account(ctx.tx, account.key) for account in ctx.tx.accounts.of_member(member.id)
     )
     votes_for = ", ".join(
-        f"{unit.name} ({ctx.speech.name('rank', d.rank.value)})"
+        f"{unit.name} ({ctx.l10n.name('rank', d.rank.value)})"
         for d in ctx.tx.delegations.of_member(member.id)
         if (unit := ctx.tx.organisations.get(d.organisation_id)).parent_id is None
         and ctx.tx.community.has_group_vote(unit)
     )
     belonging: tuple[tuple[str, Cell], ...] = (
         (
-            ctx.speech.words("Organisation"),
-            (own.name, " · ", name_voting_rights(ctx.tx, own, ctx.speech))
+            ctx.l10n.words("Organisation"),
+            (own.name, " · ", name_voting_rights(ctx.tx, own, ctx.l10n))
             if own
-            else ctx.speech.words("not confirmed yet"),
+            else ctx.l10n.words("not confirmed yet"),
         ),
-        (ctx.speech.words("You vote for"), votes_for or "—"),
+        (ctx.l10n.words("You vote for"), votes_for or "—"),
     )
     if ctx.tx.community.is_of_people:
         belonging = () if own else belonging[:1]
     pairs: tuple[tuple[str, Cell], ...] = (
-        (ctx.speech.words("You"), Strong(member.name)),
+        (ctx.l10n.words("You"), Strong(member.name)),
         *belonging,
-        *list_seat_fields(ctx.tx, member, ctx.speech),
-        (ctx.speech.words("Groups"), groups or "—"),
-        (ctx.speech.words("Language"), ctx.speech.name("language", member.language)),
-        (ctx.speech.words("Time zone"), member.zone),
-        *reminders.render_settings(member, ctx.now, ctx.speech),
-        (ctx.speech.words("Accounts"), accounts),
-        *absences.render_absence(ctx.tx, member, ctx.speech),
+        *list_seat_fields(ctx.tx, member, ctx.l10n),
+        (ctx.l10n.words("Groups"), groups or "—"),
+        (ctx.l10n.words("Language"), ctx.l10n.name("language", member.language)),
+        (ctx.l10n.words("Time zone"), member.zone),
+        *reminders.render_settings(member, ctx.now, ctx.l10n),
+        (ctx.l10n.words("Accounts"), accounts),
+        *absences.render_absence(ctx.tx, member, ctx.l10n),
     )
     return ctx.done(
         "You",
-        ctx.speech.fields(pairs),
-        *(delegates.render_unit(ctx.tx, own, member, ctx.speech) if own and not votes_for else ()),
+        ctx.l10n.fields(pairs),
+        *(delegates.render_unit(ctx.tx, own, member, ctx.l10n) if own and not votes_for else ()),
         ctx.button("I am back", "away", "back") if member.find_absence_end(ctx.now) else None,
         ctx.button("Name", "name"),
         ctx.button("Language", "language"),
@@ -119,21 +119,21 @@ def set_name(ctx: Context) -> Reply:
     """Sets the reader's name. Their chat program no longer changes it."""
     new_name = check_name(ctx.text("name"))
     ctx.propose(
-        ctx.speech.words("Change your name?"),
-        ctx.speech.text("Others would see you as {name}.", name=Strong(new_name)),
-        yes=ctx.speech.words("Change my name"),
+        ctx.l10n.words("Change your name?"),
+        ctx.l10n.text("Others would see you as {name}.", name=Strong(new_name)),
+        yes=ctx.l10n.words("Change my name"),
     )
     ctx.tx.people.correct(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
         "Name",
-        ctx.speech.text("Others see you as {name}.", name=Strong(new_name)),
+        ctx.l10n.text("Others see you as {name}.", name=Strong(new_name)),
         ctx.button("About you", "me"),
     )
 
 
 def _list_languages(ctx: Context) -> list[tuple[str, str]]:
-    return [(code, ctx.speeches(code).name("language", code)) for code in ctx.tx.community.languages]
+    return [(code, ctx.localizers(code).name("language", code)) for code in ctx.tx.community.languages]
 
 
 LANGUAGE = Param("language", Takes.WORD, "Language", options=_list_languages)
@@ -153,13 +153,13 @@ def set_language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
     code = read_language(ctx, ctx.text("language"))
     ctx.tx.people.correct(ctx.member.id, language=code)
-    ctx.speech = ctx.speeches(code)
+    ctx.l10n = ctx.localizers(code)
     ctx.propose(
-        ctx.speech.words("Shall I speak {language} to you?", language=ctx.speech.name("language", code)),
-        yes=ctx.speech.words("Change my language"),
+        ctx.l10n.words("Shall I speak {language} to you?", language=ctx.l10n.name("language", code)),
+        yes=ctx.l10n.words("Change my language"),
     )
     return ctx.done(
-        "Language", ctx.speech.text("I speak English to you now."), ctx.button("My to-do list", "home")
+        "Language", ctx.l10n.text("I speak English to you now."), ctx.button("My to-do list", "home")
     )
 
 
@@ -183,13 +183,13 @@ def set_language(ctx: Context) -> Reply:
 def set_zone(ctx: Context) -> Reply:
     """Sets the reader's time zone. A city is enough if it names one zone."""
     zone = read_zone(ctx.text("zone"))
-    title = ctx.speech.words("Change your time zone to {zone}?", zone=zone)
-    ctx.propose(title, yes=ctx.speech.words("Change my time zone"))
+    title = ctx.l10n.words("Change your time zone to {zone}?", zone=zone)
+    ctx.propose(title, yes=ctx.l10n.words("Change my time zone"))
     ctx.tx.people.correct(ctx.member.id, zone=zone)
     return ctx.done(
         "Time zone",
-        ctx.speech.text("Your time zone is {zone}.", zone=Strong(zone)),
-        ctx.speech.text(
+        ctx.l10n.text("Your time zone is {zone}.", zone=Strong(zone)),
+        ctx.l10n.text(
             "Reminders come between {start} and {end}, your time.",
             start=f"{ctx.member.hours.start:%H:%M}",
             end=f"{ctx.member.hours.end:%H:%M}",
@@ -217,7 +217,7 @@ def give_private_link(ctx: Context, page: str) -> Reply:
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)
     to = f"&to=/{page}" if PAGES.fullmatch(page) else ""
     pattern = next(pattern for pattern in _LINK_NAMES if fnmatchcase(page if to else "", pattern))
-    name = ctx.speech.words(_LINK_NAMES[pattern])
-    link = ctx.speech.paragraph(Link(name, f"{ctx.url}/sign-in?code={code}{to}"))
-    card = ctx.speech.card(name, link, ctx.muted("Only for you, for 10 minutes."))
+    name = ctx.l10n.words(_LINK_NAMES[pattern])
+    link = ctx.l10n.paragraph(Link(name, f"{ctx.url}/sign-in?code={code}{to}"))
+    card = ctx.l10n.card(name, link, ctx.muted("Only for you, for 10 minutes."))
     return Reply(replace(card, is_headed=False))

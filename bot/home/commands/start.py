@@ -26,7 +26,7 @@ from bot.home.commands.settings import LANGUAGE, set_language
 from bot.people.commands.mail import offer_stopping
 from bot.people.leaving import can_report_leaving
 from bot.people.start_codes import use_start_code
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.prompts.cards.first_tasks import lacks_groups
 from bot.prompts.cards.tasks import list_tasks
 from bot.prompts.kinds import ON_DESK, list_duties
@@ -62,7 +62,7 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
     is_new = not ctx.member.is_in_community
     if not (is_new and ctx.request.args.line and isinstance(card, Card) and _is_first_message(ctx)):
         return reply
-    line = start_cards.explain_plenary(ctx.tx, ctx.speech)
+    line = start_cards.explain_plenary(ctx.tx, ctx.l10n)
     if line in card.body or not ctx.actor.admitted:
         return reply
     return replace(reply, view=card.add_notes(replace(line, style=Style.MUTED)))
@@ -73,18 +73,18 @@ def _show_start(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, ctx.button("Help", "help"))
     ctx.authorise(Action.BASICS)
-    duties = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url)
+    duties = list_duties(ctx.tx, ctx.member, ctx.l10n, ctx.url)
     if "everything" in ctx.values or not ctx.member.is_in_community:
         cards = [card for _, card in duties]
-        return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.speeches, ctx.speech, ctx.url, cards))
+        return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards))
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    tasks = render_part(lambda: list_tasks(ctx.tx, ctx.speech, mails=ctx.mails), []) if is_secretary else []
-    own = list_duties(ctx.tx, ctx.member, ctx.speech, ctx.url, besides=ON_DESK) if tasks else duties
-    card = to_do.build_to_do(ctx.tx, ctx.member, ctx.speech, own, tasks, ctx.number("task"))
+    tasks = render_part(lambda: list_tasks(ctx.tx, ctx.l10n, mails=ctx.mails), []) if is_secretary else []
+    own = list_duties(ctx.tx, ctx.member, ctx.l10n, ctx.url, besides=ON_DESK) if tasks else duties
+    card = to_do.build_to_do(ctx.tx, ctx.member, ctx.l10n, own, tasks, ctx.number("task"))
     if not _needs_first_steps(ctx):
         return Reply(card)
     more = Button(card.title, "home", style=Style.MUTED) if tasks or own else None
-    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.speech, more))
+    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n, more))
 
 
 def _needs_first_steps(ctx: Context) -> bool:
@@ -111,7 +111,7 @@ def enter_start_code(ctx: Context) -> Reply:
     here = ctx.tx.conversations.get(ctx.request.conversation)
     if here and can_add_from(ctx.tx, here.key):
         ctx.tx.rosters.watch(here.id)  # the first steps offer to add its people
-    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.speech))
+    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n))
 
 
 @router.command(
@@ -130,37 +130,35 @@ def welcome(ctx: Context) -> Reply:
     ctx.authorise(Action.HELP)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     if conversation and conversation.languages:
-        return Reply(_render_greeting(ctx, ctx.speeches(conversation.languages[0])), public=True)
+        return Reply(_render_greeting(ctx, ctx.localizers(conversation.languages[0])), public=True)
     if conversation:
         ctx.tx.conversations.follow(conversation.id, conversation.follows, (ctx.language,))
-    return Reply(_render_greeting(ctx, ctx.speech), public=True)
+    return Reply(_render_greeting(ctx, ctx.l10n), public=True)
 
 
 def _introduce(ctx: Context) -> Reply:
     reply = _show_start(ctx)
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE) or _needs_first_steps(ctx):
         return reply
-    has_tasks = reply.view.title != ctx.speech.words("Nothing to do")
-    return Reply(start_cards.introduce(ctx.tx, ctx.member, ctx.speech, reply.view if has_tasks else None))
+    has_tasks = reply.view.title != ctx.l10n.words("Nothing to do")
+    return Reply(start_cards.introduce(ctx.tx, ctx.member, ctx.l10n, reply.view if has_tasks else None))
 
 
-def _render_greeting(ctx: Context, speech: Speech) -> Card:
-    question = speech.words("Lunch? Pizza, salad")
+def _render_greeting(ctx: Context, l10n: Localizer) -> Card:
+    question = l10n.words("Lunch? Pizza, salad")
     others = [
-        Button(ctx.speeches(code).name("language", code).capitalize(), "speak", (code,))
+        Button(ctx.localizers(code).name("language", code).capitalize(), "speak", (code,))
         for code in ctx.tx.community.languages
-        if code != speech.language
+        if code != l10n.language
     ]
     buttons = (
-        speech.button("Show a group’s votes", "follow"),
+        l10n.button("Show a group’s votes", "follow"),
         *others[:1],
-        speech.button("Help", "help"),
+        l10n.button("Help", "help"),
         *(replace(other, style=Style.MUTED) for other in others[1:]),
     )
-    example = speech.text(
-        "Ask this channel something: {command}", command=speech.write_command("poll", question)
-    )
-    return speech.card(speech.words("Plenary is here."), example, *buttons)
+    example = l10n.text("Ask this channel something: {command}", command=l10n.write_command("poll", question))
+    return l10n.card(l10n.words("Plenary is here."), example, *buttons)
 
 
 def _build_language_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -189,7 +187,7 @@ def speak(ctx: Context) -> Reply:
     code = read_language(ctx, ctx.text("language"))
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     ctx.tx.conversations.follow(conversation.id, conversation.follows, (code,))
-    return Reply(_render_greeting(ctx, ctx.speeches(code)), public=True, replaces=True)
+    return Reply(_render_greeting(ctx, ctx.localizers(code)), public=True, replaces=True)
 
 
 @router.command(
@@ -236,17 +234,15 @@ def unsubscribe(ctx: Context) -> Reply:
     """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""
     groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.memberships.of_member(ctx.member.id)]
     led = [group.name_in(ctx.language) for group, role in groups if role in LEADING]
-    lost = ctx.speech.text(
-        "You lead {groups}. If you leave, somebody else has to lead.", groups=", ".join(led)
-    )
-    buttons: list[Button | None] = [offer_confirmation(ctx.tx, ctx.member, ctx.speech)]
+    lost = ctx.l10n.text("You lead {groups}. If you leave, somebody else has to lead.", groups=", ".join(led))
+    buttons: list[Button | None] = [offer_confirmation(ctx.tx, ctx.member, ctx.l10n)]
     if ctx.is_allowed(Action.OWN_SETTINGS):
         buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
         buttons += [ctx.button("Fewer messages", "fewer"), offer_stopping(ctx)]
     else:
         buttons.append(ctx.button("What is kept", "my data"))
     for group in dict.fromkeys(group for group, _ in groups):
-        label = ctx.speech.words("Leave {group}", group=group)
+        label = ctx.l10n.words("Leave {group}", group=group)
         buttons.append(Button(label, "leave", (group.slug,), Style.MUTED))
     if can_report_leaving(ctx.tx, ctx.actor, ctx.member):
         buttons.append(ctx.button("I left my job", "left", "me", style=Style.MUTED))
@@ -256,14 +252,14 @@ def unsubscribe(ctx: Context) -> Reply:
 def explain_admission(ctx: Context, button: Button) -> Reply:
     ctx.authorise(Action.HELP)
     if not ctx.tx.people.list_with_role("secretary"):
-        how = ctx.speech.text("If you have set Plenary up, type the line with the start code here.")
+        how = ctx.l10n.text("If you have set Plenary up, type the line with the start code here.")
         return ctx.done("There is no secretary yet", how, button)
     return ctx.done(
         "Not admitted yet",
-        ctx.speech.text(
+        ctx.l10n.text(
             "Your workspace is not admitted to {community} yet.",
             community=choose_name(ctx.tx.community.names, ctx.language),
         ),
-        ctx.speech.text("The secretariat admits it. Until then you can only read the help."),
+        ctx.l10n.text("The secretariat admits it. Until then you can only read the help."),
         button,
     )

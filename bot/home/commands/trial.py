@@ -36,6 +36,6 @@ def is_pressed(tx: Transaction, code: str) -> bool:
 def answer_trial(ctx: Context) -> Reply:
     ctx.tx.codes.issue(join_key(TRIAL, ctx.text("code")), TRIAL, {}, ctx.now + KEPT_FOR)
     return ctx.show(
-        ctx.speech.words("Your answer has arrived"),
-        ctx.speech.text("Messages get through in both directions."),
+        ctx.l10n.words("Your answer has arrived"),
+        ctx.l10n.text("Messages get through in both directions."),
     )

@@ -22,7 +22,7 @@ from bot.domain.votes.votes import Unit, Vote
 from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
 from bot.home.listed_commands import is_listed
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.arrivals import find_arrival
 from bot.prompts.kinds import ASKING, KINDS
@@ -74,13 +74,13 @@ def explain_why(ctx: Context) -> Reply:
     for command in ctx.commands.values():
         if is_listed(ctx.tx, command) and not _can_use(ctx, command):
             reason = build_refusal(command.actions[0], ANYTHING, ctx.actor, ctx.tx, ctx.language).phrase
-            titles.setdefault(plain(ctx.speech.phrase(reason)), []).append(name_form(command, ctx.speech))
+            titles.setdefault(plain(ctx.l10n.phrase(reason)), []).append(name_form(command, ctx.l10n))
     if not titles:
         return ctx.done("You can do everything here.")
     reasons = REASONS if ctx.is_brief else len(titles)
     names = NAMES if ctx.is_brief else len(ctx.commands)
     lines = [
-        ctx.speech.paragraph(Strong(reason), " ", ctx.speech.join_some(called[:names], len(called)))
+        ctx.l10n.paragraph(Strong(reason), " ", ctx.l10n.join_some(called[:names], len(called)))
         for reason, called in sorted(titles.items(), key=lambda pair: -len(pair[1]))[:reasons]
     ]
     more = ctx.button("Details", "why", "everything") if ctx.is_brief else None
@@ -102,12 +102,12 @@ def _explain_messages(ctx: Context) -> Reply:
         reasons = _list_reasons(ctx, planned.prompt)
         if len(explained) < MESSAGES and reasons[0] not in explained:  # several may have the same reason
             explained[reasons[0]] = None
-            body += [ctx.speech.text(STAGES[arrival.stage], Style.HEADING, at=arrival.at), *reasons]
+            body += [ctx.l10n.text(STAGES[arrival.stage], Style.HEADING, at=arrival.at), *reasons]
     if ctx.is_brief:
         body = [*explained][:NAMED]
     return ctx.done(
         "Why these messages came",
-        *(body or [ctx.speech.text("I have not written to you yet.")]),
+        *(body or [ctx.l10n.text("I have not written to you yet.")]),
         ctx.button("Details", "why", "message", "everything") if ctx.is_brief and body else None,
         ctx.button("Quiet hours", "quiet"),
         ctx.button("Pause reminders", "snooze"),
@@ -117,36 +117,35 @@ def _explain_messages(ctx: Context) -> Reply:
 def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     kind = ASKING.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
-    reason = (kind or KINDS[prompt.kind]).explain(ctx.tx, prompt, ctx.member, ctx.speech)
+    reason = (kind or KINDS[prompt.kind]).explain(ctx.tx, prompt, ctx.member, ctx.l10n)
     if reason is None:
-        return [ctx.speech.text("It tells you what somebody did. It is not a reminder.")]
+        return [ctx.l10n.text("It tells you what somebody did. It is not a reminder.")]
     if rule is None:
         return [reason]
-    asks = ctx.speech.say("I remind those who still have something to do:")
-    fewer = (" ", *ctx.speech.say("If you do not answer, I leave some out.")) if rule.stops_after else ()
+    asks = ctx.l10n.say("I remind those who still have something to do:")
+    fewer = (" ", *ctx.l10n.say("If you do not answer, I leave some out.")) if rule.stops_after else ()
     return [
         reason,
-        ctx.speech.paragraph(*asks, " ", _name_times(rule, ctx.speech), ".", *fewer, style=Style.MUTED),
+        ctx.l10n.paragraph(*asks, " ", _name_times(rule, ctx.l10n), ".", *fewer, style=Style.MUTED),
     ]
 
 
-def _name_times(rule: PromptRule, speech: Speech) -> str:
+def _name_times(rule: PromptRule, l10n: Localizer) -> str:
     lines: list[str] = [
-        speech.words("at the opening") if at is Milestone.OPENING else speech.words("half-way")
-        for at in rule.at
+        l10n.words("at the opening") if at is Milestone.OPENING else l10n.words("half-way") for at in rule.at
     ]
-    return ", ".join([*lines, *(plain(_say_before(before, speech)) for before in rule.before)])
+    return ", ".join([*lines, *(plain(_say_before(before, l10n)) for before in rule.before)])
 
 
-def _say_before(before: timedelta, speech: Speech) -> Spans:
+def _say_before(before: timedelta, l10n: Localizer) -> Spans:
     week, day, hour, minute = (timedelta(**{unit: 1}) for unit in ("weeks", "days", "hours", "minutes"))
     if not before % week:
-        return speech.count("{count} week before the end", "{count} weeks before the end", before // week)
+        return l10n.count("{count} week before the end", "{count} weeks before the end", before // week)
     if not before % day and before > day:
-        return speech.count("{count} day before the end", "{count} days before the end", before // day)
+        return l10n.count("{count} day before the end", "{count} days before the end", before // day)
     if not before % hour:
-        return speech.count("{count} hour before the end", "{count} hours before the end", before // hour)
-    return speech.count("{count} minute before the end", "{count} minutes before the end", before // minute)
+        return l10n.count("{count} hour before the end", "{count} hours before the end", before // hour)
+    return l10n.count("{count} minute before the end", "{count} minutes before the end", before // minute)
 
 
 def _can_use(ctx: Context, command: Command) -> bool:
@@ -168,7 +167,7 @@ def _explain_vote(ctx: Context) -> Reply:
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     body: list[Element] = []
     if vote.rule.kind is Kind.CONSENSUS and (
-        speaks := consensus.render_speaker(ctx.tx, vote, ctx.member, ctx.speech)
+        speaks := consensus.render_speaker(ctx.tx, vote, ctx.member, ctx.l10n)
     ):
         body += speaks
     elif acting:
@@ -184,36 +183,36 @@ def _explain_vote(ctx: Context) -> Reply:
 
 def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:
     if vote.rule.personal:
-        return ctx.speech.paragraph(*say_voting_for(vote.rule, unit, ctx.speech))
-    return ctx.speech.text(
+        return ctx.l10n.paragraph(*say_voting_for(vote.rule, unit, ctx.l10n))
+    return ctx.l10n.text(
         "You vote for {organisation} ({rank}).",
         organisation=unit.name,
-        rank=ctx.speech.name("rank", rank.value),
+        rank=ctx.l10n.name("rank", rank.value),
     )
 
 
 def _render_refusal(ctx: Context, refusal: Refusal) -> Text:
-    return ctx.speech.paragraph(*ctx.speech.phrase(refusal.phrase), style=Style.NOTICE)
+    return ctx.l10n.paragraph(*ctx.l10n.phrase(refusal.phrase), style=Style.NOTICE)
 
 
 def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     if ctx.member.organisation_id is None:
         return [_render_refusal(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
     if ctx.tx.voters.is_barred(vote, ctx.member.id):
-        return [ctx.speech.text("Observers and guests do not vote in their group.")]
+        return [ctx.l10n.text("Observers and guests do not vote in their group.")]
     unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
     if unit.id not in vote.rule.units and (
         refusal := find_class_refusal(ctx.tx, vote, ctx.own_organisation())
     ):
         return [_render_refusal(ctx, refusal)]
     if vote.rule.personal:
-        return [ctx.speech.text("You are not in vote {number}.", number=vote.id)]
+        return [ctx.l10n.text("You are not in vote {number}.", number=vote.id)]
     if unit.id not in vote.rule.units:
         return [
-            ctx.speech.text("{organisation} is not in vote {number}.", organisation=unit.name, number=vote.id)
+            ctx.l10n.text("{organisation} is not in vote {number}.", organisation=unit.name, number=vote.id)
         ]
     voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
     return [
-        ctx.speech.text("{organisation} is in this vote.", organisation=unit.name),
-        ctx.speech.text("Who votes for it: {names}.", names=", ".join(voters) or "—"),
+        ctx.l10n.text("{organisation} is in this vote.", organisation=unit.name),
+        ctx.l10n.text("Who votes for it: {names}.", names=", ".join(voters) or "—"),
     ]

@@ -22,10 +22,10 @@ _SOON = timedelta(weeks=2)
 def pair_words(line: Line) -> Mapping[str, str]:
     """For each word for a meeting, the word for a call in the same language. The writer's wins: “réunion”."""
     pairs = {}
-    for speech in map(line.ctx.speeches, (*line.ctx.tx.community.languages, line.ctx.language)):
-        calls = fold_text(speech.name("verb", "calls"))
-        pairs[fold_text(speech.name("verb", "meetings"))] = calls
-        pairs[fold_text(speech.name("verb", "meeting"))] = calls.removesuffix("s")
+    for l10n in map(line.ctx.localizers, (*line.ctx.tx.community.languages, line.ctx.language)):
+        calls = fold_text(l10n.name("verb", "calls"))
+        pairs[fold_text(l10n.name("verb", "meetings"))] = calls
+        pairs[fold_text(l10n.name("verb", "meeting"))] = calls.removesuffix("s")
     return pairs
 
 

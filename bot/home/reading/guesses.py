@@ -227,7 +227,7 @@ class Guess:
 
     def _read_question(self) -> Reading | None:
         """A question that is not about Plenary is for colleagues, unless it asks for a search."""
-        secretariat = offer_secretariat(self._typed, self._ctx.speech)
+        secretariat = offer_secretariat(self._typed, self._ctx.l10n)
         if self.can_post and self._find_first(_LIKELY) not in SEARCHES:
             other = (secretariat,) if self.sure == "contact" else self._list_others(OFFERS["find"])
             return replace(self.read_as_news(), others=(self._search, *other))
@@ -300,7 +300,7 @@ class Guess:
         buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MOST_GUESSES]
         may_join = self._is_long and self._ctx.is_allowed(Action.TAKE_PART)
         every = dict.fromkeys((*buttons, *(self._offer_posting() if may_join else self.offer_as_news())))
-        return ask_what_is_meant([*every], self._typed, self._ctx.speech)
+        return ask_what_is_meant([*every], self._typed, self._ctx.l10n)
 
     @property
     def asks_for_command(self) -> bool:

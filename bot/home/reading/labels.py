@@ -88,9 +88,9 @@ def _is_wish(line: Line, labels: Sequence[Label]) -> bool:
 def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[Label]]:
     """The labels by their words, in every language and for both kinds of members."""
     index: dict[_Words, list[Label]] = defaultdict(list)
-    for speech in registry.speeches:
-        catalogues = (speech.catalogue, (speech.for_people or speech).catalogue)
-        for label in speech.list_labels():
+    for l10n in registry.localizers:
+        catalogues = (l10n.catalogue, (l10n.for_people or l10n).catalogue)
+        for label in l10n.list_labels():
             for text in {catalogue.gettext(label.text) for catalogue in catalogues}:
                 index[_split_label(text)].append(label)
     return dict(index)
@@ -127,7 +127,7 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[Label]]) -> Iterato
 
 def _find_latest(ctx: Context, labels: Sequence[Label]) -> Button | None:
     """The one button of the latest message with this label, unless it says “yes” to a question."""
-    names = {ctx.speech.catalogue.gettext(label.text) for label in labels}
+    names = {ctx.l10n.catalogue.gettext(label.text) for label in labels}
     buttons = {b for b in ctx.question.buttons if b.label in names and {SURE, "yes"}.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None
 
@@ -138,10 +138,10 @@ def _choose(line: Line, labels: Sequence[Label]) -> Understood:
     buttons = {button.label: button for button in (_build_button(ctx, label) for label in reversed(labels))}
     first, *others = reversed(buttons.values())
     if others:
-        return Reply(ctx.speech.card(ctx.speech.words("Which do you mean?"), first, *others), refused=True)
+        return Reply(ctx.l10n.card(ctx.l10n.words("Which do you mean?"), first, *others), refused=True)
     if ctx.commands[first.command].only_shows and labels[0].values:  # it would run without a proposal
         act = line.text.strip(" ?")
-        return Reply(ctx.speech.card(ctx.speech.words("{act}?", act=act), replace(first, label=act)))
+        return Reply(ctx.l10n.card(ctx.l10n.words("{act}?", act=act), replace(first, label=act)))
     return read_as_press(first) if first.args else Reading(first.command, Args())
 
 
@@ -154,7 +154,7 @@ def _build_button(ctx: Context, label: Label) -> Button:
             options = _list_options(ctx, label, param)
             values |= {param.name: options[0]} if len(options) == 1 else {EDIT: "yes"}
     args = Args.from_names(values).to_button()
-    return Button(name_form(command, ctx.speech), command.name, args, form=EDIT in values)
+    return Button(name_form(command, ctx.l10n), command.name, args, form=EDIT in values)
 
 
 def _list_options(ctx: Context, label: Label, param: Param) -> list[str]:
@@ -181,15 +181,15 @@ def _find_missing(ctx: Context, label: Label) -> Param | None:
 def _explain_missing(line: Line, thing: Param) -> Reply:
     """Says that there is no such thing or that only a press can name it, and offers the way to one."""
     ctx = line.ctx
-    speech = ctx.speech
-    label = speech.excerpt(line.text, _LONGEST_QUOTE)
+    l10n = ctx.l10n
+    label = l10n.excerpt(line.text, _LONGEST_QUOTE)
     source = ctx.commands.get(thing.comes_from)
-    step = speech.button("My to-do list", "home")
+    step = l10n.button("My to-do list", "home")
     if source and source.is_open_to(ctx.actor):
-        step = Button(name_form(source, speech), source.name, form=not source.reads)
+        step = Button(name_form(source, l10n), source.name, form=not source.reads)
     if not thing.options:
-        title = speech.words("Press “{label}” on the message that it is about", label=label)
-        return Reply(speech.card(title, step), refused=True)
-    title = speech.words("There is nothing to choose for “{label}” right now", label=label)
-    advice = speech.text("The first step is “{step}”.", step=step.label) if step.form else None
-    return Reply(speech.card(title, advice, step), refused=True)
+        title = l10n.words("Press “{label}” on the message that it is about", label=label)
+        return Reply(l10n.card(title, step), refused=True)
+    title = l10n.words("There is nothing to choose for “{label}” right now", label=label)
+    advice = l10n.text("The first step is “{step}”.", step=step.label) if step.form else None
+    return Reply(l10n.card(title, advice, step), refused=True)

@@ -71,25 +71,25 @@ class Sentence:
 
     def _take_names(self) -> None:
         line = self.line
-        speech = line.ctx.speech
+        l10n = line.ctx.l10n
         for link in _LINK.finditer(line.text):
             self._take("link", line.locate(*link.span()), link.group())
         for kind, every in (("person", line.people), ("organisation", line.organisations)):
             for named in every:
                 self._take(kind, named.places, named.value)
-        titles = {group.slug: group.name_in(speech.language) for group in line.ctx.tx.groups.all()}
+        titles = {group.slug: group.name_in(l10n.language) for group in line.ctx.tx.groups.all()}
         for group in line.groups or Line(line.text, line.fitter, mended=True).groups:
             self._take("group", group.places, group.value, titles[group.value])
         for named in line.meetings:  # its name may have a month, which is no date
             self._mask("", named.places)
-            self._words[named.places.start] = fold_text(speech.name("verb", "meeting"))
+            self._words[named.places.start] = fold_text(l10n.name("verb", "meeting"))
         for named in line.languages:
             if len(line.between(named.places)) > 2:  # “en” is also French
-                self._take("language", named.places, named.value, speech.name("language", named.value))
+                self._take("language", named.places, named.value, l10n.name("language", named.value))
                 self.is_ambiguous |= line.has("negating")
         for role in line.roles[:1]:
             self.values["role"] = role.value
-            self.labels["role"] = speech.name("role", role.value)
+            self.labels["role"] = l10n.name("role", role.value)
 
     def _take_vote(self) -> None:
         """The number after “vote” is no date, and “the kettle vote” asks for the same as “the vote”."""

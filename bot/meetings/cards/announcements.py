@@ -21,7 +21,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons, must_sign_up
 from bot.minutes.cards import minutes as minutes_cards
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
 from bot.votes.cards import endorsements, questions
@@ -48,7 +48,7 @@ def _find_day(at: datetime, zone: str) -> date:
 
 
 def render_last_call(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Asks until the reader has answered, also while the meeting takes place."""
     meeting = read_meeting(tx, prompt.subject_id)
@@ -58,58 +58,58 @@ def render_last_call(
         return None
     own = tx.organisations.get(member.organisation_id)
     if not must_sign_up(tx, meeting, own):
-        title = ask_whether_coming(tx, speech)
+        title = ask_whether_coming(tx, l10n)
     elif _count_days(tx, meeting.starts_at, member.zone) == 1:
-        title = speech.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
+        title = l10n.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
     else:
-        title = speech.words("{organisation} cannot vote unless it signs up", organisation=own.name)
-    return speech.card(
+        title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
+    return l10n.card(
         title,
-        describe_start(tx, meeting, tx.groups.plenary.title_in(speech.language), speech),
-        build_registration_buttons(meeting, speech),
+        describe_start(tx, meeting, tx.groups.plenary.title_in(l10n.language), l10n),
+        build_registration_buttons(meeting, l10n),
     )
 
 
-def describe_start(tx: Transaction, meeting: Meeting, name: str, speech: Speech) -> Text:
+def describe_start(tx: Transaction, meeting: Meeting, name: str, l10n: Localizer) -> Text:
     if tx.now < meeting.starts_at:
-        return speech.text("{meeting} begins {at}.", meeting=name, at=meeting.starts_at)
-    return speech.text("{meeting} began {at}.", meeting=name, at=meeting.starts_at)
+        return l10n.text("{meeting} begins {at}.", meeting=name, at=meeting.starts_at)
+    return l10n.text("{meeting} began {at}.", meeting=name, at=meeting.starts_at)
 
 
-def render_eve(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:
+def render_eve(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card | None:
     """When the meeting begins, and what the reader does there. None unless they come."""
     how = find_own_answer(tx, meeting, member)
     if how is None or how is Attendance.NO:
         return None
     if how is Attendance.ONLINE:
         zone = member.zone
-        hour = speech.hour(to_local(meeting.starts_at, zone), zone)
+        hour = l10n.hour(to_local(meeting.starts_at, zone), zone)
     else:
         room = _find_room(tx, meeting, member)
         zone = room.zone if room else meeting.zone
-        hour = _name_hour_of_room(meeting, room, zone, speech)
+        hour = _name_hour_of_room(meeting, room, zone, l10n)
     begins = _BEGINS.get(_count_days(tx, meeting.starts_at, zone), _BEGINS_LATER)
-    title = speech.words(
+    title = l10n.words(
         begins,
-        meeting=tx.groups.plenary.title_in(speech.language),
-        day=speech.day(_find_day(meeting.starts_at, zone)),
+        meeting=tx.groups.plenary.title_in(l10n.language),
+        day=l10n.day(_find_day(meeting.starts_at, zone)),
         hour=hour,
     )
-    return speech.card(
+    return l10n.card(
         title,
-        describe_own_part(tx, meeting, member, how, speech),
-        build_briefing_button(meeting, speech, Style.PRIMARY),
+        describe_own_part(tx, meeting, member, how, l10n),
+        build_briefing_button(meeting, l10n, Style.PRIMARY),
     )
 
 
-def _name_hour_of_room(meeting: Meeting, room: Site | None, zone: str, speech: Speech) -> str:
+def _name_hour_of_room(meeting: Meeting, room: Site | None, zone: str, l10n: Localizer) -> str:
     """“14:00 in Rome”. A room in Geneva is not said to be in Zurich, after which its zone is named."""
     start = to_local(meeting.starts_at, zone)
     is_elsewhere = bool(meeting.place) and not is_named_in(name_zone(zone), meeting.place)
     if room is None and (is_elsewhere or name_zone(zone).startswith("UTC")):
-        return speech.hour(start, zone)
-    place = room.name if room else speech.place(zone)
-    return speech.words("{hour} in {place}", hour=f"{start:%H:%M}", place=place)
+        return l10n.hour(start, zone)
+    place = room.name if room else l10n.place(zone)
+    return l10n.words("{hour} in {place}", hour=f"{start:%H:%M}", place=place)
 
 
 def _find_room(tx: Transaction, meeting: Meeting, member: Member) -> Site | None:
@@ -118,42 +118,42 @@ def _find_room(tx: Transaction, meeting: Meeting, member: Member) -> Site | None
     return min(sites, key=lambda site: (site.zone != member.zone, site.zone != meeting.zone), default=None)
 
 
-def render_eve_over(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_eve_over(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     meeting = read_meeting(tx, prompt.subject_id)
-    title = speech.title(meeting)
+    title = l10n.title(meeting)
     if meeting.dropped_at:
-        return speech.card(title, speech.text("This meeting is cancelled."))
-    return speech.card(title, describe_start(tx, meeting, title, speech))
+        return l10n.card(title, l10n.text("This meeting is cancelled."))
+    return l10n.card(title, describe_start(tx, meeting, title, l10n))
 
 
 def render_session(
-    tx: Transaction, session: Session, reader: Member | None, speech: Speech, *, has_moved: bool
+    tx: Transaction, session: Session, reader: Member | None, l10n: Localizer, *, has_moved: bool
 ) -> Card:
     """The call to a session, for one reader who joins online or for a channel. A moved one gets another."""
     meeting = read_meeting(tx, session.meeting_id)
-    see_agenda = speech.button("Agenda", "agenda", str(meeting.id))
+    see_agenda = l10n.button("Agenda", "agenda", str(meeting.id))
     if session.dropped_at or meeting.dropped_at:
-        return speech.card(speech.words("This session is cancelled"), see_agenda)
+        return l10n.card(l10n.words("This session is cancelled"), see_agenda)
     number = find_session_number(tx, session)
-    name = name_session(tx, session, number, speech)
+    name = name_session(tx, session, number, l10n)
     if session.ends_at <= tx.now:
-        return speech.card(speech.words("{session} is over", session=name), see_agenda)
+        return l10n.card(l10n.words("{session} is over", session=name), see_agenda)
     if has_moved:
-        begins = speech.text("{meeting} begins {at}.", meeting=name, at=session.starts_at)
-        return speech.card(speech.words("A session has a new time"), begins, see_agenda)
+        begins = l10n.text("{meeting} begins {at}.", meeting=name, at=session.starts_at)
+        return l10n.card(l10n.words("A session has a new time"), begins, see_agenda)
     zone = reader.zone if reader else session.sitting.zone
-    hour = speech.hour(to_local(session.starts_at, zone), zone)
+    hour = l10n.hour(to_local(session.starts_at, zone), zone)
     items = list_agenda_items(tx, meeting)
     coming = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
     is_known = number == 1 or len(coming) < len(items)
-    titles = " · ".join(name_item(tx, item, speech) for item in coming[:2]) if is_known else ""
-    ways = {"online": speech.words("I am here")}
+    titles = " · ".join(name_item(tx, item, l10n) for item in coming[:2]) if is_known else ""
+    ways = {"online": l10n.words("I am here")}
     if reader is None:
-        ways = {"in": speech.words("In the room"), "online": speech.words("Online")}
-    return speech.card(
-        speech.words("{session} begins at {hour}", session=name, hour=hour),
-        speech.text("First: {items}", items=titles) if titles else None,
-        link_button(speech.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
+        ways = {"in": l10n.words("In the room"), "online": l10n.words("Online")}
+    return l10n.card(
+        l10n.words("{session} begins at {hour}", session=name, hour=hour),
+        l10n.text("First: {items}", items=titles) if titles else None,
+        link_button(l10n.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
         *(
             Button(label, "attend", (str(meeting.id), how, "session", str(number)))
             for how, label in ways.items()
@@ -162,45 +162,45 @@ def render_session(
     )
 
 
-def render_outcome(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Card | None:
+def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card | None:
     """The results and decisions of a meeting with the reader's actions. None if there are none."""
     counted = [vote for vote in facts.list_motions(tx, meeting) if vote.state in COUNTED_STATES]
-    agreed = Strong(speech.words("Agreed:"))
+    agreed = Strong(l10n.words("Agreed:"))
     lines = [
-        *(_describe_result(tx, vote, speech) for vote in counted),
-        *(speech.paragraph(*say_seat(tx, winner, speech)) for winner in facts.list_unopposed(tx, meeting)),
-        *(speech.paragraph(agreed, " ", entry.text) for entry in facts.list_decisions(tx, meeting)),
+        *(_describe_result(tx, vote, l10n) for vote in counted),
+        *(l10n.paragraph(*say_seat(tx, winner, l10n)) for winner in facts.list_unopposed(tx, meeting)),
+        *(l10n.paragraph(agreed, " ", entry.text) for entry in facts.list_decisions(tx, meeting)),
     ]
     if not lines:
         return None
-    return speech.card(
-        speech.words("What {meeting} decided", meeting=tx.groups.plenary),
+    return l10n.card(
+        l10n.words("What {meeting} decided", meeting=tx.groups.plenary),
         *lines[:MOST_OUTCOMES],
-        *speech.count_more(len(lines) - MOST_OUTCOMES),
-        *_list_own_actions(tx, meeting, member, speech),
-        speech.button("Decisions", "web", "decisions"),
+        *l10n.count_more(len(lines) - MOST_OUTCOMES),
+        *_list_own_actions(tx, meeting, member, l10n),
+        l10n.button("Decisions", "web", "decisions"),
     )
 
 
-def _describe_result(tx: Transaction, vote: Vote, speech: Speech) -> Text:
-    pending = () if is_final(vote) else speech.say("Not final yet.")
-    result = join_sentences(say_outcome(tx, vote, speech), pending)
-    question = questions.name_question(vote.rule, speech)
-    return speech.paragraph(*(endorsements.say_endorsed(tx, vote, speech) or (question, " ", *result)))
+def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
+    pending = () if is_final(vote) else l10n.say("Not final yet.")
+    result = join_sentences(say_outcome(tx, vote, l10n), pending)
+    question = questions.name_question(vote.rule, l10n)
+    return l10n.paragraph(*(endorsements.say_endorsed(tx, vote, l10n) or (question, " ", *result)))
 
 
-def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
+def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Iterator[Text]:
     for action in tx.actions.of_meeting(meeting.id):
         if action.member_id == member.id and action.done_at is None:
             day = _find_day(action.due_at, member.zone)
-            yield speech.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
+            yield l10n.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
 
 
 def render_published(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     minutes = tx.minutes.get(prompt.subject_id)
     if minutes is None or minutes.published_at is None:
         return None
-    read = speech.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
-    return minutes_cards.render_published(tx, minutes, speech, read)
+    read = l10n.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
+    return minutes_cards.render_published(tx, minutes, l10n, read)

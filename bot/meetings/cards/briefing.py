@@ -30,7 +30,7 @@ from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards.sessions import say_clock
 from bot.meetings.cards.whereabouts import name_place
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_sentences, plain
 from bot.votes.cards import endorsements
@@ -106,16 +106,16 @@ class Briefing:
         return days
 
 
-def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Briefing:
+def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Briefing:
     votes = [
-        *(_build_vote(tx, vote, speech, url) for vote in facts.list_votes_to_read(tx, meeting)),
-        *(_build_election(tx, election, speech) for election in facts.list_nominating(tx, meeting)),
+        *(_build_vote(tx, vote, l10n, url) for vote in facts.list_votes_to_read(tx, meeting)),
+        *(_build_election(tx, election, l10n) for election in facts.list_nominating(tx, meeting)),
     ]
-    reports = list(_build_reports(tx, meeting, speech, url))
+    reports = list(_build_reports(tx, meeting, l10n, url))
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
     items, slots = [], []
     for item, at in find_timetable(tx, meeting):
-        title = name_slot(tx, item, speech)
+        title = name_slot(tx, item, l10n)
         background = read_background(tx, item)
         topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
         if background and not (item.source and item.source.kind is SourceKind.VOTE):
@@ -127,39 +127,39 @@ def collect_briefing(tx: Transaction, meeting: Meeting, speech: Speech, url: str
     )
 
 
-def name_slot(tx: Transaction, item: Item, speech: Speech) -> str:
-    title = name_item(tx, item, speech)
+def name_slot(tx: Transaction, item: Item, l10n: Localizer) -> str:
+    title = name_item(tx, item, l10n)
     if item.source is None and item.state is ItemState.PROPOSED:
-        return speech.words("{title} (proposed for the agenda)", title=title)
+        return l10n.words("{title} (proposed for the agenda)", title=title)
     return title
 
 
-def _build_vote(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Topic:
+def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic:
     profile, rule = tx.community.profile(vote.rule.profile), vote.rule
     background, notes = tx.backgrounds.get(About.VOTE, vote.id), []
-    if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), speech, url)):
+    if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), l10n, url)):
         background = replace(background, papers=(paper, *background.papers))
     if rule.subject:
-        notes.append(endorsements.render_endorsement(tx, Subject.parse(rule.subject), speech, url))
+        notes.append(endorsements.render_endorsement(tx, Subject.parse(rule.subject), l10n, url))
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
-        options = " · ".join(name_option(rule, option.key, speech.language) for option in rule.options)
-        notes.append(speech.text("To choose from: {options}", options=options))
+        options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
+        notes.append(l10n.text("To choose from: {options}", options=options))
     return Topic(
         f"vote-{vote.id}",
-        plain(say_question(rule, speech)),
+        plain(say_question(rule, l10n)),
         "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
-        choose_name(profile.names, speech.language) if profile else name_vote(vote, speech),
+        choose_name(profile.names, l10n.language) if profile else name_vote(vote, l10n),
         background=background,
         notes=tuple(notes),
-        byline=_describe_stage(tx, vote, speech),
+        byline=_describe_stage(tx, vote, l10n),
     )
 
 
-def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> Paper | None:
+def _find_paper(tx: Transaction, subject: Subject, l10n: Localizer, url: str) -> Paper | None:
     """Where to read what a vote would endorse."""
-    title = speech.words(
+    title = l10n.words(
         "{title}, version {version}",
-        title=endorsements.name_subject(tx, subject, speech),
+        title=endorsements.name_subject(tx, subject, l10n),
         version=subject.version,
     )
     if subject.kind is SubjectKind.MANDATE:
@@ -169,58 +169,56 @@ def _find_paper(tx: Transaction, subject: Subject, speech: Speech, url: str) -> 
     return Paper(address, title) if address else None
 
 
-def _describe_stage(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def _describe_stage(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state in COUNTED_STATES:
-        return say_outcome(tx, vote, speech)
+        return say_outcome(tx, vote, l10n)
     if vote.opened_at:
-        return speech.say("Voting closes {at}", at=vote.closes_at)
+        return l10n.say("Voting closes {at}", at=vote.closes_at)
     if vote.state is VoteState.SCHEDULED:
-        return speech.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
+        return l10n.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
     if will_plenary_take(tx, Routine.OPEN, vote.id):
-        return speech.say("Voting opens at its item")
-    return speech.say("The chair or the secretariat opens this vote")
+        return l10n.say("Voting opens at its item")
+    return l10n.say("The chair or the secretariat opens this vote")
 
 
-def _build_election(tx: Transaction, election: Election, speech: Speech) -> Topic:
+def _build_election(tx: Transaction, election: Election, l10n: Localizer) -> Topic:
     return Topic(
         f"election-{election.id}",
-        choose_name(election.question, speech.language),
-        label=speech.words("Election"),
-        byline=speech.say("Nominations close {at}", at=say_close(tx, election, speech)),
+        choose_name(election.question, l10n.language),
+        label=l10n.words("Election"),
+        byline=l10n.say("Nominations close {at}", at=say_close(tx, election, l10n)),
     )
 
 
-def _build_reports(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Iterator[Topic]:
+def _build_reports(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Iterator[Topic]:
     """The reports, those of groups that need help first, and then the groups without one."""
     reported = set()
     for report in list_reports(tx, meeting):
         anchor = f"update-{report.id}" if report.group_id in reported else f"group-{report.group_id}"
         reported.add(report.group_id)
-        yield replace(
-            build_report(tx, report, meeting, speech, url, anchor), updates=list_attached(tx, report)
-        )
+        yield replace(build_report(tx, report, meeting, l10n, url, anchor), updates=list_attached(tx, report))
     news = facts.list_news_for(tx, meeting)
     for group in list_groups_without_report(tx, meeting):
         if group.id not in reported:
             posted = [update for update in news.get(group.id, ()) if update.text and not update.withdrawn_at]
-            yield _build_missing(group, len(posted), speech, url)
+            yield _build_missing(group, len(posted), l10n, url)
 
 
 def build_report(
-    tx: Transaction, report: Update, meeting: Meeting, speech: Speech, url: str, anchor: str = ""
+    tx: Transaction, report: Update, meeting: Meeting, l10n: Localizer, url: str, anchor: str = ""
 ) -> Topic:
     group = tx.groups.get(report.group_id)
     member = tx.people.member(report.member_id)
-    author = name_in_document(member, speech)
-    done = describe_facts(tx, collect_facts(tx, group, meeting), speech, url) if report.is_report else ()
+    author = name_in_document(member, l10n)
+    done = describe_facts(tx, collect_facts(tx, group, meeting), l10n, url) if report.is_report else ()
     if report.kind is UpdateKind.ENTERED and member.has_name:
-        author = speech.words("Entered by {person} of the secretariat", person=author)
-    label = name_state(report.state, speech) if report.state else ""
+        author = l10n.words("Entered by {person} of the secretariat", person=author)
+    label = name_state(report.state, l10n) if report.state else ""
     return Topic(
         anchor,
-        group.name_in(speech.language),
+        group.name_in(l10n.language),
         f"/updates/{report.id}",
-        speech.words("Nothing to report") if report.is_nothing else label,
+        l10n.words("Nothing to report") if report.is_nothing else label,
         report.state,
         Background(report.markdown, tuple(map(Paper, report.links))),
         report.request,
@@ -228,104 +226,104 @@ def build_report(
     )
 
 
-def _build_missing(group: Group, updates: int, speech: Speech, url: str) -> Topic:
+def _build_missing(group: Group, updates: int, l10n: Localizer, url: str) -> Topic:
     path = f"/groups/{group.slug}"
-    posted = speech.count_words("{count} update by its members", "{count} updates by its members", updates)
+    posted = l10n.count_words("{count} update by its members", "{count} updates by its members", updates)
     byline = (Link(posted, url + path),) if updates else ()
     return Topic(
-        f"group-{group.id}", group.name_in(speech.language), path, speech.words("No report"), byline=byline
+        f"group-{group.id}", group.name_in(l10n.language), path, l10n.words("No report"), byline=byline
     )
 
 
 def render_document(
-    tx: Transaction, meeting: Meeting, zone: str, speech: Speech, url: str, *, is_file: bool = False
+    tx: Transaction, meeting: Meeting, zone: str, l10n: Localizer, url: str, *, is_file: bool = False
 ) -> Card:
     """The briefing as a document. It may be sent on, so it has no link to take part.
 
     A file has the latest updates, and links to the others. A chat has all, because it may have no pages.
     """
-    briefing = collect_briefing(tx, meeting, speech, url)
-    place = name_place(tx, meeting, speech)
-    dates = speech.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
+    briefing = collect_briefing(tx, meeting, l10n, url)
+    place = name_place(tx, meeting, l10n)
+    dates = l10n.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
     body: list[Element] = [
-        speech.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
-        *render_background(briefing.words, speech),
-        speech.text("In short", Style.HEADING),
-        *summarise(tx, meeting, speech),
-        *_render_topics(speech.words("To decide"), briefing.votes, speech),
-        *_render_topics(speech.words("Reports of the groups"), briefing.reports, speech),
-        *(endorsements.render_shared(tx, speech) if briefing.reports else ()),
-        *_render_topics(speech.words("Background and papers"), briefing.items, speech),
+        l10n.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
+        *render_background(briefing.words, l10n),
+        l10n.text("In short", Style.HEADING),
+        *summarise(tx, meeting, l10n),
+        *_render_topics(l10n.words("To decide"), briefing.votes, l10n),
+        *_render_topics(l10n.words("Reports of the groups"), briefing.reports, l10n),
+        *(endorsements.render_shared(tx, l10n) if briefing.reports else ()),
+        *_render_topics(l10n.words("Background and papers"), briefing.items, l10n),
     ]
     for at, lines in briefing.list_days(zone):
-        day = speech.day(to_local(at, zone).date())
-        body.append(speech.paragraph(f"{speech.words('Agenda')} · {day}", style=Style.HEADING))
-        body.append(speech.paragraph(*say_clock(zone, speech), style=Style.MUTED))
-        body += (speech.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
-    body += _render_updates(tx, briefing.reports, speech, url, is_file=is_file)
-    return speech.card(speech.words("Briefing: {meeting}", meeting=meeting), *body)
+        day = l10n.day(to_local(at, zone).date())
+        body.append(l10n.paragraph(f"{l10n.words('Agenda')} · {day}", style=Style.HEADING))
+        body.append(l10n.paragraph(*say_clock(zone, l10n), style=Style.MUTED))
+        body += (l10n.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
+    body += _render_updates(tx, briefing.reports, l10n, url, is_file=is_file)
+    return l10n.card(l10n.words("Briefing: {meeting}", meeting=meeting), *body)
 
 
 def _render_updates(
-    tx: Transaction, reports: Sequence[Topic], speech: Speech, url: str, *, is_file: bool
+    tx: Transaction, reports: Sequence[Topic], l10n: Localizer, url: str, *, is_file: bool
 ) -> Iterator[Element]:
     """A document cannot fold them, so they come last."""
     reports = [report for report in reports if report.updates]
     attached = [report.updates for report in reports]
     if reports:
-        yield speech.text("Updates attached to the reports", Style.HEADING)
+        yield l10n.text("Updates attached to the reports", Style.HEADING)
     for report, printed in zip(reports, choose_printed(attached) if is_file else attached, strict=True):
-        yield speech.paragraph(report.title, style=Style.SUBHEADING)
+        yield l10n.paragraph(report.title, style=Style.SUBHEADING)
         if len(printed) < len(report.updates):
-            yield speech.text(
+            yield l10n.text(
                 "This file has room for {shown} of {all} updates, newest first. {link}",
                 Style.MUTED,
                 shown=len(printed),
                 all=len(report.updates),
-                link=Link(speech.words("Read all"), url + report.path),
+                link=Link(l10n.words("Read all"), url + report.path),
             )
-        yield from render_attached(tx, printed, speech)
+        yield from render_attached(tx, printed, l10n)
 
 
-def _render_topics(heading: str, topics: Sequence[Topic], speech: Speech) -> Iterator[Element]:
+def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer) -> Iterator[Element]:
     if topics:
-        yield speech.paragraph(heading, style=Style.HEADING)
+        yield l10n.paragraph(heading, style=Style.HEADING)
     for topic in topics:
-        yield speech.paragraph(topic.title, style=Style.SUBHEADING)
+        yield l10n.paragraph(topic.title, style=Style.SUBHEADING)
         if topic.label or topic.byline:
             label = (Strong(topic.label), " · " if topic.byline else "") if topic.label else ()
-            yield speech.paragraph(*label, *topic.byline, style=Style.MUTED)
-        yield from render_background(topic.background, speech)
+            yield l10n.paragraph(*label, *topic.byline, style=Style.MUTED)
+        yield from render_background(topic.background, l10n)
         if topic.request:
-            yield speech.paragraph(Strong(speech.words("Asks the meeting for:")), " ", topic.request)
+            yield l10n.paragraph(Strong(l10n.words("Asks the meeting for:")), " ", topic.request)
         yield from topic.notes
 
 
 def summarise(
-    tx: Transaction, meeting: Meeting, speech: Speech, sent_at: datetime | None = None
+    tx: Transaction, meeting: Meeting, l10n: Localizer, sent_at: datetime | None = None
 ) -> Iterator[Text]:
     """What the meeting decides, and which groups need its attention.
 
     A private message stops counting reports once a later one arrives, or each would edit it for everybody.
     """
     questions = [
-        *(name_question(vote.rule, speech) for vote in list_votes_to_hold(tx, meeting)),
-        *(choose_name(election.question, speech.language) for election in list_nominating(tx, meeting)),
+        *(name_question(vote.rule, l10n) for vote in list_votes_to_hold(tx, meeting)),
+        *(choose_name(election.question, l10n.language) for election in list_nominating(tx, meeting)),
     ]
     if questions:
         named = " · ".join([*questions[:MOST_NAMED], "…"][: len(questions)])
-        yield speech.count_text(
+        yield l10n.count_text(
             "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
         )
     reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
     sentences: list[Spans] = []
     if not reports:
-        sentences.append(speech.say("No reports yet."))
+        sentences.append(l10n.say("No reports yet."))
     elif sent_at is None or all(report.posted_at <= sent_at for report in reports):
-        sentences.append(speech.count("{count} report.", "{count} reports.", len(reports)))
+        sentences.append(l10n.count("{count} report.", "{count} reports.", len(reports)))
     for state in TROUBLED:
-        if names := [tx.groups.get(r.group_id).name_in(speech.language) for r in reports if r.state is state]:
-            groups = speech.join_some(names[:MOST_NAMED], len(names))
-            sentences.append((Strong(name_state(state, speech)), speech.words(": "), groups, "."))
+        if names := [tx.groups.get(r.group_id).name_in(l10n.language) for r in reports if r.state is state]:
+            groups = l10n.join_some(names[:MOST_NAMED], len(names))
+            sentences.append((Strong(name_state(state, l10n)), l10n.words(": "), groups, "."))
     if sentences:
-        yield speech.paragraph(*join_sentences(*sentences))
+        yield l10n.paragraph(*join_sentences(*sentences))

@@ -25,7 +25,7 @@ from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import name_slot, summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import (
     Button,
@@ -55,26 +55,26 @@ _JOINS_AND_VOTES = {
 def _render_summary(
     tx: Transaction,
     meeting: Meeting,
-    speech: Speech,
+    l10n: Localizer,
     sent_at: datetime | None = None,
     *,
     is_mail: bool = False,
 ) -> Iterator[Element]:
     """The briefing in a few lines. Only a mail has room for all the words of the secretariat."""
     if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
-        prose = speech.prose(words)
+        prose = l10n.prose(words)
         yield prose if is_mail else prose.cut(lines=3, characters=300)
-    yield from summarise(tx, meeting, speech, sent_at)
-    yield from render_room_ends(tx, meeting, speech)
+    yield from summarise(tx, meeting, l10n, sent_at)
+    yield from render_room_ends(tx, meeting, l10n)
 
 
-def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Iterator[Text]:
+def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Iterator[Text]:
     """For whom a member votes at a meeting, and what they present. Nothing if they do not come."""
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
     for name in _list_voted_for(tx, meeting, member):
-        yield speech.text("You vote for {organisation}.", organisation=Strong(name))
-    yield from _describe_presentations(tx, meeting, member, speech)
+        yield l10n.text("You vote for {organisation}.", organisation=Strong(name))
+    yield from _describe_presentations(tx, meeting, member, l10n)
 
 
 def _list_voted_for(tx: Transaction, meeting: Meeting, member: Member) -> Iterator[str]:
@@ -89,16 +89,16 @@ def _list_voted_for(tx: Transaction, meeting: Meeting, member: Member) -> Iterat
 
 
 def _describe_presentations(
-    tx: Transaction, meeting: Meeting, member: Member, speech: Speech
+    tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer
 ) -> Iterator[Text]:
     for group, at in list_presentations(tx, meeting, member):
         if at:
-            yield speech.text("You present the report of {group}: {at}.", group=group, at=at)
+            yield l10n.text("You present the report of {group}: {at}.", group=group, at=at)
         else:
-            yield speech.text("You present the report of {group}.", group=group)
+            yield l10n.text("You present the report of {group}.", group=group)
 
 
-def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -> Card:
+def render_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Card:
     """The groups' part of the briefing. Long texts are shortened, so that the last group fits too."""
     shared: dict[Group, list[Update]] = {}
     for report in list_reports(tx, meeting):
@@ -109,117 +109,117 @@ def render_digest(tx: Transaction, meeting: Meeting, speech: Speech, url: str) -
     most = MOST_UPDATES if len(groups) <= MOST_GROUPS // 2 else 1
     room = ROOM // max(sum(len(shared[group][-most:]) for group in groups), 1)
     body: list[Element] = [
-        speech.paragraph(Link(speech.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing")),
-        *endorsements.render_endorsed_mandates(tx, groups, speech, url),
+        l10n.paragraph(Link(l10n.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing")),
+        *endorsements.render_endorsed_mandates(tx, groups, l10n, url),
     ]
     for group in groups:
-        body += _render_group(tx, group, shared[group], speech, most, room)
-    if more := [group.name_in(speech.language) for group in shared if group not in groups]:
-        body.append(speech.text("Also in the briefing: {groups}", groups=_join_groups(more, speech)))
-    if silent := [group.name_in(speech.language) for group in without if group not in shared]:
-        body.append(speech.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, speech)))
-    title = speech.words("Updates for {meeting}", meeting=meeting)
-    return speech.card(title, *body, *endorsements.render_shared(tx, speech))
+        body += _render_group(tx, group, shared[group], l10n, most, room)
+    if more := [group.name_in(l10n.language) for group in shared if group not in groups]:
+        body.append(l10n.text("Also in the briefing: {groups}", groups=_join_groups(more, l10n)))
+    if silent := [group.name_in(l10n.language) for group in without if group not in shared]:
+        body.append(l10n.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, l10n)))
+    title = l10n.words("Updates for {meeting}", meeting=meeting)
+    return l10n.card(title, *body, *endorsements.render_shared(tx, l10n))
 
 
-def _join_groups(names: Sequence[str], speech: Speech) -> str:
-    return speech.join_some(names[: 2 * MOST_GROUPS], len(names))
+def _join_groups(names: Sequence[str], l10n: Localizer) -> str:
+    return l10n.join_some(names[: 2 * MOST_GROUPS], len(names))
 
 
 def _render_group(
-    tx: Transaction, group: Group, updates: Sequence[Update], speech: Speech, most: int, room: int
+    tx: Transaction, group: Group, updates: Sequence[Update], l10n: Localizer, most: int, room: int
 ) -> Iterator[Element]:
     state = updates[-1].state
-    name = group.name_in(speech.language)
-    yield speech.paragraph(f"{name} · {name_state(state, speech)}" if state else name, style=Style.HEADING)
+    name = group.name_in(l10n.language)
+    yield l10n.paragraph(f"{name} · {name_state(state, l10n)}" if state else name, style=Style.HEADING)
     for update in updates[-most:]:
-        for part in render_body(tx, replace(update, links=(), request=""), speech):
+        for part in render_body(tx, replace(update, links=(), request=""), l10n):
             yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
         if not update.text:
-            yield from render_figures(tx, update, speech)
+            yield from render_figures(tx, update, l10n)
     if earlier := len(updates[:-most]):
-        more = speech.count_words("and {count} earlier update", "and {count} earlier updates", earlier)
-        yield speech.paragraph(more, style=Style.MUTED)
+        more = l10n.count_words("and {count} earlier update", "and {count} earlier updates", earlier)
+        yield l10n.paragraph(more, style=Style.MUTED)
 
 
-def build_briefing_button(meeting: Meeting, speech: Speech, style: Style = Style.NORMAL) -> Button:
-    return speech.button("Read the briefing", "web", f"meetings/{meeting.id}/briefing", style=style)
+def build_briefing_button(meeting: Meeting, l10n: Localizer, style: Style = Style.NORMAL) -> Button:
+    return l10n.button("Read the briefing", "web", f"meetings/{meeting.id}/briefing", style=style)
 
 
-def _write_title(tx: Transaction, meeting: Meeting, speech: Speech) -> str:
-    day = speech.weekday(to_local(meeting.starts_at, meeting.zone).date())
-    return speech.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day)
+def _write_title(tx: Transaction, meeting: Meeting, l10n: Localizer) -> str:
+    day = l10n.weekday(to_local(meeting.starts_at, meeting.zone).date())
+    return l10n.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day)
 
 
 def render_invited_notice(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, invitation: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, invitation: str
 ) -> Card:
     """Says only that the briefing is there, because its content is for people who have come."""
     meeting = read_meeting(tx, prompt.subject_id)
     link = f"{invitation}/meetings/{meeting.id}/briefing"
-    return speech.card(
-        _write_title(tx, meeting, speech),
-        describe_when_and_where(tx, meeting, speech),
-        link_button(speech.words("Accept and read it"), link, Style.PRIMARY),
+    return l10n.card(
+        _write_title(tx, meeting, l10n),
+        describe_when_and_where(tx, meeting, l10n),
+        link_button(l10n.words("Accept and read it"), link, Style.PRIMARY),
     )
 
 
 def render_briefing(
-    tx: Transaction, meeting: Meeting, speech: Speech, sent_at: datetime | None = None
+    tx: Transaction, meeting: Meeting, l10n: Localizer, sent_at: datetime | None = None
 ) -> Card:
-    return speech.card(
-        _write_title(tx, meeting, speech),
-        *_render_summary(tx, meeting, speech, sent_at),
-        build_briefing_button(meeting, speech, Style.PRIMARY),
-        offer_calendar(meeting, tx.now, speech),
+    return l10n.card(
+        _write_title(tx, meeting, l10n),
+        *_render_summary(tx, meeting, l10n, sent_at),
+        build_briefing_button(meeting, l10n, Style.PRIMARY),
+        offer_calendar(meeting, tx.now, l10n),
     )
 
 
 def adapt_briefing(
-    tx: Transaction, prompt: Prompt, member: Member, card: Card, speech: Speech, _: str
+    tx: Transaction, prompt: Prompt, member: Member, card: Card, l10n: Localizer, _: str
 ) -> Card:
     """A mail has room for the agenda and the reports. People who have signed up have their invitation."""
     meeting = read_meeting(tx, prompt.subject_id)
     how = find_own_answer(tx, meeting, member)
-    part = describe_own_part(tx, meeting, member, how, speech).spans if how else ()
+    part = describe_own_part(tx, meeting, member, how, l10n).spans if how else ()
     body: list[Element] = [
-        speech.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
-        *_render_summary(tx, meeting, speech, is_mail=True),
-        *_render_agenda(tx, meeting, speech),
-        *_render_openings(tx, meeting, speech),
+        l10n.paragraph(*join_sentences((Moment(meeting.starts_at), "."), part)),
+        *_render_summary(tx, meeting, l10n, is_mail=True),
+        *_render_agenda(tx, meeting, l10n),
+        *_render_openings(tx, meeting, l10n),
     ]
-    calendar = None if how else offer_calendar(meeting, tx.now, speech)
-    return speech.card(card.title, *body, build_briefing_button(meeting, speech, Style.PRIMARY), calendar)
+    calendar = None if how else offer_calendar(meeting, tx.now, l10n)
+    return l10n.card(card.title, *body, build_briefing_button(meeting, l10n, Style.PRIMARY), calendar)
 
 
-def _render_agenda(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
-    titles = [name_slot(tx, item, speech) for item in list_agenda_items(tx, meeting)]
+def _render_agenda(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Element]:
+    titles = [name_slot(tx, item, l10n) for item in list_agenda_items(tx, meeting)]
     if titles:
-        yield speech.text("Agenda", Style.HEADING)
+        yield l10n.text("Agenda", Style.HEADING)
         lines = (ProseLine((Run(title),), f"{number}.") for number, title in enumerate(titles, 1))
-        yield Prose(tuple(lines), speech.language)
+        yield Prose(tuple(lines), l10n.language)
 
 
-def _render_openings(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Element]:
+def _render_openings(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Element]:
     """The beginning of each report, in the shape that its author gave it."""
     reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
     if reports:
-        yield speech.text("Reports of the groups", Style.HEADING)
+        yield l10n.text("Reports of the groups", Style.HEADING)
     for report in reports[:MOST_GROUPS]:
-        group = Strong(tx.groups.get(report.group_id).name_in(speech.language))
-        state = f" · {name_state(report.state, speech)}" if report.state else ""
-        yield speech.paragraph(group, state)
+        group = Strong(tx.groups.get(report.group_id).name_in(l10n.language))
+        state = f" · {name_state(report.state, l10n)}" if report.state else ""
+        yield l10n.paragraph(group, state)
         if report.text:
-            yield speech.prose(report.markdown).cut(lines=OPENING_LINES, characters=OPENING)
+            yield l10n.prose(report.markdown).cut(lines=OPENING_LINES, characters=OPENING)
 
 
 def describe_own_part(
-    tx: Transaction, meeting: Meeting, member: Member, how: Attendance, speech: Speech
+    tx: Transaction, meeting: Meeting, member: Member, how: Attendance, l10n: Localizer
 ) -> Text:
-    answer = describe_own_answer(how, speech)
+    answer = describe_own_answer(how, l10n)
     if how is Attendance.NO:
         return answer
     if names := ", ".join(_list_voted_for(tx, meeting, member)):
-        answer = speech.text(_JOINS_AND_VOTES[how], organisation=names)
-    part = (answer, *_describe_presentations(tx, meeting, member, speech))
-    return speech.paragraph(*join_sentences(*(text.spans for text in part)))
+        answer = l10n.text(_JOINS_AND_VOTES[how], organisation=names)
+    part = (answer, *_describe_presentations(tx, meeting, member, l10n))
+    return l10n.paragraph(*join_sentences(*(text.spans for text in part)))

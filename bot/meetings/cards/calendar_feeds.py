@@ -15,7 +15,7 @@ from bot.facts.to_do import list_own_actions, list_own_votes
 from bot.facts.votes import list_extensions
 from bot.groups.cards import calls
 from bot.meetings.cards import sessions
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards import questions
@@ -25,45 +25,43 @@ KEPT = timedelta(days=400)
 MOST_VOTES = 200
 
 
-def list_public(tx: Transaction, speech: Speech, url: str) -> list[Event]:
+def list_public(tx: Transaction, l10n: Localizer, url: str) -> list[Event]:
     """The sessions of all global meetings, without people and links. Cancelled ones are marked."""
     return [
-        event for meeting in _list_recent(tx) for event in list_events(tx, meeting, speech, url, link=False)
+        event for meeting in _list_recent(tx) for event in list_events(tx, meeting, l10n, url, link=False)
     ]
 
 
-def list_own(tx: Transaction, member: Member, speech: Speech, url: str, *, sees: bool) -> list[Event]:
+def list_own(tx: Transaction, member: Member, l10n: Localizer, url: str, *, sees: bool) -> list[Event]:
     """The sessions that they may attend, their calls and deadlines. Without `sees`, only public events."""
     if not sees:
-        return list_public(tx, speech, url)
+        return list_public(tx, l10n, url)
     events = [
         event
         for meeting in _list_recent(tx)
         if not has_declined(tx, meeting, member)
-        for event in list_events(tx, meeting, speech, url, link=True)
+        for event in list_events(tx, meeting, l10n, url, link=True)
     ]
     groups = tx.memberships.list_group_ids(member.id)
-    events += [
-        calls.build_event(tx, call, speech, url) for call in tx.calls.list_recent(groups, tx.now - KEPT)
-    ]
-    return [*events, *_list_votes(tx, member, speech, url), *_list_actions(tx, member, speech, url)]
+    events += [calls.build_event(tx, call, l10n, url) for call in tx.calls.list_recent(groups, tx.now - KEPT)]
+    return [*events, *_list_votes(tx, member, l10n, url), *_list_actions(tx, member, l10n, url)]
 
 
 def _list_recent(tx: Transaction) -> Iterator[Meeting]:
     return (meeting for meeting in tx.meetings.all() if meeting.ends_at > tx.now - KEPT)
 
 
-def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, link: bool) -> list[Event]:
+def list_events(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *, link: bool) -> list[Event]:
     """An event for each session, with the link for taking part if `link` is set."""
     numbers = {session.id: number for number, session in number_sessions(tx, meeting)}
-    title, sites = speech.title(meeting), tx.sites.of_meeting(meeting.id)
+    title, sites = l10n.title(meeting), tx.sites.of_meeting(meeting.id)
     online = meeting.link if link else ""
 
     def build_event(session: Session) -> Event:
         number = numbers.get(session.id)
-        name = sessions.name_session(tx, session, number, speech) if number else session.sitting.title
+        name = sessions.name_session(tx, session, number, l10n) if number else session.sitting.title
         if not name and session.dropped_at and not meeting.dropped_at:  # the meeting itself takes place
-            name = speech.words("Session")
+            name = l10n.words("Session")
         return Event(
             session.uid,
             session.revision,
@@ -72,7 +70,7 @@ def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, 
             session.starts_at,
             session.ends_at,
             ", ".join(list_places(meeting, sites, session)) or online,
-            speech.words("Join online: {link}", link=online) if online else "",
+            l10n.words("Join online: {link}", link=online) if online else "",
             f"{url}/meetings/{meeting.id}",
             session.dropped_at is not None,
         )
@@ -80,44 +78,44 @@ def list_events(tx: Transaction, meeting: Meeting, speech: Speech, url: str, *, 
     return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, dropped=True)]
 
 
-def _list_votes(tx: Transaction, member: Member, speech: Speech, url: str) -> Iterator[Event]:
+def _list_votes(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
     """The closes of open votes in which the member can vote."""
     for vote, _, _ in list_own_votes(tx, member, MOST_VOTES):
         if vote.opened_at is None:
             continue
-        question = plain(questions.say_question(vote.rule, speech))
+        question = plain(questions.say_question(vote.rule, l10n))
         extended = list_extensions(tx, vote)
         yield Event(
             f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",
             len(extended),
             extended[-1].at if extended else vote.opened_at,
-            speech.words("Vote {number} closes: {question}", number=vote.id, question=question),
+            l10n.words("Vote {number} closes: {question}", number=vote.id, question=question),
             vote.closes_at,
             url=f"{url}/votes/{vote.id}",
         )
 
 
-def _list_actions(tx: Transaction, member: Member, speech: Speech, url: str) -> Iterator[Event]:
+def _list_actions(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
     for action in list_own_actions(tx, member):
         yield Event(
             f"action-{action.id}-{action.given_at:%Y%m%dT%H%M%SZ}",
             0,
             action.given_at,
-            speech.words("Action due: {text}", text=action.text),
+            l10n.words("Action due: {text}", text=action.text),
             action.due_at,
             url=f"{url}/chat",
         )
 
 
-def list_session_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+def list_session_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
     session = tx.sessions.get(prompt.subject_id)
-    return list_events(tx, read_meeting(tx, session.meeting_id), speech, url, link=True) if session else []
+    return list_events(tx, read_meeting(tx, session.meeting_id), l10n, url, link=True) if session else []
 
 
-def list_moved_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
+def list_moved_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
     meeting = read_meeting(tx, tx.meetings.get_move(prompt.subject_id).meeting_id)
-    return list_events(tx, meeting, speech, url, link=True)
+    return list_events(tx, meeting, l10n, url, link=True)
 
 
-def list_meeting_events(tx: Transaction, prompt: Prompt, speech: Speech, url: str) -> list[Event]:
-    return list_events(tx, read_meeting(tx, prompt.subject_id), speech, url, link=True)
+def list_meeting_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
+    return list_events(tx, read_meeting(tx, prompt.subject_id), l10n, url, link=True)

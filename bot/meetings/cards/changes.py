@@ -17,7 +17,7 @@ from bot.facts.meetings import find_own_answer, list_unopened_votes, read_meetin
 from bot.meetings.cards.meetings import render_line, render_times
 from bot.meetings.cards.rescheduling import describe_cancelled, describe_moved, name_with_meeting
 from bot.meetings.cards.sign_ups import render_registration
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Strong, Style, Text, link_button
 
@@ -29,87 +29,87 @@ News = tuple[str, Text]
 
 
 def render_change(
-    tx: Transaction, meeting: Meeting, heard: Facts, reader: Member | None, speech: Speech
+    tx: Transaction, meeting: Meeting, heard: Facts, reader: Member | None, l10n: Localizer
 ) -> Card | None:
     """What differs from the heard facts; None if nothing does. A channel has no `reader`."""
     if meeting.dropped_at:
-        return _render_cancellation(tx, meeting, heard, reader, speech) if Fact.CANCELLED in heard else None
+        return _render_cancellation(tx, meeting, heard, reader, l10n) if Fact.CANCELLED in heard else None
     changed = find_outdated(heard, collect_facts(tx, meeting))
-    sessions = [*_describe_sessions(tx, meeting, changed, speech)]
+    sessions = [*_describe_sessions(tx, meeting, changed, l10n)]
     if meeting.ends_at <= tx.now:
         is_about_end = meeting.adjourned_at and sessions and Fact.START not in changed
-        return _render_early_end(meeting, sessions, speech) if is_about_end else None
-    start = [*_describe_start(meeting, changed, speech)]
-    sites = [*_describe_sites(tx, meeting, changed, speech)]
+        return _render_early_end(meeting, sessions, l10n) if is_about_end else None
+    start = [*_describe_start(meeting, changed, l10n)]
+    sites = [*_describe_sites(tx, meeting, changed, l10n)]
     news = [
         *start,
         *sites,
         *sessions[:MOST_SESSIONS],
-        *_describe_end(meeting, changed, speech),
-        *_describe_link(meeting, changed, reader, speech),
+        *_describe_end(meeting, changed, l10n),
+        *_describe_link(meeting, changed, reader, l10n),
     ]
     if not news:
         return None
-    title = speech.words("New date and place for the meeting") if start and sites else news[0][0]
+    title = l10n.words("New date and place for the meeting") if start and sites else news[0][0]
     body: list[Element] = [sentence for _, sentence in news]
-    body += speech.count_more(len(sessions) - MOST_SESSIONS)
+    body += l10n.count_more(len(sessions) - MOST_SESSIONS)
     if reader and affects_travel(changed):
-        body += _render_own_part(tx, meeting, changed, reader, speech)
-        return speech.card(title, *body, _build_button(meeting, speech))
-    calendar = offer_calendar(meeting, tx.now, speech) if reader and sessions else None
-    return speech.card(title, *body, calendar, _build_button(meeting, speech))
+        body += _render_own_part(tx, meeting, changed, reader, l10n)
+        return l10n.card(title, *body, _build_button(meeting, l10n))
+    calendar = offer_calendar(meeting, tx.now, l10n) if reader and sessions else None
+    return l10n.card(title, *body, calendar, _build_button(meeting, l10n))
 
 
-def _render_early_end(meeting: Meeting, sessions: Sequence[News], speech: Speech) -> Card:
-    return speech.card(
-        speech.words("The meeting has ended"),
+def _render_early_end(meeting: Meeting, sessions: Sequence[News], l10n: Localizer) -> Card:
+    return l10n.card(
+        l10n.words("The meeting has ended"),
         *(sentence for _, sentence in sessions[:MOST_SESSIONS]),
-        *speech.count_more(len(sessions) - MOST_SESSIONS),
-        _build_button(meeting, speech),
+        *l10n.count_more(len(sessions) - MOST_SESSIONS),
+        _build_button(meeting, l10n),
     )
 
 
-def render_current(meeting: Meeting, speech: Speech) -> Card:
+def render_current(meeting: Meeting, l10n: Localizer) -> Card:
     """What a message shows once its news is out of date: the times, and whether the meeting is cancelled."""
-    times = render_times(meeting, speech)
-    return speech.card(speech.title(meeting), *times, _build_button(meeting, speech))
+    times = render_times(meeting, l10n)
+    return l10n.card(l10n.title(meeting), *times, _build_button(meeting, l10n))
 
 
 def render_invited_change(
-    tx: Transaction, meeting: Meeting, heard: Facts, speech: Speech, invitation: str
+    tx: Transaction, meeting: Meeting, heard: Facts, l10n: Localizer, invitation: str
 ) -> Card | None:
     """For somebody who has never come: what a channel reads, with their invitation as the only button."""
-    card = render_change(tx, meeting, heard, None, speech)
+    card = render_change(tx, meeting, heard, None, l10n)
     if card is None:
         return None
     sentences = (part for part in card.body if isinstance(part, Text))
-    button = link_button(speech.words("See the meeting"), f"{invitation}/meetings/{meeting.id}")
-    return speech.card(card.title, *sentences, button)
+    button = link_button(l10n.words("See the meeting"), f"{invitation}/meetings/{meeting.id}")
+    return l10n.card(card.title, *sentences, button)
 
 
-def render_channel_change(tx: Transaction, change_id: int, speech: Speech) -> Card | None:
+def render_channel_change(tx: Transaction, change_id: int, l10n: Localizer) -> Card | None:
     change = tx.meeting_changes.get(change_id)
     if change is None:
         return None
     meeting = read_meeting(tx, change.meeting_id)
-    return render_change(tx, meeting, change.heard, None, speech) or render_current(meeting, speech)
+    return render_change(tx, meeting, change.heard, None, l10n) or render_current(meeting, l10n)
 
 
 def _render_cancellation(
-    tx: Transaction, meeting: Meeting, heard: Facts, reader: Member | None, speech: Speech
+    tx: Transaction, meeting: Meeting, heard: Facts, reader: Member | None, l10n: Localizer
 ) -> Card:
     was = datetime.fromisoformat(heard[Fact.START]) if Fact.START in heard else meeting.starts_at
-    name = Strong(speech.title(meeting))
-    body: list[Element] = [speech.text("{meeting} is cancelled. It was to begin {at}.", meeting=name, at=was)]
+    name = Strong(l10n.title(meeting))
+    body: list[Element] = [l10n.text("{meeting} is cancelled. It was to begin {at}.", meeting=name, at=was)]
     may_read_reason = reader is not None and reader.is_in_community
     if may_read_reason and (reason := tx.log.find_reason("meeting-dropped", Key.MEETING.of(meeting.id))):
-        body.append(speech.text("Reason: {reason}", reason=reason))
-    title = speech.words("The meeting is cancelled")
+        body.append(l10n.text("Reason: {reason}", reason=reason))
+    title = l10n.words("The meeting is cancelled")
     following = _find_following(tx, meeting)
     if following is None:
-        return speech.card(title, *body)
-    body += [speech.text("The next one:"), render_line(following, speech)]
-    return speech.card(title, *body, speech.button("See the next meeting", "meeting", str(following.id)))
+        return l10n.card(title, *body)
+    body += [l10n.text("The next one:"), render_line(following, l10n)]
+    return l10n.card(title, *body, l10n.button("See the next meeting", "meeting", str(following.id)))
 
 
 def _find_following(tx: Transaction, cancelled: Meeting) -> Meeting | None:
@@ -119,69 +119,69 @@ def _find_following(tx: Transaction, cancelled: Meeting) -> Meeting | None:
     return min(later, key=lambda one: one.starts_at, default=None)
 
 
-def _build_button(meeting: Meeting, speech: Speech) -> Button:
-    return speech.button("See the meeting", "meeting", str(meeting.id))
+def _build_button(meeting: Meeting, l10n: Localizer) -> Button:
+    return l10n.button("See the meeting", "meeting", str(meeting.id))
 
 
-def _describe_start(meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[News]:
+def _describe_start(meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
     if Fact.START in changed:
         was = datetime.fromisoformat(changed[Fact.START])
-        moved = describe_moved(speech.title(meeting), was, meeting.starts_at, speech)
-        yield speech.words("New date for the meeting"), moved
+        moved = describe_moved(l10n.title(meeting), was, meeting.starts_at, l10n)
+        yield l10n.words("New date for the meeting"), moved
 
 
-def _describe_end(meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[News]:
+def _describe_end(meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
     if Fact.LAST_DAY in changed and Fact.START not in changed:
-        ends = speech.text("{meeting} now ends {at}.", meeting=meeting, at=meeting.ends_at)
-        yield speech.words("The meeting ends on another day"), ends
+        ends = l10n.text("{meeting} now ends {at}.", meeting=meeting, at=meeting.ends_at)
+        yield l10n.words("The meeting ends on another day"), ends
 
 
-def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[News]:
+def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
     current = tx.sites.of_meeting(meeting.id)
     zones = {site.name: site.zone for site in current}
     places = list_places(meeting, current)
     earlier = dict(Fact.SITE.select(changed))
     left = dict.fromkeys((changed.get(Fact.PLACE, ""), *earlier))
     gone = [name for name in left if name and name not in zones and not is_named_in(name, meeting.place)]
-    title = speech.words("The place of the meeting has changed")
+    title = l10n.words("The place of the meeting has changed")
     has_new_place = Fact.PLACE in changed and bool(meeting.place)
     if has_new_place or "" in earlier.values():
         sites = Strong(", ".join(places))
         if not (gone or changed.get(Fact.PLACE)) and has_new_place:
-            title = speech.words("The meeting has a place")
+            title = l10n.words("The meeting has a place")
         yield (
-            title if gone or has_new_place else speech.words("The meeting has a new site"),
-            speech.text("{meeting} now takes place in {sites}.", meeting=meeting, sites=sites),
+            title if gone or has_new_place else l10n.words("The meeting has a new site"),
+            l10n.text("{meeting} now takes place in {sites}.", meeting=meeting, sites=sites),
         )
     if gone:
         sites = Strong(", ".join(gone))
-        yield title, speech.text("{meeting} no longer takes place in {sites}.", meeting=meeting, sites=sites)
+        yield title, l10n.text("{meeting} no longer takes place in {sites}.", meeting=meeting, sites=sites)
     for name, was in earlier.items():
         if was and name in zones:
-            moved = speech.text(
+            moved = l10n.text(
                 "The time zone of {site} is {zone}, not {was}.", site=Strong(name), zone=zones[name], was=was
             )
             yield title, moved
 
 
-def _describe_sessions(tx: Transaction, meeting: Meeting, changed: Facts, speech: Speech) -> Iterator[News]:
+def _describe_sessions(tx: Transaction, meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
     for session in tx.sessions.of_meeting(meeting.id, dropped=True):
         heard = changed.get(Fact.SESSION.of(session.id))
         was = datetime.fromisoformat(heard) if heard else session.starts_at
         if max(was, session.ends_at) <= tx.now:
             continue
         if heard == "":
-            name = Strong(name_with_meeting(tx, session, speech))
-            added = speech.text("{name} is new and begins {at}.", name=name, at=session.starts_at)
-            yield speech.words("The meeting has a new session"), added
+            name = Strong(name_with_meeting(tx, session, l10n))
+            added = l10n.text("{name} is new and begins {at}.", name=name, at=session.starts_at)
+            yield l10n.words("The meeting has a new session"), added
         elif heard and session.dropped_at:
-            loss = describe_cancelled(name_with_meeting(tx, session, speech), was, speech)
-            yield speech.words("A session is cancelled"), loss
+            loss = describe_cancelled(name_with_meeting(tx, session, l10n), was, l10n)
+            yield l10n.words("A session is cancelled"), loss
         elif heard and not _has_moved_along(session, was, meeting, changed):
-            moved = describe_moved(name_with_meeting(tx, session, speech), was, session.starts_at, speech)
-            yield speech.words("A session has a new time"), moved
+            moved = describe_moved(name_with_meeting(tx, session, l10n), was, session.starts_at, l10n)
+            yield l10n.words("A session has a new time"), moved
         if Fact.SESSION_SITES.of(session.id) in changed and not session.dropped_at:
-            yield from _describe_session_sites(tx, session, speech)
+            yield from _describe_session_sites(tx, session, l10n)
 
 
 def _has_moved_along(session: Session, was: datetime, meeting: Meeting, changed: Facts) -> bool:
@@ -192,36 +192,38 @@ def _has_moved_along(session: Session, was: datetime, meeting: Meeting, changed:
     return shift_instant(was, meeting.zone, start, meeting.starts_at) == session.starts_at
 
 
-def _describe_session_sites(tx: Transaction, session: Session, speech: Speech) -> Iterator[News]:
+def _describe_session_sites(tx: Transaction, session: Session, l10n: Localizer) -> Iterator[News]:
     sites = [site.name for site in tx.sites.of_meeting(session.meeting_id) if session.takes_place_at(site)]
     if sites:
-        name = Strong(name_with_meeting(tx, session, speech))
-        moved = speech.text("{meeting} now takes place in {sites}.", meeting=name, sites=", ".join(sites))
-        yield speech.words("A session has a new place"), moved
+        name = Strong(name_with_meeting(tx, session, l10n))
+        moved = l10n.text("{meeting} now takes place in {sites}.", meeting=name, sites=", ".join(sites))
+        yield l10n.words("A session has a new place"), moved
 
 
-def _describe_link(meeting: Meeting, changed: Facts, reader: Member | None, speech: Speech) -> Iterator[News]:
+def _describe_link(
+    meeting: Meeting, changed: Facts, reader: Member | None, l10n: Localizer
+) -> Iterator[News]:
     if Fact.LINK not in changed:
         return
-    title = speech.words("New link for {meeting}", meeting=meeting)
+    title = l10n.words("New link for {meeting}", meeting=meeting)
     if not meeting.link:
-        yield speech.title(meeting), speech.text("The link is no longer valid.")
+        yield l10n.title(meeting), l10n.text("The link is no longer valid.")
     elif reader:
-        yield title, speech.text("Join online: {link}", link=Link(meeting.link, meeting.link))
+        yield title, l10n.text("Join online: {link}", link=Link(meeting.link, meeting.link))
     else:
-        yield title, speech.text("The link has changed. Members find it with the meeting.")
+        yield title, l10n.text("The link has changed. Members find it with the meeting.")
 
 
 def _render_own_part(
-    tx: Transaction, meeting: Meeting, changed: Facts, reader: Member, speech: Speech
+    tx: Transaction, meeting: Meeting, changed: Facts, reader: Member, l10n: Localizer
 ) -> Iterator[Element]:
     """What a new date or place means for the reader, with buttons to answer again."""
     drafts = [str(vote.id) for vote in list_unopened_votes(tx, meeting) if vote.mover_id == reader.id]
     if drafts and Fact.START in changed:
-        yield speech.text(
+        yield l10n.text(
             "Your drafts for it: {numbers}. What opens with the meeting opens on the new date.",
             numbers=", ".join(drafts),
         )
-    yield from render_registration(tx, reader, meeting, speech)
+    yield from render_registration(tx, reader, meeting, l10n)
     if find_own_answer(tx, meeting, reader):
-        yield speech.text("Your answer stays valid until you change it.", Style.MUTED)
+        yield l10n.text("Your answer stays valid until you change it.", Style.MUTED)

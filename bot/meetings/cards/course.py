@@ -13,7 +13,7 @@ from bot.facts.proceedings import read_progress
 from bot.facts.routine import opens_with_item
 from bot.meetings.cards.room_votes import build_closing_buttons
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Style
 
@@ -26,37 +26,37 @@ def _will_hold_election(tx: Transaction, item: Item) -> bool:
     return has_election and tx.community.runs_itself
 
 
-def name_arrival(tx: Transaction, item: Item, speech: Speech) -> str:
+def name_arrival(tx: Transaction, item: Item, l10n: Localizer) -> str:
     """The words after “Next:” or an arrow."""
-    title = speech.excerpt(name_item(tx, item, speech), LONGEST_NAME)
+    title = l10n.excerpt(name_item(tx, item, l10n), LONGEST_NAME)
     if _will_hold_election(tx, item):  # somebody without a rival needs no vote
-        return speech.words("hold “{title}”", title=title)
-    return speech.words("open the vote on “{title}”", title=title) if opens_with_item(tx, item) else title
+        return l10n.words("hold “{title}”", title=title)
+    return l10n.words("open the vote on “{title}”", title=title) if opens_with_item(tx, item) else title
 
 
-def build_start_button(tx: Transaction, item: Item, speech: Speech) -> Button:
+def build_start_button(tx: Transaction, item: Item, l10n: Localizer) -> Button:
     if opens_with_item(tx, item):
-        return speech.button("Start and open vote", "item-step", str(item.id), "start")
-    return speech.button("Start this item", "item-step", str(item.id), "start")
+        return l10n.button("Start and open vote", "item-step", str(item.id), "start")
+    return l10n.button("Start this item", "item-step", str(item.id), "start")
 
 
 def build_next_buttons(
-    tx: Transaction, meeting: Meeting, speech: Speech, *, names_item: bool = False
+    tx: Transaction, meeting: Meeting, l10n: Localizer, *, names_item: bool = False
 ) -> tuple[Button, ...]:
     """A button that starts the next item or ends the meeting, for people who lead it."""
     if not is_under_way(meeting, tx.now):
         return ()
     item = read_progress(tx, meeting).next
     if item is None:
-        return (speech.button("End the meeting", "end-meeting", str(meeting.id)),)
+        return (l10n.button("End the meeting", "end-meeting", str(meeting.id)),)
     if names_item or opens_with_item(tx, item) or _will_hold_election(tx, item):
-        label = speech.words("Next: {title}", title=name_arrival(tx, item, speech))
+        label = l10n.words("Next: {title}", title=name_arrival(tx, item, l10n))
         return (Button(label, "item-step", (str(item.id), "next"), Style.PRIMARY),)
-    return (speech.button("Next item", "item-step", str(item.id), "next", style=Style.PRIMARY),)
+    return (l10n.button("Next item", "item-step", str(item.id), "next", style=Style.PRIMARY),)
 
 
-def build_question_buttons(tx: Transaction, actor: Actor, item: Item, speech: Speech) -> Iterator[Button]:
+def build_question_buttons(tx: Transaction, actor: Actor, item: Item, l10n: Localizer) -> Iterator[Button]:
     if find_hands_profile(tx) and is_allowed(actor, Action.OPEN_PLENARY_VOTE):
-        yield speech.button("Ask the room", "ask-room", str(item.id), form=True)
+        yield l10n.button("Ask the room", "ask-room", str(item.id), form=True)
         for vote in tx.votes.of_meeting(item.meeting_id):
-            yield from build_closing_buttons(tx, vote, speech)
+            yield from build_closing_buttons(tx, vote, l10n)

@@ -14,54 +14,52 @@ from bot.facts.meetings import find_session_number, read_meeting
 from bot.facts.votes import find_call
 from bot.meetings.cards.meetings import render_line
 from bot.meetings.cards.sessions import name_session
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards import questions
 
 
-def describe_move(name: str, was: datetime, at: datetime, speech: Speech) -> Text:
+def describe_move(name: str, was: datetime, at: datetime, l10n: Localizer) -> Text:
     """A move that is not confirmed yet."""
-    return speech.text("{name} would begin {at} instead of {was}.", name=Strong(name), was=was, at=at)
+    return l10n.text("{name} would begin {at} instead of {was}.", name=Strong(name), was=was, at=at)
 
 
-def describe_moved(name: str, was: datetime, at: datetime, speech: Speech) -> Text:
-    return speech.text(
+def describe_moved(name: str, was: datetime, at: datetime, l10n: Localizer) -> Text:
+    return l10n.text(
         "{meeting} was to begin {was}; now it begins {at}.", meeting=Strong(name), was=was, at=at
     )
 
 
-def describe_cancelled(name: str, was: datetime, speech: Speech) -> Text:
-    return speech.text("{name}: the session of {at} does not take place.", name=Strong(name), at=was)
+def describe_cancelled(name: str, was: datetime, l10n: Localizer) -> Text:
+    return l10n.text("{name}: the session of {at} does not take place.", name=Strong(name), at=was)
 
 
-def name_with_meeting(tx: Transaction, session: Session, speech: Speech) -> str:
+def name_with_meeting(tx: Transaction, session: Session, l10n: Localizer) -> str:
     """A cancelled session has no number any more, so it may have only the meeting's name."""
     name = session.sitting.title
     if not name and not session.dropped_at:
-        name = name_session(tx, session, find_session_number(tx, session), speech)
-    title = speech.title(read_meeting(tx, session.meeting_id))
+        name = name_session(tx, session, find_session_number(tx, session), l10n)
+    title = l10n.title(read_meeting(tx, session.meeting_id))
     return title if name in ("", title) else f"{title}, {name}"
 
 
-def render_open_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_open_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     """The open votes of a meeting that changes, and which close too early. A stopped call has no close."""
     elements: list[Element] = []
     votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
     for vote in (vote for vote in votes if not find_call(tx, vote).objections):
-        elements.append(speech.paragraph(*questions.say_question(vote.rule, speech)))
-        elements += _render_kept_close(vote, meeting, speech)
+        elements.append(l10n.paragraph(*questions.say_question(vote.rule, l10n)))
+        elements += _render_kept_close(vote, meeting, l10n)
     return elements
 
 
-def _render_kept_close(vote: Vote, meeting: Meeting, speech: Speech) -> list[Element]:
+def _render_kept_close(vote: Vote, meeting: Meeting, l10n: Localizer) -> list[Element]:
     if not ends_too_early(vote, meeting):
-        return [
-            speech.text("Vote {number} is open and still closes {at}.", number=vote.id, at=vote.closes_at)
-        ]
-    label = speech.words("Cancel vote {number}", number=vote.id)
+        return [l10n.text("Vote {number} is open and still closes {at}.", number=vote.id, at=vote.closes_at)]
+    label = l10n.words("Cancel vote {number}", number=vote.id)
     return [
-        speech.text(
+        l10n.text(
             "Vote {number} is open and still closes {at}, before the meeting begins. If that is too "
             "early, extend it.",
             Style.NOTICE,
@@ -70,7 +68,7 @@ def _render_kept_close(vote: Vote, meeting: Meeting, speech: Speech) -> list[Ele
         ),
         Actions(
             (
-                speech.button("Extend the vote", "extend", str(vote.id), style=Style.PRIMARY),
+                l10n.button("Extend the vote", "extend", str(vote.id), style=Style.PRIMARY),
                 Button(label, "void", (str(vote.id),), Style.DANGER),
             )
         ),
@@ -78,9 +76,9 @@ def _render_kept_close(vote: Vote, meeting: Meeting, speech: Speech) -> list[Ele
 
 
 def render_open_at_move(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     meeting = read_meeting(tx, tx.meetings.get_move(prompt.subject_id).meeting_id)
-    open_votes = render_open_votes(tx, meeting, speech)
-    title = speech.words("The meeting has moved while votes are open")
-    return speech.card(title, render_line(meeting, speech), *open_votes) if open_votes else None
+    open_votes = render_open_votes(tx, meeting, l10n)
+    title = l10n.words("The meeting has moved while votes are open")
+    return l10n.card(title, render_line(meeting, l10n), *open_votes) if open_votes else None

@@ -9,28 +9,28 @@ from bot.domain.votes.rolls import build_members_roll
 from bot.domain.votes.votes import Vote
 from bot.facts.early_close import can_give_notice, is_answered
 from bot.meetings.cards.meetings import MOST_NAMED
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Style, Text
 
 
-def build_closing_buttons(tx: Transaction, vote: Vote, speech: Speech) -> Iterator[Button]:
+def build_closing_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Button]:
     """The button that ends a vote in the room, for those who may."""
     if is_answered(tx, vote):
-        label = speech.words("Close vote {number}", number=vote.id)
-        yield Button(label, "close", (str(vote.id), speech.words("Everybody has voted.")))
+        label = l10n.words("Close vote {number}", number=vote.id)
+        yield Button(label, "close", (str(vote.id), l10n.words("Everybody has voted.")))
     elif can_give_notice(tx, vote):
-        label = speech.words("End vote {number} in 1 min", number=vote.id)
-        yield Button(label, "close", (str(vote.id), speech.words("The meeting goes on.")))
+        label = l10n.words("End vote {number} in 1 min", number=vote.id)
+        yield Button(label, "close", (str(vote.id), l10n.words("The meeting goes on.")))
 
 
-def render_latecomers(tx: Transaction, vote: Vote, present: Iterable[int], speech: Speech) -> Iterator[Text]:
+def render_latecomers(tx: Transaction, vote: Vote, present: Iterable[int], l10n: Localizer) -> Iterator[Text]:
     """Those among the `present` organisations that have a vote in the meeting, but are not in this one."""
     units = build_members_roll(present, tx.organisations.by_id()) if vote.rule.body == Body.PLENARY else ()
     if names := [unit.name for unit in units if unit.id not in vote.rule.units]:
-        yield speech.text(
+        yield l10n.text(
             "Not in vote {number}, which has already opened: {names}.",
             Style.NOTICE,
             number=vote.id,
-            names=speech.join_some(names[:MOST_NAMED], len(names)),
+            names=l10n.join_some(names[:MOST_NAMED], len(names)),
         )

@@ -13,48 +13,48 @@ from bot.facts.meetings import find_own_answer, is_signed_up, number_sessions, r
 from bot.facts.organisations import list_related
 from bot.meetings.cards import sessions
 from bot.meetings.cards.whereabouts import describe_when_and_where
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text, link_button
 
 
 def render_participation(
-    tx: Transaction, member: Member, meeting: Meeting, speech: Speech, *, is_subject: bool = False
+    tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer, *, is_subject: bool = False
 ) -> list[Element]:
     """Buttons to sign up or check in. `is_subject` says that the message is about this meeting alone."""
     if member.organisation_id is None or not meeting.is_ahead(tx.now):
         return []
     current = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
     if not current:
-        return render_registration(tx, member, meeting, speech, is_subject=is_subject)
+        return render_registration(tx, member, meeting, l10n, is_subject=is_subject)
     marks = tx.attendance.of_organisation(meeting.id, member.organisation_id)
     elements: list[Element] = []
     for number, session in current:
-        name = sessions.name_session(tx, session, number, speech)
+        name = sessions.name_session(tx, session, number, l10n)
         session_args = ("session", str(number)) if len(current) > 1 else ()
         presence = find_own_presence(marks, session.id, member.id)
         elements += [
-            _render_presence(name, presence, speech),
-            _build_check_in_buttons(meeting, session_args, presence, speech),
+            _render_presence(name, presence, l10n),
+            _build_check_in_buttons(meeting, session_args, presence, l10n),
         ]
     return elements
 
 
-def _render_presence(name: str, presence: Presence | None, speech: Speech) -> Text:
+def _render_presence(name: str, presence: Presence | None, l10n: Localizer) -> Text:
     if presence is None:
-        return speech.text("{session} is on: check in.", session=Strong(name))
-    how = speech.name("presence", presence.value)
-    return speech.text("{session}: you are checked in, {how}.", session=Strong(name), how=how)
+        return l10n.text("{session} is on: check in.", session=Strong(name))
+    how = l10n.name("presence", presence.value)
+    return l10n.text("{session}: you are checked in, {how}.", session=Strong(name), how=how)
 
 
 def _build_check_in_buttons(
-    meeting: Meeting, session_args: tuple[str, ...], presence: Presence | None, speech: Speech
+    meeting: Meeting, session_args: tuple[str, ...], presence: Presence | None, l10n: Localizer
 ) -> Actions:
     """Buttons for checking in, without the way in which the member is present already."""
     style = Style.NORMAL if presence else Style.PRIMARY
     ways = (
-        (Presence.IN, speech.words("In the room"), style),
-        (Presence.ONLINE, speech.words("Online"), Style.NORMAL),
+        (Presence.IN, l10n.words("In the room"), style),
+        (Presence.ONLINE, l10n.words("Online"), Style.NORMAL),
     )
     return Actions(
         tuple(
@@ -66,71 +66,69 @@ def _build_check_in_buttons(
 
 
 def render_registration(
-    tx: Transaction, member: Member, meeting: Meeting, speech: Speech, *, is_subject: bool = True
+    tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer, *, is_subject: bool = True
 ) -> list[Element]:
     """The reader's answer and that of their organisation, with buttons to answer."""
     if member.organisation_id is None:
         return []
     own = find_own_answer(tx, meeting, member)
-    lines = [describe_own_answer(own, speech) if own else speech.text("Are you coming?")]
+    lines = [describe_own_answer(own, l10n) if own else l10n.text("Are you coming?")]
     organisation = tx.organisations.get(member.organisation_id)
     registration = tx.sign_ups.registration(meeting.id, organisation.id)
     if registration and not organisation.is_person:
-        how = speech.name("attendance", registration.attendance.value)
-        said = speech.text("Your organisation said: {how}.", Style.MUTED, how=how)
-        lines.append(_describe_unattended(tx, registration, speech) or said)
+        how = l10n.name("attendance", registration.attendance.value)
+        said = l10n.text("Your organisation said: {how}.", Style.MUTED, how=how)
+        lines.append(_describe_unattended(tx, registration, l10n) or said)
     elif registration is None and organisation.votes and tx.community.needs_sign_up:
-        lines.append(speech.text("Only organisations that sign up can vote.", Style.MUTED))
-    not_coming = "" if is_subject else name_not_coming(tx, speech)
-    return [*lines, build_registration_buttons(meeting, speech, not_coming)]
+        lines.append(l10n.text("Only organisations that sign up can vote.", Style.MUTED))
+    not_coming = "" if is_subject else name_not_coming(tx, l10n)
+    return [*lines, build_registration_buttons(meeting, l10n, not_coming)]
 
 
-def name_not_coming(tx: Transaction, speech: Speech) -> str:
+def name_not_coming(tx: Transaction, l10n: Localizer) -> str:
     """The label in a message that is also about other things: “Not coming to the global meeting”."""
-    return speech.words("Not coming to {meeting}", meeting=tx.groups.plenary)
+    return l10n.words("Not coming to {meeting}", meeting=tx.groups.plenary)
 
 
-def build_registration_buttons(meeting: Meeting, speech: Speech, not_coming: str = "") -> Actions:
-    labels = {how: speech.name("attendance", how.value).capitalize() for how in Attendance}
-    labels[Attendance.NO] = not_coming or speech.words("Not coming")
+def build_registration_buttons(meeting: Meeting, l10n: Localizer, not_coming: str = "") -> Actions:
+    labels = {how: l10n.name("attendance", how.value).capitalize() for how in Attendance}
+    labels[Attendance.NO] = not_coming or l10n.words("Not coming")
     return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in Attendance))
 
 
 def render_registration_request(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Asks whether the reader comes, until they have answered themselves."""
     meeting = meeting_facts.find_meeting_at(tx, prompt.deadline)
     if meeting is None or member.organisation_id is None or find_own_answer(tx, meeting, member):
         return None
-    return speech.card(
-        ask_whether_coming(tx, speech),
-        describe_when_and_where(tx, meeting, speech),
-        build_registration_buttons(meeting, speech),
-        _warn_of_lost_vote(tx, meeting, member, speech),
+    return l10n.card(
+        ask_whether_coming(tx, l10n),
+        describe_when_and_where(tx, meeting, l10n),
+        build_registration_buttons(meeting, l10n),
+        _warn_of_lost_vote(tx, meeting, member, l10n),
     )
 
 
 def render_invited_request(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, invitation: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, invitation: str
 ) -> Card:
     """The same question for somebody who must accept their invitation first."""
     meeting = read_meeting(tx, prompt.subject_id)
-    return speech.card(
-        ask_whether_coming(tx, speech),
-        describe_when_and_where(tx, meeting, speech),
-        link_button(speech.words("Accept and answer"), f"{invitation}/meetings/{meeting.id}", Style.PRIMARY),
-        _warn_of_lost_vote(tx, meeting, member, speech),
+    return l10n.card(
+        ask_whether_coming(tx, l10n),
+        describe_when_and_where(tx, meeting, l10n),
+        link_button(l10n.words("Accept and answer"), f"{invitation}/meetings/{meeting.id}", Style.PRIMARY),
+        _warn_of_lost_vote(tx, meeting, member, l10n),
     )
 
 
-def _warn_of_lost_vote(tx: Transaction, meeting: Meeting, member: Member, speech: Speech) -> Text | None:
+def _warn_of_lost_vote(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Text | None:
     own = tx.organisations.get(expect(member.organisation_id))
     if own.is_person or not must_sign_up(tx, meeting, own):
         return None
-    return speech.text(
-        "{organisation} can only vote if one of you comes.", Style.MUTED, organisation=own.name
-    )
+    return l10n.text("{organisation} can only vote if one of you comes.", Style.MUTED, organisation=own.name)
 
 
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:
@@ -141,99 +139,97 @@ def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) 
 
 
 def render_registration_over(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card:
     """Shows the answers to an old request, or why it needs none any more."""
-    return render_answered(tx, prompt, member, speech, url) or _render_unanswered(tx, prompt, member, speech)
+    return render_answered(tx, prompt, member, l10n, url) or _render_unanswered(tx, prompt, member, l10n)
 
 
 def render_answered(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """The card keeps its buttons if only a colleague has answered."""
     meeting = tx.meetings.get(prompt.subject_id)
     if meeting is None or meeting.dropped_at or member.organisation_id is None:
         return None
     own = find_own_answer(tx, meeting, member)
-    answers = render_answers(tx, member, meeting, speech)
+    answers = render_answers(tx, member, meeting, l10n)
     if not answers:
         return None
-    change = speech.button("Change", "attend", str(meeting.id), form=True)
-    buttons = change if own else build_registration_buttons(meeting, speech)
-    return speech.card(
-        ask_whether_coming(tx, speech), *answers, buttons if meeting.is_ahead(tx.now) else None
-    )
+    change = l10n.button("Change", "attend", str(meeting.id), form=True)
+    buttons = change if own else build_registration_buttons(meeting, l10n)
+    return l10n.card(ask_whether_coming(tx, l10n), *answers, buttons if meeting.is_ahead(tx.now) else None)
 
 
-def _render_unanswered(tx: Transaction, prompt: Prompt, member: Member, speech: Speech) -> Card:
+def _render_unanswered(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Card:
     meeting = read_meeting(tx, prompt.subject_id)
     if meeting.dropped_at:
-        return speech.card(speech.words("The meeting is cancelled"))
+        return l10n.card(l10n.words("The meeting is cancelled"))
     if meeting.starts_at != prompt.deadline:
         can_answer = member.organisation_id is not None and meeting.is_ahead(tx.now)
-        return speech.card(
-            speech.words("New date for the meeting"),
-            speech.text("{meeting} begins {at}.", meeting=meeting, at=meeting.starts_at),
-            build_registration_buttons(meeting, speech) if can_answer else None,
-            speech.button("See the meeting", "meeting", str(meeting.id)),
+        return l10n.card(
+            l10n.words("New date for the meeting"),
+            l10n.text("{meeting} begins {at}.", meeting=meeting, at=meeting.starts_at),
+            build_registration_buttons(meeting, l10n) if can_answer else None,
+            l10n.button("See the meeting", "meeting", str(meeting.id)),
         )
     name = tx.organisations.get(member.organisation_id).name if member.organisation_id else member.name
-    return speech.card(
-        speech.words("{organisation} did not sign up", organisation=name),
-        speech.text("{meeting} began {at}.", meeting=meeting, at=meeting.starts_at),
-        speech.button("See the meeting", "meeting", str(meeting.id)),
+    return l10n.card(
+        l10n.words("{organisation} did not sign up", organisation=name),
+        l10n.text("{meeting} began {at}.", meeting=meeting, at=meeting.starts_at),
+        l10n.button("See the meeting", "meeting", str(meeting.id)),
     )
 
 
-def render_answers(tx: Transaction, member: Member, meeting: Meeting, speech: Speech) -> list[Text]:
+def render_answers(tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer) -> list[Text]:
     """What the reader and their organisation have answered, as far as they have."""
     own = find_own_answer(tx, meeting, member)
-    answers = [describe_own_answer(own, speech)] if own else []
+    answers = [describe_own_answer(own, l10n)] if own else []
     if own and tx.community.is_of_people:
         return answers
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)
-        how = Strong(speech.name("attendance", registration.attendance.value))
-        said = speech.text("{organisation} has answered: {how}.", organisation=organisation.name, how=how)
-        answers.append(_describe_unattended(tx, registration, speech) or said)
+        how = Strong(l10n.name("attendance", registration.attendance.value))
+        said = l10n.text("{organisation} has answered: {how}.", organisation=organisation.name, how=how)
+        answers.append(_describe_unattended(tx, registration, l10n) or said)
     return answers
 
 
-def _describe_unattended(tx: Transaction, registration: Registration, speech: Speech) -> Text | None:
+def _describe_unattended(tx: Transaction, registration: Registration, l10n: Localizer) -> Text | None:
     if not meeting_facts.is_unattended(tx, registration):
         return None
     name = tx.organisations.get(registration.organisation_id).name
-    return speech.text("{organisation} is signed up, but none of its people is expected.", organisation=name)
+    return l10n.text("{organisation} is signed up, but none of its people is expected.", organisation=name)
 
 
 def render_signed_off(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     meeting = read_meeting(tx, prompt.subject_id)
     registration = tx.sign_ups.registration(meeting.id, member.organisation_id or 0)
     if registration is None or registration.attendance is not Attendance.NO or not meeting.is_ahead(tx.now):
         return None
     organisation = tx.organisations.get(registration.organisation_id).name
-    return speech.card(
-        speech.words("{organisation} is no longer signed up", organisation=organisation),
-        speech.text(
+    return l10n.card(
+        l10n.words("{organisation} is no longer signed up", organisation=organisation),
+        l10n.text(
             "{person} took back the sign-up for {meeting}. If you come, it is valid again.",
             person=tx.people.member(registration.member_id).name,
             meeting=meeting,
         ),
-        build_registration_buttons(meeting, speech),
+        build_registration_buttons(meeting, l10n),
     )
 
 
-def ask_whether_coming(tx: Transaction, speech: Speech) -> str:
-    return speech.words("Are you coming to {meeting}?", meeting=tx.groups.plenary)
+def ask_whether_coming(tx: Transaction, l10n: Localizer) -> str:
+    return l10n.words("Are you coming to {meeting}?", meeting=tx.groups.plenary)
 
 
-def describe_own_answer(how: Attendance, speech: Speech) -> Text:
+def describe_own_answer(how: Attendance, l10n: Localizer) -> Text:
     match how:
         case Attendance.IN:
-            return speech.text("You join in the room.")
+            return l10n.text("You join in the room.")
         case Attendance.ONLINE:
-            return speech.text("You join online.")
+            return l10n.text("You join online.")
         case Attendance.NO:
-            return speech.text("You are not coming.")
+            return l10n.text("You are not coming.")

@@ -28,7 +28,7 @@ from bot.facts.tasks import Task, join_names
 from bot.facts.votes import find_draft_command
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.steps import find_next_step
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, plain
 from bot.votes.cards.questions import say_numbered_question
@@ -37,28 +37,28 @@ MOST_PROPOSALS = 5
 """Proposals that are tasks of their own. The others share one."""
 
 
-def list_meeting_tasks(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
+def list_meeting_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
     is_running = is_under_way(meeting, tx.now)
     if meeting.ends_at <= tx.now or (meeting.starts_at <= tx.now and not is_running):
-        found = [*_list_minutes_steps(tx, meeting, speech)]
+        found = [*_list_minutes_steps(tx, meeting, l10n)]
     elif is_next_meeting(tx, meeting.starts_at):
-        found = [*list_gaps(tx, meeting, speech), *_list_arrangements(tx, meeting, speech)]
+        found = [*list_gaps(tx, meeting, l10n), *_list_arrangements(tx, meeting, l10n)]
     else:
-        found = [*_list_proposals(tx, meeting, speech)]
+        found = [*_list_proposals(tx, meeting, l10n)]
     tasks = [replace(task, meeting_id=meeting.id) for task in found]
-    return [_build_leading_task(meeting, speech), *tasks] if is_running else tasks
+    return [_build_leading_task(meeting, l10n), *tasks] if is_running else tasks
 
 
-def list_gaps(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Task]:
+def list_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
     """The tasks about people, reports and decisions that a meeting still lacks."""
     missing = find_missing(tx, meeting)
     return [
-        *_list_proposals(tx, meeting, speech),
-        *_list_reports(tx, meeting, missing, speech),
-        *_list_sign_ups(tx, meeting, missing, speech),
-        *_list_vacancies(tx, meeting, missing, speech),
-        *_list_votes_to_open(tx, meeting, missing, speech),
-        *_list_ending_mandates(tx, meeting, missing, speech),
+        *_list_proposals(tx, meeting, l10n),
+        *_list_reports(tx, meeting, missing, l10n),
+        *_list_sign_ups(tx, meeting, missing, l10n),
+        *_list_vacancies(tx, meeting, missing, l10n),
+        *_list_votes_to_open(tx, meeting, missing, l10n),
+        *_list_ending_mandates(tx, meeting, missing, l10n),
     ]
 
 
@@ -74,90 +74,90 @@ def _find_next_deadline(meeting: Meeting, now: datetime, *due: datetime) -> date
     return next((at for at in ends if at > now), meeting.ends_at)
 
 
-def _list_proposals(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+def _list_proposals(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
     proposed = [item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED]
     until = _find_next_deadline(meeting, tx.now, find_phases(tx, meeting)[Phase.FREEZE])
     single = [(item, item.member_id) for item in proposed if item.member_id][:MOST_PROPOSALS]
     for item, member_id in single:
-        yield _build_proposal_task(tx, item, member_id, until, speech)
+        yield _build_proposal_task(tx, item, member_id, until, l10n)
     if others := [item for item in proposed if (item, item.member_id) not in single]:
-        title = speech.count_words(
+        title = l10n.count_words(
             "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(others)
         )
-        titles = [name_item(tx, item, speech) for item in others]
+        titles = [name_item(tx, item, l10n) for item in others]
         # The button names the items, so that it accepts nothing that was proposed after it was shown.
-        label = speech.words("Accept all") if len(others) > 1 else speech.words("Add it")
+        label = l10n.words("Accept all") if len(others) > 1 else l10n.words("Add it")
         accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
-        see = speech.button("Agenda", "agenda", str(meeting.id))
-        yield Task(Need.PROPOSALS, title, join_names(titles, speech, 2), until, (accept, see))
+        see = l10n.button("Agenda", "agenda", str(meeting.id))
+        yield Task(Need.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept, see))
 
 
 def _build_proposal_task(
-    tx: Transaction, item: Item, member_id: int, until: datetime, speech: Speech
+    tx: Transaction, item: Item, member_id: int, until: datetime, l10n: Localizer
 ) -> Task:
     member = tx.people.member(member_id)
-    who = name_own_organisation(tx, member, speech) if member.organisation_id else member.name
-    title = speech.words("{who} proposes “{title}”", who=who, title=name_item(tx, item, speech))
-    add = speech.button("Add it", "item", str(item.id), "accept")
-    decline = speech.button("Decline", "item", str(item.id), "drop")
+    who = name_own_organisation(tx, member, l10n) if member.organisation_id else member.name
+    title = l10n.words("{who} proposes “{title}”", who=who, title=name_item(tx, item, l10n))
+    add = l10n.button("Add it", "item", str(item.id), "accept")
+    decline = l10n.button("Decline", "item", str(item.id), "drop")
     return Task(Need.PROPOSALS, title, until=until, buttons=(add, decline))
 
 
-def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech) -> Iterator[Task]:
+def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
     if not (missing.updates and _is_time_for(tx, meeting, "update")):
         return
-    title = speech.count_words(
+    title = l10n.count_words(
         "{count} group has no report yet", "{count} groups have no report yet", len(missing.updates)
     )
-    names = join_names([group.name_in(speech.language) for group in missing.updates], speech)
-    remind = speech.button("Remind them", "nudge", "for", "update")
+    names = join_names([group.name_in(l10n.language) for group in missing.updates], l10n)
+    remind = l10n.button("Remind them", "nudge", "for", "update")
     yield Task(Need.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
 
 
-def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech) -> Iterator[Task]:
+def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
     if not (missing.registrations and _is_time_for(tx, meeting, "registration")):
         return
-    title = speech.count_words(
+    title = l10n.count_words(
         "{count} organisation has not said if it comes",
         "{count} organisations have not said if they come",
         len(missing.registrations),
     )
-    names = join_names([organisation.name for organisation in missing.registrations], speech)
-    remind = speech.button("Remind them", "nudge", "for", "registration")
+    names = join_names([organisation.name for organisation in missing.registrations], l10n)
+    remind = l10n.button("Remind them", "nudge", "for", "registration")
     yield Task(Need.MEETING, title, names, meeting.starts_at, (remind,))
 
 
-def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech) -> Iterator[Task]:
+def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
     if missing.delegates and (meeting.starts_at <= tx.now or _is_time_for(tx, meeting, "registration")):
         units = sorted(organisation.name for organisation in missing.delegates)
-        title = speech.count_words(
+        title = l10n.count_words(
             "{count} organisation has no delegate", "{count} organisations have no delegate", len(units)
         )
-        name = speech.button("Name a delegate", "delegate")
+        name = l10n.button("Name a delegate", "delegate")
         until = _find_next_deadline(meeting, tx.now)
-        yield Task(Need.MEETING, title, join_names(units, speech), until, (name,))
+        yield Task(Need.MEETING, title, join_names(units, l10n), until, (name,))
     groups = [group for group, vacant in missing.roles.items() if Role.FOCAL_POINT in vacant]
     if groups and _is_time_for(tx, meeting, "role-vacant"):
-        title = speech.count_words(
+        title = l10n.count_words(
             "{count} group has no focal point", "{count} groups have no focal point", len(groups)
         )
-        names = join_names([group.name_in(speech.language) for group in groups], speech)
-        name = speech.button(
+        names = join_names([group.name_in(l10n.language) for group in groups], l10n)
+        name = l10n.button(
             "Name a focal point", "role", groups[0].slug, "as", Role.FOCAL_POINT.value, form=True
         )
         yield Task(Need.ROLES, title, names, buttons=(name,))
 
 
 def _list_votes_to_open(
-    tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech
+    tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer
 ) -> Iterator[Task]:
     by_hand = (vote for vote in missing.motions if _needs_opener(tx, vote, meeting))
     due = [vote for vote in by_hand if not waits_for_meeting(tx, vote, meeting)]
     if not due:
         return
-    title = speech.count_words("{count} vote to open", "{count} votes to open", len(due))
-    questions = join_names([plain(say_numbered_question(vote, speech)) for vote in due], speech, 2)
-    see = speech.button("See the draft", *find_draft_command(tx, due[0]))
+    title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due))
+    questions = join_names([plain(say_numbered_question(vote, l10n)) for vote in due], l10n, 2)
+    see = l10n.button("See the draft", *find_draft_command(tx, due[0]))
     yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 
 
@@ -170,41 +170,39 @@ def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
 
 
 def _list_ending_mandates(
-    tx: Transaction, meeting: Meeting, missing: Missing, speech: Speech
+    tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer
 ) -> Iterator[Task]:
     mandates = tx.mandates.all_current()
     names = [
-        group.name_in(speech.language)
+        group.name_in(l10n.language)
         for group in missing.mandates
         if find_mandate_end(mandates[group.id].charter, tx.community.zone) - MANDATE_NOTICE <= tx.now
     ]
     if names:
-        title = speech.count_words(
+        title = l10n.count_words(
             "{count} mandate ends before the meeting", "{count} mandates end before the meeting", len(names)
         )
-        see = speech.button("Show the mandate", "mandate")
-        yield Task(
-            Need.MEETING, title, join_names(names, speech), _find_next_deadline(meeting, tx.now), (see,)
-        )
+        see = l10n.button("Show the mandate", "mandate")
+        yield Task(Need.MEETING, title, join_names(names, l10n), _find_next_deadline(meeting, tx.now), (see,))
 
 
-def _list_arrangements(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+def _list_arrangements(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
     number = str(meeting.id)
     closes_at = find_phases(tx, meeting)[Phase.FREEZE]
     if _lacks_link(tx, meeting):
-        title = speech.words("There is no link to take part online")
-        add = speech.button("Add the link", "meeting", number, "link")
+        title = l10n.words("There is no link to take part online")
+        add = l10n.button("Add the link", "meeting", number, "link")
         yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
     chair = find_named_chair(tx, meeting) if meeting.starts_at - NEAR <= tx.now else None
     if chair and chair.is_in_community and not chair.community_roles:
-        title = speech.words("{person} chairs the meeting, but cannot lead it here yet", person=chair.name)
-        appoint = speech.button("Give the office", "office", f"#{chair.id}", "as", "chair")
+        title = l10n.words("{person} chairs the meeting, but cannot lead it here yet", person=chair.name)
+        appoint = l10n.button("Give the office", "office", f"#{chair.id}", "as", "chair")
         yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(appoint,))
     if closes_at - AGENDA_CHECK < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
-        preview = speech.button("Preview the briefing", "web", f"meetings/{number}/briefing")
-        close = speech.button("Close the agenda", "freeze", number)
-        about = speech.say("When it closes, I send the briefing.")
-        yield Task(Need.ARRANGEMENTS, speech.words("Check the agenda"), about, closes_at, (preview, close))
+        preview = l10n.button("Preview the briefing", "web", f"meetings/{number}/briefing")
+        close = l10n.button("Close the agenda", "freeze", number)
+        about = l10n.say("When it closes, I send the briefing.")
+        yield Task(Need.ARRANGEMENTS, l10n.words("Check the agenda"), about, closes_at, (preview, close))
 
 
 def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
@@ -214,22 +212,22 @@ def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
     return not meeting.place or Attendance.ONLINE in tx.sign_ups.answers(meeting.id).values()
 
 
-def _build_leading_task(meeting: Meeting, speech: Speech) -> Task:
+def _build_leading_task(meeting: Meeting, l10n: Localizer) -> Task:
     """It leads to the meeting's page, so that page does not show it."""
-    page = speech.button("See the meeting", "web", f"meetings/{meeting.id}")
-    see = speech.button("Agenda", "agenda", str(meeting.id))
-    return Task(Need.LEADING, speech.words("Lead the meeting"), buttons=(page, see))
+    page = l10n.button("See the meeting", "web", f"meetings/{meeting.id}")
+    see = l10n.button("Agenda", "agenda", str(meeting.id))
+    return Task(Need.LEADING, l10n.words("Lead the meeting"), buttons=(page, see))
 
 
-def _list_minutes_steps(tx: Transaction, meeting: Meeting, speech: Speech) -> Iterator[Task]:
+def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
     """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
-    step = find_next_step(tx, meeting, speech)
+    step = find_next_step(tx, meeting, l10n)
     if step is None or step.is_routine:
         return
-    about = (speech.title(meeting), ". ", *step.text)
-    read = speech.button("Read the minutes", "web", f"notes/{meeting.id}")
+    about = (l10n.title(meeting), ". ", *step.text)
+    read = l10n.button("Read the minutes", "web", f"notes/{meeting.id}")
     if step.fails_at:
-        correct = speech.button("Correct it", "edit-minutes", str(meeting.id))
+        correct = l10n.button("Correct it", "edit-minutes", str(meeting.id))
         yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
     elif step.button and step.button.command != "certify":
         buttons = (step.button, read, *step.others) if tx.minutes.get(meeting.id) else (step.button,)

@@ -50,7 +50,7 @@ def save_agenda(ctx: Context) -> Reply:
     fields = ctx.request.args.fields
     before = list_agenda_items(ctx.tx, meeting)
     rows = read_rows(fields)
-    edits = read_edits(ctx.tx, before, fields, ctx.speech)
+    edits = read_edits(ctx.tx, before, fields, ctx.l10n)
     if edits.faults:
         raise next(iter(edits.faults.values()))
     if edits.minutes or edits.new:  # otherwise a longer item would push others into the next session

@@ -124,14 +124,14 @@ def item(ctx: Context) -> Reply:
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
     ctx.exact["meeting"] = str(meeting.id)
     ctx.propose(
-        ctx.speech.words("Propose this for {meeting}?", meeting=meeting),
-        cards.summarise_item(ctx.tx, proposed, ctx.speech),
-        yes=ctx.speech.words("Propose the item"),
+        ctx.l10n.words("Propose this for {meeting}?", meeting=meeting),
+        cards.summarise_item(ctx.tx, proposed, ctx.l10n),
+        yes=ctx.l10n.words("Propose the item"),
     )
     item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
     return ctx.done(
         marked("On the agenda") if proposed.state is rules.ItemState.ACCEPTED else marked("Item proposed"),
-        cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.speech, ctx.url),
+        cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
         *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
         ctx.button("Agenda", "agenda", str(meeting.id)),
@@ -200,7 +200,7 @@ def _read_kind(ctx: Context) -> rules.ItemKind:
 def _list_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else []
-    return [(str(item.id), name_item(ctx.tx, item, ctx.speech)) for item in items]
+    return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in items]
 
 
 ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_from="item")
@@ -221,9 +221,9 @@ def show_one_item(ctx: Context) -> Reply:
 
 def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
     ctx.exact["item"] = ",".join(str(item.id) for item in items)
-    act = ctx.speech.words(_ACTS[step])
-    lines = (cards.summarise_item(ctx.tx, item, ctx.speech) for item in items)
-    ctx.propose(ctx.speech.words("{act}?", act=act), *lines, yes=act)
+    act = ctx.l10n.words(_ACTS[step])
+    lines = (cards.summarise_item(ctx.tx, item, ctx.l10n) for item in items)
+    ctx.propose(ctx.l10n.words("{act}?", act=act), *lines, yes=act)
 
 
 _ACTS = {
@@ -299,8 +299,8 @@ def take_step(ctx: Context) -> Reply:
     if step == "drop":
         return ctx.done(
             "Taken off the agenda",
-            ctx.speech.text(
-                "It is not on the agenda any more: {title}", title=name_item(ctx.tx, item, ctx.speech)
+            ctx.l10n.text(
+                "It is not on the agenda any more: {title}", title=name_item(ctx.tx, item, ctx.l10n)
             ),
             ctx.button("Put it back", "item", str(item.id), "accept"),
             ctx.button("Agenda", "agenda", str(meeting.id)),
@@ -314,8 +314,8 @@ def _go_to_item(ctx: Context, step: str) -> Reply:
     """Makes an item the current one. Starting it again does not change its start."""
     item, meeting = _find_item_to_start(ctx)
     ctx.exact["item"] = str(item.id)
-    act = build_start_button(ctx.tx, item, ctx.speech).label
-    ctx.propose(ctx.speech.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.speech), yes=act)
+    act = build_start_button(ctx.tx, item, ctx.l10n).label
+    ctx.propose(ctx.l10n.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.l10n), yes=act)
     progress = read_progress(ctx.tx, meeting)
     before = progress.now
     if (before and before.id == item.id) or _is_outdated(ctx, step, item, progress):
@@ -326,7 +326,7 @@ def _go_to_item(ctx: Context, step: str) -> Reply:
     wake_routine(ctx.tx)
     ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
     open_at_item(ctx.tx, item, ctx.seals)
-    hold_at_item(ctx.tx, item, ctx.speeches, ctx.seals)
+    hold_at_item(ctx.tx, item, ctx.localizers, ctx.seals)
     return show_progress(ctx, meeting)
 
 
@@ -351,7 +351,7 @@ def _comes_again(ctx: Context, meeting: Meeting, left: rules.Item, begun: rules.
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
     """The answer to a form on the meeting's page, which shows the agenda itself."""
     see = ctx.button("Agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
-    return ctx.show(ctx.speech.words("The agenda is changed"), see)
+    return ctx.show(ctx.l10n.words("The agenda is changed"), see)
 
 
 def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
@@ -385,14 +385,14 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
     if item.id not in {other.id for other in items}:
         raise Refusal(
             "It is not on the agenda: {title}",
-            title=name_item(ctx.tx, item, ctx.speech),
+            title=name_item(ctx.tx, item, ctx.l10n),
             remedy="Accept it first.",
         ).offer("Add it", "item", str(item.id), "accept")
     with name_parameter("place"):
         if not ctx.text("place"):
             raise Refusal(
                 "Say which place it should have: {title}",
-                title=name_item(ctx.tx, item, ctx.speech),
+                title=name_item(ctx.tx, item, ctx.l10n),
                 remedy="Write the place after the word, counted from 1.",
             )
         order = rules.place_item(items, item, ctx.number("place"))

@@ -60,7 +60,7 @@ _CALLED = Param("called", Takes.TEXT, "Organisations", optional=True)
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not values.get("meeting"):
         choice = build_form(ctx, replace(ctx.command, params=(ANY_MEETING,)), values)
-        return replace(choice, submit=ctx.speech.words("Go on"))
+        return replace(choice, submit=ctx.l10n.words("Go on"))
     typed = ctx.with_values(**resolve_values(ctx, values))
     typed.authorise(Action.ADMINISTER)
     meeting = find_meeting(typed)
@@ -134,7 +134,7 @@ def _mark(
     lines = _describe_marks(ctx, organisations, changed, how)
     present = [organisation.id for organisation in organisations if how is not Presence.ABSENT]
     for vote in list_open_votes(ctx.tx):
-        lines += render_latecomers(ctx.tx, vote, present, ctx.speech)
+        lines += render_latecomers(ctx.tx, vote, present, ctx.l10n)
     return lines
 
 
@@ -199,15 +199,15 @@ def _show_roll(
 ) -> Reply:
     """The roll under its news. A page shows only the title, so that has all new `marks`."""
     number = find_session_number(ctx.tx, session)
-    more = _build_form_button(ctx, ctx.speech.words("Mark who is there"), meeting, session, _read_part(ctx))
-    heading = ctx.speech.text(
-        "Who is there: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.speech)
+    more = _build_form_button(ctx, ctx.l10n.words("Mark who is there"), meeting, session, _read_part(ctx))
+    heading = ctx.l10n.text(
+        "Who is there: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.l10n)
     )
     return ctx.show(
         " ".join(plain(line.spans) for line in marks or [heading]).removesuffix("."),
         *notes,
         heading if marks else None,
-        *render_roll(ctx.tx, meeting, session, ctx.speech),
+        *render_roll(ctx.tx, meeting, session, ctx.l10n),
         ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
         replace(more, style=Style.PRIMARY),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
@@ -250,25 +250,23 @@ def _ask_for_marks(
         ticked = awaited
         chosen = _AS_SIGNED_UP
     elif awaited:
-        tick = ctx.speech.words("Tick all signed up")
+        tick = ctx.l10n.words("Tick all signed up")
         others.insert(0, _build_form_button(ctx, tick, meeting, session, shown, tick="yes"))
     listed = list(dict.fromkeys((*ticked, *parts[shown])))
-    options = list_roll_options(ctx.tx, meeting, session, listed, ctx.speech)
-    label = _name_part(parts[shown]) if len(parts) > 1 else ctx.speech.words("Organisations")
-    hint = ctx.speech.words("If you mark somebody as there, I also sign them up.")
-    how = tuple((p.value, ctx.speech.name("presence", p.value)) for p in Presence)
-    how += ((_AS_SIGNED_UP, ctx.speech.words("as signed up")),)
+    options = list_roll_options(ctx.tx, meeting, session, listed, ctx.l10n)
+    label = _name_part(parts[shown]) if len(parts) > 1 else ctx.l10n.words("Organisations")
+    hint = ctx.l10n.words("If you mark somebody as there, I also sign them up.")
+    how = tuple((p.value, ctx.l10n.name("presence", p.value)) for p in Presence)
+    how += ((_AS_SIGNED_UP, ctx.l10n.words("as signed up")),)
     number = find_session_number(ctx.tx, session)
     return Form(
-        ctx.speech.words(
-            "Who is there: {session}", session=name_session(ctx.tx, session, number, ctx.speech)
-        ),
+        ctx.l10n.words("Who is there: {session}", session=name_session(ctx.tx, session, number, ctx.l10n)),
         ctx.command.name,
         (
             Several("called", label, options, tuple(f"#{o.id}" for o in ticked), hint),
-            Choice("how", ctx.speech.words("How"), how, chosen),
+            Choice("how", ctx.l10n.words("How"), how, chosen),
         ),
-        name_act(ctx.command, ctx.speech),
+        name_act(ctx.command, ctx.l10n),
         ctx.language,
         args=(
             ("meeting", str(meeting.id)),
@@ -340,14 +338,14 @@ def _describe_marks(
     ctx: Context, marked: Sequence[Organisation], changed: Sequence[Organisation], how: Presence
 ) -> list[Text]:
     def join(organisations: Sequence[Organisation]) -> str:
-        return ctx.speech.join_some([o.name for o in organisations[:MOST_NAMED]], len(organisations))
+        return ctx.l10n.join_some([o.name for o in organisations[:MOST_NAMED]], len(organisations))
 
-    way = Strong(ctx.speech.name("presence", how.value))
-    lines = [ctx.speech.text("Marked as {how}: {names}.", how=way, names=join(marked))]
+    way = Strong(ctx.l10n.name("presence", how.value))
+    lines = [ctx.l10n.text("Marked as {how}: {names}.", how=way, names=join(marked))]
     if not changed:
         return lines
     if how is Presence.ABSENT:
-        lines.append(ctx.speech.text("I have also taken back the sign-up of {names}.", names=join(changed)))
+        lines.append(ctx.l10n.text("I have also taken back the sign-up of {names}.", names=join(changed)))
     else:
-        lines.append(ctx.speech.text("I have also signed up {names}.", names=join(changed)))
+        lines.append(ctx.l10n.text("I have also signed up {names}.", names=join(changed)))
     return lines

@@ -44,7 +44,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     editing = open_editing(ctx)
     intro = editing.render_round()
     if not ctx.tx.attendance.of_meeting(editing.meeting.id):
-        warning = ctx.speech.text(
+        warning = ctx.l10n.text(
             "Nobody is marked as present yet. Once you save this, a sign-up no longer counts as taking part.",
             Style.NOTICE,
         )
@@ -85,8 +85,8 @@ def correct_attendance(ctx: Context) -> Reply:
         _move_person(ctx, meeting, organisation_id, parties[organisation_id], places[organisation_id], place)
         follow_marks(ctx, meeting, [ctx.tx.organisations.get(organisation_id)], place)
     ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=place.value)
-    where = Strong(ctx.speech.name("presence", place.value))
-    return editing.finish("", ctx.speech.text("{label}: {text}", label=person.name, text=where))
+    where = Strong(ctx.l10n.name("presence", place.value))
+    return editing.finish("", ctx.l10n.text("{label}: {text}", label=person.name, text=where))
 
 
 def _find_organisation(ctx: Context, meeting: Meeting) -> int:

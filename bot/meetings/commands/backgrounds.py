@@ -64,7 +64,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     text = replace(_TEXT, label=marked("A few words")) if about is About.MEETING else _TEXT
     shown = {**values, "about": about.value, "number": str(subject_id)}
     command = replace(ctx.command, params=(*keys, text, _PAPERS))
-    form = build_form(ctx, command, shown, (ctx.speech.paragraph(title),))
+    form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title),))
     return replace(form, args=(*form.args, (SAVE, "yes")))
 
 
@@ -110,17 +110,17 @@ def background(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     stored = ctx.tx.backgrounds.get(about, subject_id)
     ctx.exact.update(about=about.value, number=str(subject_id))
-    text = ctx.speech.prose(ctx.text("text"))
-    name = ctx.speech.paragraph(Strong(title))
-    ctx.propose(ctx.speech.words("Save this background?"), name, text, yes=name_act(ctx.command, ctx.speech))
+    text = ctx.l10n.prose(ctx.text("text"))
+    name = ctx.l10n.paragraph(Strong(title))
+    ctx.propose(ctx.l10n.words("Save this background?"), name, text, yes=name_act(ctx.command, ctx.l10n))
     if stored.text not in ("", ctx.text("text")):
         ctx.confirm(
-            ctx.speech.words("Replace the background?"),
+            ctx.l10n.words("Replace the background?"),
             name,
             text,
             ctx.muted("This text would be lost:"),
-            ctx.speech.prose(stored.text),
-            yes=ctx.speech.words("Replace the text"),
+            ctx.l10n.prose(stored.text),
+            yes=ctx.l10n.words("Replace the text"),
         )
     return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
@@ -133,7 +133,7 @@ def _find_subject(ctx: Context) -> tuple[About, int, str]:
         case About.MEETING:
             ctx.authorise(Action.ADMINISTER)
             meeting = find_meeting(ctx.with_values(meeting=number))
-            return about, meeting.id, ctx.speech.title(meeting)
+            return about, meeting.id, ctx.l10n.title(meeting)
         case About.VOTE:
             return _check_vote(ctx, find_visible_vote(ctx.with_values(vote=number), NotAllowed))
         case About.ITEM:
@@ -149,7 +149,7 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
             number=vote.id,
             remedy="It is fixed when the vote opens, so that everybody votes on the same.",
         ).offer("Details", "vote", str(vote.id))
-    return About.VOTE, vote.id, plain(say_question(vote.rule, ctx.speech))
+    return About.VOTE, vote.id, plain(say_question(vote.rule, ctx.l10n))
 
 
 def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
@@ -165,15 +165,15 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
     if not is_editor:
         refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
-    return about, subject_id, name_item(ctx.tx, item, ctx.speech)
+    return about, subject_id, name_item(ctx.tx, item, ctx.l10n)
 
 
 def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Background) -> Reply:
     ctx.tx.backgrounds.set(about, subject_id, changed, ctx.member.id)
     return ctx.show(
-        ctx.speech.words("Background and papers saved"),
-        ctx.speech.paragraph(title),
-        *render_background(changed, ctx.speech),
+        ctx.l10n.words("Background and papers saved"),
+        ctx.l10n.paragraph(title),
+        *render_background(changed, ctx.l10n),
         ctx.muted("I keep only the links. Check that members can open them.") if changed.papers else None,
         _offer_way_back(ctx, about, subject_id),
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),
@@ -194,11 +194,11 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
-    return [(str(item.id), name_item(ctx.tx, item, ctx.speech)) for item in own]
+    return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in own]
 
 
 def _list_places_for_paper(ctx: Context) -> list[tuple[str, str]]:
-    return [("0", ctx.speech.words("A new item")), *_list_own_items(ctx)]
+    return [("0", ctx.l10n.words("A new item")), *_list_own_items(ctx)]
 
 
 def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -240,13 +240,13 @@ def paper(ctx: Context) -> Reply:
         item = add_item(ctx, meeting, check_item_title(handed_in.title), ItemKind.INFORMATION)
     about, subject_id, title = _check_item(ctx, item)
     if item.state is ItemState.PROPOSED:
-        title = ctx.speech.words("{title} (proposed for the agenda)", title=title)
+        title = ctx.l10n.words("{title} (proposed for the agenda)", title=title)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     papers = rules.check_papers((*stored.papers, handed_in))
     ctx.propose(
-        ctx.speech.words("Hand in this paper for {meeting}?", meeting=meeting),
-        ctx.speech.paragraph(Strong(handed_in.name), " ", Link(handed_in.url, handed_in.url)),
-        ctx.speech.fields([(ctx.speech.words("Agenda item"), title)]),
-        yes=name_act(ctx.command, ctx.speech),
+        ctx.l10n.words("Hand in this paper for {meeting}?", meeting=meeting),
+        ctx.l10n.paragraph(Strong(handed_in.name), " ", Link(handed_in.url, handed_in.url)),
+        ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
+        yes=name_act(ctx.command, ctx.l10n),
     )
     return _save(ctx, about, subject_id, title, replace(stored, papers=papers))

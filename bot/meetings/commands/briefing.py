@@ -32,8 +32,8 @@ DUE = Param("due", Takes.FLAG, "When reports are due", optional=True, after="due
 def digest(ctx: Context) -> Reply:
     if DUE.name in ctx.values:
         meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(find_coming_meeting(ctx.tx))
-        return Reply(render_deadline(ctx.tx, meeting, ctx.member, ctx.speech))
-    return Reply(render_digest(ctx.tx, find_meeting_or_next(ctx), ctx.speech, ctx.url))
+        return Reply(render_deadline(ctx.tx, meeting, ctx.member, ctx.l10n))
+    return Reply(render_digest(ctx.tx, find_meeting_or_next(ctx), ctx.l10n, ctx.url))
 
 
 @router.command(
@@ -46,7 +46,7 @@ def digest(ctx: Context) -> Reply:
 )
 def briefing(ctx: Context) -> Reply:
     meeting = find_meeting_or_next(ctx)
-    summary = render_briefing(ctx.tx, meeting, ctx.speech)
+    summary = render_briefing(ctx.tx, meeting, ctx.l10n)
     number = str(meeting.id)
     can_add = ctx.is_allowed(Action.ADMINISTER) and meeting.is_ahead(ctx.now)
     can_send = can_add and ctx.now < meeting.starts_at and not ctx.has_pages  # the page has this button
@@ -71,4 +71,4 @@ def briefing(ctx: Context) -> Reply:
 )
 def read_briefing(ctx: Context) -> Reply:
     """The whole briefing, for people who cannot reach its page."""
-    return Reply(render_document(ctx.tx, find_meeting(ctx), ctx.member.zone, ctx.speech, ctx.url))
+    return Reply(render_document(ctx.tx, find_meeting(ctx), ctx.member.zone, ctx.l10n, ctx.url))

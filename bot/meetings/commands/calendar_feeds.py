@@ -46,7 +46,7 @@ def calendar(ctx: Context) -> Reply:
 
 
 def _show_calendars(ctx: Context) -> Reply:
-    public = ctx.speech.text("The meetings, for everybody:"), _render_address(ctx, "/calendar/meetings.ics")
+    public = ctx.l10n.text("The meetings, for everybody:"), _render_address(ctx, "/calendar/meetings.ics")
     return ctx.done("Calendars", *public, *_render_own(ctx), _offer_invitations(ctx)).as_step()
 
 
@@ -59,14 +59,14 @@ def _offer_invitations(ctx: Context) -> Button | None:
 
 
 def _render_address(ctx: Context, path: str) -> Text:
-    return ctx.speech.paragraph(ctx.page(path))
+    return ctx.l10n.paragraph(ctx.page(path))
 
 
 def _render_own(ctx: Context) -> list[Element | Button]:
     new = ctx.button("New private address", "calendar", "new", style=Style.PRIMARY)
     if since := ctx.tx.feeds.created_at(ctx.member.id):
         return [
-            ctx.speech.text(
+            ctx.l10n.text(
                 "Your own calendar has had its private address since {at}. It is shown only once; a new one "
                 "ends it.",
                 at=since,
@@ -74,18 +74,18 @@ def _render_own(ctx: Context) -> list[Element | Button]:
             replace(new, args=(*new.args, "yes")),
             ctx.button("Switch it off", "calendar", "stop"),
         ]
-    return [ctx.speech.text("Your own calendar, with your votes and actions, has no address yet."), new]
+    return [ctx.l10n.text("Your own calendar, with your votes and actions, has no address yet."), new]
 
 
 def _confirm_ending(ctx: Context, title: str, yes: str) -> None:
     if ctx.tx.feeds.created_at(ctx.member.id):
-        loss = ctx.speech.text("Calendars that use the present address get no more dates.")
+        loss = ctx.l10n.text("Calendars that use the present address get no more dates.")
         ctx.confirm(title, loss, yes=yes, erases=True)
 
 
 def _give_address(ctx: Context) -> Reply:
     _confirm_ending(
-        ctx, ctx.speech.words("Replace your calendar’s address?"), ctx.speech.words("New private address")
+        ctx, ctx.l10n.words("Replace your calendar’s address?"), ctx.l10n.words("New private address")
     )
     ctx.secret = True
     token = secrets.token_urlsafe(32)
@@ -93,12 +93,12 @@ def _give_address(ctx: Context) -> Reply:
     ctx.log("calendar-given", Key.MEMBER.of(ctx.member.id))
     return ctx.done(
         "Your own calendar",
-        ctx.speech.text(
+        ctx.l10n.text(
             "Subscribe to this address in your calendar. It shows the meetings, the closes of your votes and "
             "your actions:"
         ),
         _render_address(ctx, f"/calendar/own/{token}.ics"),
-        ctx.speech.text(
+        ctx.l10n.text(
             "Anybody with this address can read your calendar: keep it to yourself. I show it "
             "only once. Earlier ones no longer work.",
             Style.NOTICE,
@@ -108,11 +108,11 @@ def _give_address(ctx: Context) -> Reply:
 
 
 def _switch_off(ctx: Context) -> Reply:
-    _confirm_ending(ctx, ctx.speech.words("Switch your own calendar off?"), ctx.speech.words("Switch it off"))
+    _confirm_ending(ctx, ctx.l10n.words("Switch your own calendar off?"), ctx.l10n.words("Switch it off"))
     if ctx.tx.feeds.delete(ctx.member.id):
         ctx.log("calendar-ended", Key.MEMBER.of(ctx.member.id))
     return ctx.done(
         "Calendars",
-        ctx.speech.text("Your own calendar is off: nobody reads it at its address any more."),
+        ctx.l10n.text("Your own calendar is off: nobody reads it at its address any more."),
         ctx.button("New private address", "calendar", "new"),
     )

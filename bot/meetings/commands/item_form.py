@@ -31,7 +31,7 @@ router = Router()
 
 def _read_saved(ctx: Context) -> Saved:
     item, meeting = find_to_handle(ctx, ctx.text("item"))
-    values = {"name": write_title(ctx.tx, item, ctx.speech), "minutes": str(item.minutes or "")}
+    values = {"name": write_title(ctx.tx, item, ctx.l10n), "minutes": str(item.minutes or "")}
     sessions = {session.id: session.uid for session in ctx.tx.sessions.of_meeting(meeting.id)}
     if len(sessions) > 1:
         listed = (other for other in list_agenda_items(ctx.tx, meeting) if other.id == item.id)
@@ -81,7 +81,7 @@ def change_item(ctx: Context) -> Reply:
     item, meeting = find_to_handle(ctx, ctx.text("item"))
     shown_minutes = item.minutes
     title = " ".join(ctx.text("name").split())
-    if (title or "name" in fields) and title != write_title(ctx.tx, item, ctx.speech):
+    if (title or "name" in fields) and title != write_title(ctx.tx, item, ctx.l10n):
         with name_parameter("name"):
             item = rename_item(ctx, item, check_item_title(title) if title or item.source is None else "")
     if ctx.text("session"):

@@ -50,8 +50,8 @@ def _build_meeting_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if meeting is None:
         return build_form(ctx, ctx.command, values)
     has_time = any(param.takes is Takes.MOMENT for param in ctx.command.params)
-    clock = (". ", *say_clock(meeting.zone, ctx.speech)) if has_time else ()
-    return build_form(ctx, ctx.command, values, (ctx.speech.paragraph(ctx.speech.title(meeting), *clock),))
+    clock = (". ", *say_clock(meeting.zone, ctx.l10n)) if has_time else ()
+    return build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(ctx.l10n.title(meeting), *clock),))
 
 
 def _read_first_sitting(ctx: Context) -> Sitting:
@@ -115,20 +115,20 @@ def add_meeting(ctx: Context) -> Reply:
     plan_meeting(ctx.tx, added)
     ctx.log("meeting-planned", Key.MEETING.of(added.id), title=ctx.quote(title), at=starts_at.isoformat())
     ctx.propose(
-        ctx.speech.words("Plan “{name}”?", name=title),
-        *(describe_sitting(planned, ctx.speech) for planned in sittings),
-        *cards.render_details(ctx.tx, added, ctx.speech),
-        yes=ctx.speech.words("Plan the meeting"),
+        ctx.l10n.words("Plan “{name}”?", name=title),
+        *(describe_sitting(planned, ctx.l10n) for planned in sittings),
+        *cards.render_details(ctx.tx, added, ctx.l10n),
+        yes=ctx.l10n.words("Plan the meeting"),
     )
     return ctx.done(
         "Meeting planned",
-        ctx.speech.text(
+        ctx.l10n.text(
             "{meeting} begins {at}. It is number {number}.",
-            meeting=Strong(ctx.speech.title(added)),
+            meeting=Strong(ctx.l10n.title(added)),
             at=added.starts_at,
             number=added.id,
         ),
-        *cards.render_details(ctx.tx, added, ctx.speech),
+        *cards.render_details(ctx.tx, added, ctx.l10n),
         ctx.muted("You can add sites and more sessions now.") if uses_sessions(ctx.tx) else None,
         ctx.button("See the meeting", "meeting", str(added.id)),
         ctx.button("Add a session", "session", str(added.id)),
@@ -171,17 +171,17 @@ def change_date(ctx: Context) -> Reply:
         raise Refusal("{meeting} already has this date. It begins {at}.", meeting=before, at=starts_at)
     with announce_changes(ctx, before):
         moved = move_meeting(ctx, before.id, starts_at)
-    question = ctx.speech.words("Move {meeting}?", meeting=moved)
-    yes = ctx.speech.words("Move the meeting")
-    confirm_move(ctx, moved, question, ctx.speech.title(moved), before.starts_at, starts_at, yes)
+    question = ctx.l10n.words("Move {meeting}?", meeting=moved)
+    yes = ctx.l10n.words("Move the meeting")
+    confirm_move(ctx, moved, question, ctx.l10n.title(moved), before.starts_at, starts_at, yes)
     return ctx.done(
         "Moved",
-        describe_moved(ctx.speech.title(moved), before.starts_at, moved.starts_at, ctx.speech),
-        ctx.speech.text(
+        describe_moved(ctx.l10n.title(moved), before.starts_at, moved.starts_at, ctx.l10n),
+        ctx.l10n.text(
             "Its sessions, phases, reminders and the votes that open with it move too. Everybody who "
             "knows of it gets a message."
         ),
-        *render_open_votes(ctx.tx, moved, ctx.speech),
+        *render_open_votes(ctx.tx, moved, ctx.l10n),
         ctx.button("See the meeting", "meeting", str(moved.id)),
     )
 
@@ -200,7 +200,7 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     shown = {**values, "phase": phase.value, "when": when or values["when"]}
     params = (*(param for param in ctx.command.params if param.key), replace(_WHEN, optional=False))
     form = _build_meeting_form(replace(ctx, command=replace(ctx.command, params=params)), shown)
-    name = ctx.speech.paragraph(Strong(ctx.speech.name("phase", phase.value).capitalize()))
+    name = ctx.l10n.paragraph(Strong(ctx.l10n.name("phase", phase.value).capitalize()))
     return replace(form, intro=(name, *form.intro))
 
 
@@ -243,16 +243,14 @@ def change_phase(ctx: Context) -> Reply:
     plan_meeting(ctx.tx, meeting)
     ctx.log("phase-set", Key.MEETING.of(meeting.id), phase=phase.value, at=at.isoformat())
     ctx.propose(
-        ctx.speech.words("Change a deadline of {meeting}?", meeting=meeting),
-        ctx.speech.fields(
-            [(ctx.speech.name("phase", phase.value).capitalize(), ctx.speech.say("{at}", at=at))]
-        ),
-        yes=ctx.speech.words("Save the deadline"),
+        ctx.l10n.words("Change a deadline of {meeting}?", meeting=meeting),
+        ctx.l10n.fields([(ctx.l10n.name("phase", phase.value).capitalize(), ctx.l10n.say("{at}", at=at))]),
+        yes=ctx.l10n.words("Save the deadline"),
     )
     return ctx.done(
         "Noted",
-        ctx.speech.text("The phases of {meeting} are now:", meeting=Strong(ctx.speech.title(meeting))),
-        cards.render_deadlines(ctx.tx, meeting, ctx.speech),
+        ctx.l10n.text("The phases of {meeting} are now:", meeting=Strong(ctx.l10n.title(meeting))),
+        cards.render_deadlines(ctx.tx, meeting, ctx.l10n),
         ctx.muted("Before, it was {was}.", was=planned[phase]),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
@@ -304,17 +302,17 @@ def cancel_meeting(ctx: Context) -> Reply:
     loses = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
     drop_meeting(ctx.tx, meeting, ctx.quote(reason), ctx.member.id)
     ctx.confirm(
-        ctx.speech.words("Cancel {meeting}?", meeting=meeting),
-        ctx.speech.text("Its agenda and sign-ups will be lost. You cannot undo this.") if loses else None,
-        ctx.speech.text("Members will read your reason: {reason}", reason=reason),
-        yes=ctx.speech.words("Cancel the meeting"),
+        ctx.l10n.words("Cancel {meeting}?", meeting=meeting),
+        ctx.l10n.text("Its agenda and sign-ups will be lost. You cannot undo this.") if loses else None,
+        ctx.l10n.text("Members will read your reason: {reason}", reason=reason),
+        yes=ctx.l10n.words("Cancel the meeting"),
         erases=True,
     )
     return ctx.done(
         "The meeting is cancelled",
-        ctx.speech.text(
+        ctx.l10n.text(
             "{meeting} is cancelled. Everybody who knows of it gets a message, and calendars show it.",
-            meeting=Strong(ctx.speech.title(meeting)),
+            meeting=Strong(ctx.l10n.title(meeting)),
         ),
         ctx.button("Meetings", "meetings"),
     )

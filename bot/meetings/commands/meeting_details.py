@@ -93,7 +93,7 @@ def _read_saved(ctx: Context) -> Saved:
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     meeting = ctx.tx.meetings.get(ctx.number("meeting"))
-    intro = (ctx.speech.paragraph(ctx.speech.title(meeting)),) if meeting else ()
+    intro = (ctx.l10n.paragraph(ctx.l10n.title(meeting)),) if meeting else ()
     return build_form(ctx, ctx.command, values, intro)
 
 
@@ -118,12 +118,12 @@ def change_details(ctx: Context) -> Reply:
     if "link" in _find_changed(before, details):
         before = find_coming_meeting(ctx)
     meeting = save_details(ctx, before, details)
-    facts = render_details(ctx.tx, meeting, ctx.speech)
-    question = ctx.speech.words("Change “{name}”?", name=ctx.speech.title(meeting))
-    ctx.propose(question, *facts, yes=ctx.speech.words("Save the meeting"))
+    facts = render_details(ctx.tx, meeting, ctx.l10n)
+    question = ctx.l10n.words("Change “{name}”?", name=ctx.l10n.title(meeting))
+    ctx.propose(question, *facts, yes=ctx.l10n.words("Save the meeting"))
     return ctx.done(
         "Noted",
-        ctx.speech.text("I have saved {meeting}.", meeting=Strong(ctx.speech.title(meeting))),
+        ctx.l10n.text("I have saved {meeting}.", meeting=Strong(ctx.l10n.title(meeting))),
         *facts,
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )

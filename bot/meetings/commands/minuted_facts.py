@@ -70,10 +70,10 @@ def discard_corrections(ctx: Context) -> Reply:
     wake_routine(ctx.tx)
     ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
     ctx.confirm(
-        ctx.speech.words("Discard the corrections?"),
-        ctx.speech.paragraph(*say_corrections(corrections, ctx.speech)) if corrections else None,
-        ctx.speech.text("This undoes them everywhere, also in the lists of decisions and actions."),
-        yes=ctx.speech.words("Discard corrections"),
+        ctx.l10n.words("Discard the corrections?"),
+        ctx.l10n.paragraph(*say_corrections(corrections, ctx.l10n)) if corrections else None,
+        ctx.l10n.text("This undoes them everywhere, also in the lists of decisions and actions."),
+        yes=ctx.l10n.words("Discard corrections"),
         erases=True,
     )
     return ctx.done(

@@ -66,7 +66,7 @@ def _build_item_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("item"):
         return build_form(ctx, ctx.command, values)
     item = _find_item(ctx)
-    intro = (ctx.speech.paragraph(name_item(ctx.tx, item, ctx.speech)),)
+    intro = (ctx.l10n.paragraph(name_item(ctx.tx, item, ctx.l10n)),)
     return build_form(ctx, ctx.command, {**values, "item": str(item.id)}, intro)
 
 
@@ -144,7 +144,7 @@ def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
         return []
     usual = profile.window // timedelta(minutes=1)
     shorter = (n for n in MINUTES_TO_VOTE if profile.shortest <= timedelta(minutes=n) < profile.window)
-    return [(f"in {n} min", ctx.speech.words("{minutes} min", minutes=n)) for n in (*shorter, usual)]
+    return [(f"in {n} min", ctx.l10n.words("{minutes} min", minutes=n)) for n in (*shorter, usual)]
 
 
 def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -204,7 +204,7 @@ def ask_room(ctx: Context) -> Reply:
     draft = create_draft(ctx, plenary, profile, rule)
     ctx.tx.votes.put_under(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
-    warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.speech)
+    warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.l10n)
     return ctx.done("The vote is open", *warning, ctx.button("Details", "vote", str(vote.id)))
 
 
@@ -269,13 +269,13 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     ctx.tx.meetings.adjourn(meeting.id)
     follow_sessions(ctx, meeting)
     ctx.log("meeting-ended", Key.MEETING.of(meeting.id))
-    names = (Strong(name_session(ctx.tx, session, number, ctx.speech)) for number, session in later)
+    names = (Strong(name_session(ctx.tx, session, number, ctx.l10n)) for number, session in later)
     ctx.confirm(
-        ctx.speech.words("End {meeting} now?", meeting=meeting),
-        *(ctx.speech.text("{name} would be cancelled.", name=name) for name in names),
-        *render_open_votes(ctx.tx, meeting, ctx.speech),
-        ctx.speech.text("You cannot undo this."),
-        yes=ctx.speech.words("End the meeting"),
+        ctx.l10n.words("End {meeting} now?", meeting=meeting),
+        *(ctx.l10n.text("{name} would be cancelled.", name=name) for name in names),
+        *render_open_votes(ctx.tx, meeting, ctx.l10n),
+        ctx.l10n.text("You cannot undo this."),
+        yes=ctx.l10n.words("End the meeting"),
     )
 
 

@@ -42,8 +42,8 @@ def hold_step(ctx: Context) -> Reply:
             ctx.log("routine-held", subject.of(number), step=routine.value)
     wake_routine(ctx.tx)
     return ctx.show(
-        ctx.speech.words("I wait for you"),
-        ctx.speech.text("This step is now the secretariat’s. It is on your list when it is due."),
+        ctx.l10n.words("I wait for you"),
+        ctx.l10n.text("This step is now the secretariat’s. It is on your list when it is due."),
     )
 
 

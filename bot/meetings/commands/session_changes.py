@@ -43,7 +43,7 @@ def _list_sessions(ctx: Context) -> list[tuple[str, str]]:
 
 def name_with_day(ctx: Context, session: Session, number: int) -> str:
     day = to_local(session.starts_at, session.sitting.zone).date()
-    return f"{cards.name_session(ctx.tx, session, number, ctx.speech)} · {ctx.speech.weekday(day)}"
+    return f"{cards.name_session(ctx.tx, session, number, ctx.l10n)} · {ctx.l10n.weekday(day)}"
 
 
 _SESSION = Param(
@@ -81,7 +81,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not shown.get("date"):
         usual = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
         shown["date"] = write_period(usual.starts_at, usual.ends_at, meeting.zone)
-    note = ctx.speech.paragraph(f"{ctx.speech.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.speech))
+    note = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.l10n))
     change = ctx.button("Change a session", "change-session", str(meeting.id), form=True)
     return replace(_build_fields(ctx, meeting, shown, note), others=(change,))
 
@@ -121,11 +121,11 @@ def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
     with announce_changes(ctx, before):
         added = ctx.tx.sessions.add(before.id, sitting)
     meeting = _follow_change(ctx, before, added)
-    title = ctx.speech.words("Add a session to {meeting}?", meeting=meeting)
-    yes = ctx.speech.words("Add the session")
-    ctx.propose(title, cards.describe_sitting(sitting, ctx.speech), yes=yes)
+    title = ctx.l10n.words("Add a session to {meeting}?", meeting=meeting)
+    yes = ctx.l10n.words("Add the session")
+    ctx.propose(title, cards.describe_sitting(sitting, ctx.l10n), yes=yes)
     if meeting.starts_at != before.starts_at:
-        confirm_move(ctx, meeting, title, ctx.speech.title(meeting), before.starts_at, meeting.starts_at, yes)
+        confirm_move(ctx, meeting, title, ctx.l10n.title(meeting), before.starts_at, meeting.starts_at, yes)
     return _show_changes(ctx, meeting)
 
 
@@ -153,7 +153,7 @@ def _read_saved(ctx: Context) -> Saved:
 
 def _write_title(ctx: Context, session: Session) -> str:
     number = find_session_number(ctx.tx, session)
-    return session.sitting.title or cards.name_session(ctx.tx, session, number, ctx.speech)
+    return session.sitting.title or cards.name_session(ctx.tx, session, number, ctx.l10n)
 
 
 def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -165,17 +165,17 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     meeting, session = _find_session(ctx)
     informed = list_informed(ctx.tx, meeting, with_declined=session.starts_at == meeting.starts_at)
     told = len(informed - {ctx.member.id})
-    warning = ctx.speech.count(
+    warning = ctx.l10n.count(
         "{count} person gets a message if it begins at another time.",
         "{count} people get a message if it begins at another time.",
         told,
     )
-    clock = cards.say_clock(values.get("zone") or session.sitting.zone, ctx.speech)
-    note = ctx.speech.paragraph(*join_sentences(clock, warning if told else ()), style=Style.MUTED)
+    clock = cards.say_clock(values.get("zone") or session.sitting.zone, ctx.l10n)
+    note = ctx.l10n.paragraph(*join_sentences(clock, warning if told else ()), style=Style.MUTED)
     cancel = ctx.button("Cancel the session", "cancel-session", str(session.id), style=Style.MUTED)
     return replace(
         _build_fields(ctx, meeting, values, note),
-        title=cards.name_change(session, ctx.speech),
+        title=cards.name_change(session, ctx.l10n),
         others=(cancel,) if len(ctx.tx.sessions.of_meeting(meeting.id)) > 1 else (),
     )
 
@@ -213,23 +213,23 @@ def read_changed_sitting(ctx: Context, meeting: Meeting, session: Session, title
 
 def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sitting) -> Reply:
     if sitting == session.sitting:
-        return ctx.show(ctx.speech.words("Nothing changed"), *list_next_steps(ctx, before))
-    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.speech)
+        return ctx.show(ctx.l10n.words("Nothing changed"), *list_next_steps(ctx, before))
+    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.l10n)
     title = _write_title(ctx, session)
     with announce_changes(ctx, before):
         ctx.tx.sessions.change(session, sitting)
     meeting = _follow_change(ctx, before, session)
     ctx.propose(
-        ctx.speech.words("Change “{name}”?", name=title),
-        cards.describe_sitting(sitting, ctx.speech),
-        yes=ctx.speech.words("Save the session"),
+        ctx.l10n.words("Change “{name}”?", name=title),
+        cards.describe_sitting(sitting, ctx.l10n),
+        yes=ctx.l10n.words("Save the session"),
     )
     if sitting.starts_at == session.starts_at:
         return _show_changes(ctx, meeting)
-    question = ctx.speech.words("Move “{name}”?", name=title)
-    yes = ctx.speech.words("Move the session")
+    question = ctx.l10n.words("Move “{name}”?", name=title)
+    yes = ctx.l10n.words("Move the session")
     confirm_move(ctx, meeting, question, name, session.starts_at, sitting.starts_at, yes)
-    moved = rescheduling.describe_moved(name, session.starts_at, sitting.starts_at, ctx.speech)
+    moved = rescheduling.describe_moved(name, session.starts_at, sitting.starts_at, ctx.l10n)
     return _show_changes(ctx, meeting, moved)
 
 
@@ -262,18 +262,18 @@ def cancel_session(ctx: Context) -> Reply:
 
 
 def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
-    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.speech)
+    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.l10n)
     title = _write_title(ctx, session)
     with announce_changes(ctx, before):
         ctx.tx.sessions.drop(session)
     meeting = _follow_change(ctx, before, session)
     ctx.confirm(
-        ctx.speech.words("Cancel “{name}”?", name=title),
-        ctx.speech.text("{name} would be cancelled.", name=Strong(name)),
-        yes=ctx.speech.words("Cancel the session"),
+        ctx.l10n.words("Cancel “{name}”?", name=title),
+        ctx.l10n.text("{name} would be cancelled.", name=Strong(name)),
+        yes=ctx.l10n.words("Cancel the session"),
         erases=True,
     )
-    return _show_changes(ctx, meeting, rescheduling.describe_cancelled(name, session.starts_at, ctx.speech))
+    return _show_changes(ctx, meeting, rescheduling.describe_cancelled(name, session.starts_at, ctx.l10n))
 
 
 def _follow_change(ctx: Context, before: Meeting, session: Session) -> Meeting:
@@ -285,9 +285,9 @@ def _show_changes(ctx: Context, meeting: Meeting, change: Text | None = None) ->
     return ctx.done(
         "Sessions noted",
         change,
-        ctx.speech.text("{meeting} is now:", meeting=Strong(ctx.speech.title(meeting))),
-        *cards.render_sessions(ctx.tx, meeting, ctx.speech, ctx.url),
-        *cards.render_local_times(ctx.tx, meeting, ctx.speech),
+        ctx.l10n.text("{meeting} is now:", meeting=Strong(ctx.l10n.title(meeting))),
+        *cards.render_sessions(ctx.tx, meeting, ctx.l10n, ctx.url),
+        *cards.render_local_times(ctx.tx, meeting, ctx.l10n),
         *list_next_steps(ctx, meeting),
     )
 

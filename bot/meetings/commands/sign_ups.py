@@ -58,9 +58,7 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
     offered = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
         if member.id in voting:
-            offered.append(
-                (f"#{member.id}", ctx.speech.words("{name} (votes for you now)", name=member.name))
-            )
+            offered.append((f"#{member.id}", ctx.l10n.words("{name} (votes for you now)", name=member.name)))
         elif may_name_another:
             offered.append((f"#{member.id}", member.name))
     return offered
@@ -103,16 +101,16 @@ def _read_saved_answer(ctx: Context) -> Saved:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """The form for one meeting, with a button for the other coming ones."""
     meeting = _find_meeting(ctx)
-    intro = (meetings.render_line(meeting, ctx.speech),)
+    intro = (meetings.render_line(meeting, ctx.l10n),)
     how = ctx.find_spelled("attendance", Attendance, ctx.text("meeting")) or values["how"]
     command = drop_delegate(ctx.tx, ctx.command)
     form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
     if not (values.get(_DELEGATE.name) or _list_own_people(ctx)):
         form = replace(form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE.name))
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
-    buttons = (Button(ctx.speech.title(other), "attend", (str(other.id),), form=True) for other in others)
+    buttons = (Button(ctx.l10n.title(other), "attend", (str(other.id),), form=True) for other in others)
     if any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
-        check_in = ctx.speech.words("Check in")
+        check_in = ctx.l10n.words("Check in")
         form = replace(form, title=check_in, submit=check_in)
     return replace(form, others=tuple(buttons))
 
@@ -153,13 +151,13 @@ def attend(ctx: Context) -> Reply:
         return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
     _store_answer(ctx, meeting, organisation, how)
     _propose_answer(ctx, meeting, how)
-    own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.speech)
+    own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
     signing_off = _offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else []
     voting = _say_who_votes(ctx, organisation)
     reply = ctx.show(
         plain(own.spans),
         *others,
-        meetings.render_line(meeting, ctx.speech),
+        meetings.render_line(meeting, ctx.l10n),
         *signing_off,
         *voting,
         ctx.button("See the meeting", "meeting", str(meeting.id)),
@@ -170,14 +168,14 @@ def attend(ctx: Context) -> Reply:
 
 
 def _propose_answer(ctx: Context, meeting: Meeting, how: Attendance) -> None:
-    speech = ctx.speech
-    title = speech.words("Sign up for {meeting}?", meeting=meeting)
-    yes = speech.words("Sign up")
+    l10n = ctx.l10n
+    title = l10n.words("Sign up for {meeting}?", meeting=meeting)
+    yes = l10n.words("Sign up")
     if how is Attendance.NO:
-        title = speech.words("Not coming to {meeting}?", meeting=meeting)
-        yes = name_not_coming(ctx.tx, speech)
-    facts = join_facts(speech.say("{at}", at=meeting.starts_at), (speech.name("attendance", how.value),))
-    ctx.propose(title, speech.paragraph(*facts), _name_given_delegate(ctx), yes=yes)
+        title = l10n.words("Not coming to {meeting}?", meeting=meeting)
+        yes = name_not_coming(ctx.tx, l10n)
+    facts = join_facts(l10n.say("{at}", at=meeting.starts_at), (l10n.name("attendance", how.value),))
+    ctx.propose(title, l10n.paragraph(*facts), _name_given_delegate(ctx), yes=yes)
 
 
 def _name_given_delegate(ctx: Context) -> Text | None:
@@ -222,7 +220,7 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
     """Tells somebody who does not come that their organisation stays signed up."""
     if not is_signed_up(ctx.tx, meeting, organisation.id):
         return []
-    stays = ctx.speech.text(
+    stays = ctx.l10n.text(
         marked(
             "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back."
         )
@@ -293,7 +291,7 @@ def sign_off(ctx: Context) -> Reply:
         tell(ctx.tx, join_key("signed-off", ctx.request_key), SIGNED_OFF, meeting.id, readers)
         _confirm_signing_off(ctx, meeting, organisation, list(attendees))
     return ctx.show(
-        ctx.speech.words("{organisation} is no longer signed up", organisation=organisation.name),
+        ctx.l10n.words("{organisation} is no longer signed up", organisation=organisation.name),
         ctx.muted("It is signed up again as soon as one of its people says that they come."),
         ctx.button("See the meeting", "meeting", str(meeting.id)),
     )
@@ -302,9 +300,9 @@ def sign_off(ctx: Context) -> Reply:
 def _confirm_signing_off(
     ctx: Context, meeting: Meeting, organisation: Organisation, attendees: list[int]
 ) -> None:
-    speech, names = ctx.speech, [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
+    l10n, names = ctx.l10n, [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
     intro = [
-        speech.text(
+        l10n.text(
             "{organisation} then has no vote at {meeting}, and none of its people is expected.",
             Style.NOTICE,
             organisation=Strong(organisation.name),
@@ -312,9 +310,9 @@ def _confirm_signing_off(
         )
     ]
     if attendees and not organisation.is_person:
-        intro.append(speech.text("Signed up now: {names}.", names=speech.join_some(names, len(attendees))))
-    title = speech.words("Take back the sign-up of {organisation}?", organisation=organisation.name)
-    ctx.confirm(title, *intro, yes=speech.words("Take back sign-up"), erases=True)
+        intro.append(l10n.text("Signed up now: {names}.", names=l10n.join_some(names, len(attendees))))
+    title = l10n.words("Take back the sign-up of {organisation}?", organisation=organisation.name)
+    ctx.confirm(title, *intro, yes=l10n.words("Take back sign-up"), erases=True)
 
 
 def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
@@ -324,7 +322,7 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
     organisation = ctx.own_organisation()
     presence = PRESENCES[how]
-    name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.speech)
+    name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
     comes = how is not Attendance.NO
     is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)
     if is_new or (comes and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)):
@@ -338,24 +336,24 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         how=presence.value,
     )
     ctx.propose(
-        ctx.speech.words("Check in at {meeting}?", meeting=meeting),
-        ctx.speech.paragraph(*join_facts((name,), (ctx.speech.name("presence", presence.value),))),
+        ctx.l10n.words("Check in at {meeting}?", meeting=meeting),
+        ctx.l10n.paragraph(*join_facts((name,), (ctx.l10n.name("presence", presence.value),))),
         _name_given_delegate(ctx),
-        yes=ctx.speech.words("Check in") if comes else name_not_coming(ctx.tx, ctx.speech),
+        yes=ctx.l10n.words("Check in") if comes else name_not_coming(ctx.tx, ctx.l10n),
     )
     lines: list[Element] = [
-        ctx.speech.text(
+        ctx.l10n.text(
             "You are checked in: {session}, {meeting}, {how}.",
             session=Strong(name),
             meeting=meeting,
-            how=ctx.speech.name("presence", presence.value),
+            how=ctx.l10n.name("presence", presence.value),
         ),
     ]
     if not organisation.is_person:
         lines.append(ctx.muted("Your organisation counts once, however many of you are there."))
     if is_new and ctx.tx.community.needs_sign_up:
         lines.append(
-            ctx.speech.text(
+            ctx.l10n.text(
                 "{organisation} is signed up now, and will be in the votes that open from here on.",
                 organisation=Strong(organisation.name),
             )
@@ -388,7 +386,7 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
     if organisation.is_person:
         return []
     if not any(related.votes for related in list_related(ctx.tx, organisation)):
-        return [render_limited_vote(ctx.tx, organisation, ctx.speech)]
+        return [render_limited_vote(ctx.tx, organisation, ctx.l10n)]
     voters = _list_voters(ctx, organisation)
     if voters == [ctx.member.id]:
         return [ctx.muted("You vote for {organisation}.", organisation=organisation.name)]
@@ -397,9 +395,9 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
     if names := [ctx.tx.people.member(member).name for member in voters]:
         return [ctx.muted("Who votes for you: {names}.", names=", ".join(names)), *able]
     nobody = (
-        ctx.speech.text("Who votes for your organisation? Nobody yet.", Style.NOTICE)
+        ctx.l10n.text("Who votes for your organisation? Nobody yet.", Style.NOTICE)
         if able
-        else ctx.speech.text(
+        else ctx.l10n.text(
             "Nobody votes for your organisation yet. Ask the secretariat to name somebody.", Style.NOTICE
         )
     )
@@ -411,7 +409,5 @@ def _read_attendance(ctx: Context, meeting: Meeting) -> Attendance:
         return how
     refusal = Refusal("“{word}” is not a way to attend.", word=ctx.text("how"), remedy="Choose one:")
     for how in Attendance:
-        refusal.offer(
-            phrase("{name}", name=ctx.speech.name("attendance", how)), "attend", str(meeting.id), how
-        )
+        refusal.offer(phrase("{name}", name=ctx.l10n.name("attendance", how)), "attend", str(meeting.id), how)
     raise refusal

@@ -77,7 +77,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("meeting"):
         return build_form(ctx, ctx.command, values)
     meeting = find_coming_meeting(ctx)
-    intro = (ctx.speech.paragraph(ctx.speech.title(meeting)),)
+    intro = (ctx.l10n.paragraph(ctx.l10n.title(meeting)),)
     form = build_form(ctx, ctx.command, {"zone": meeting.zone, **values}, intro)
     change = ctx.button("Change a site", "change-site", str(meeting.id), form=True)
     return replace(form, others=(change,) if ctx.tx.sites.of_meeting(meeting.id) else ())
@@ -111,9 +111,9 @@ def add_site(ctx: Context) -> Reply:
 def _save_site(ctx: Context, meeting: Meeting, name: str, zone: str) -> None:
     with announce_changes(ctx, meeting):
         ctx.tx.sites.set(meeting.id, name, zone)
-    title = ctx.speech.words("Save the site “{name}”?", name=name)
-    where = ctx.speech.paragraph(f"{ctx.speech.title(meeting)} · {zone}")
-    ctx.propose(title, where, yes=ctx.speech.words("Save the site"))
+    title = ctx.l10n.words("Save the site “{name}”?", name=name)
+    where = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)} · {zone}")
+    ctx.propose(title, where, yes=ctx.l10n.words("Save the site"))
 
 
 def _read_zone(ctx: Context, otherwise: str) -> str:
@@ -135,7 +135,7 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     named = Args.from_names({"meeting": ctx.text("meeting"), "name": ctx.text("name"), "drop": "drop"})
     remove = ctx.button("Remove the site", "site", *named.to_button(), style=Style.MUTED)
-    form = build_form(ctx, ctx.command, values, (ctx.speech.paragraph(Strong(ctx.text("name"))),))
+    form = build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(Strong(ctx.text("name"))),))
     return replace(form, others=(remove,))
 
 
@@ -164,8 +164,8 @@ def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
         raise Refusal("One session is only there. Give it another site first, or cancel it.")
     with announce_changes(ctx, meeting):
         ctx.tx.sites.drop(existing)
-    title = ctx.speech.words("Remove the site “{name}”?", name=existing.name)
-    ctx.propose(title, yes=ctx.speech.words("Remove the site"))
+    title = ctx.l10n.words("Remove the site “{name}”?", name=existing.name)
+    ctx.propose(title, yes=ctx.l10n.words("Remove the site"))
     return _show_sites(ctx, meeting, existing.name)
 
 
@@ -173,7 +173,7 @@ def _show_sites(ctx: Context, meeting: Meeting, changed: str) -> Reply:
     ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote(changed))
     return ctx.done(
         "Sites noted",
-        ctx.speech.text("{meeting} is now:", meeting=Strong(ctx.speech.title(meeting))),
-        *cards.render_local_times(ctx.tx, meeting, ctx.speech),
+        ctx.l10n.text("{meeting} is now:", meeting=Strong(ctx.l10n.title(meeting))),
+        *cards.render_local_times(ctx.tx, meeting, ctx.l10n),
         *list_next_steps(ctx, meeting),
     )

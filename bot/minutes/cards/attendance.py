@@ -16,7 +16,7 @@ from bot.facts.hall import find_minuted_presences
 from bot.facts.meetings import find_named_chair
 from bot.facts.places import find_places, read_parties
 from bot.minutes.cards.persons import keep_for_members, list_names
-from bot.phrases import Cell, Speech, marked
+from bot.phrases import Cell, Localizer, marked
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
 
@@ -29,39 +29,39 @@ _LISTS: Mapping[Presence | None, str] = {
 }
 
 
-def say_days(meeting: Meeting, speech: Speech) -> Spans:
+def say_days(meeting: Meeting, l10n: Localizer) -> Spans:
     first, last = (to_local(at, meeting.zone).date() for at in (meeting.starts_at, meeting.ends_at))
     if first < last:
-        return speech.say("{begins} to {ends}", begins=first, ends=last)
-    return speech.say("{at}", at=first)
+        return l10n.say("{begins} to {ends}", begins=first, ends=last)
+    return l10n.say("{at}", at=first)
 
 
-def _say_days_in_full(meeting: Meeting, speech: Speech) -> Spans:
+def _say_days_in_full(meeting: Meeting, l10n: Localizer) -> Spans:
     """“20 to 22 October 2026”, at the beginning of a sentence."""
     first, last = (to_local(at, meeting.zone).date() for at in (meeting.starts_at, meeting.ends_at))
     if first == last or first.replace(day=1) != last.replace(day=1):
-        days = plain(say_days(meeting, speech))
+        days = plain(say_days(meeting, l10n))
     else:
-        month = f"{speech.month(first)} {first.year}"
-        days = speech.words("{first} to {last} {month}", first=first.day, last=last.day, month=month)
+        month = f"{l10n.month(first)} {first.year}"
+        days = l10n.words("{first} to {last} {month}", first=first.day, last=last.day, month=month)
     return (days[:1].upper() + days[1:],)
 
 
-def render_meeting(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_meeting(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     """The days and the place. The chair and the minute takers are fields, which only members get."""
-    days = _say_days_in_full(meeting, speech)
+    days = _say_days_in_full(meeting, l10n)
     is_online = any(Presence.ONLINE in places for places in _group_by_place(tx, meeting).values())
     place = ", ".join(list_places(meeting, tx.sites.of_meeting(meeting.id)))
     if place and is_online:
-        line = speech.text("{days}, in {place} and online.", days=days, place=place)
+        line = l10n.text("{days}, in {place} and online.", days=days, place=place)
     elif place:
-        line = speech.text("{days}, in {place}.", days=days, place=place)
+        line = l10n.text("{days}, in {place}.", days=days, place=place)
     else:
-        line = speech.paragraph(*days, ".")
+        line = l10n.paragraph(*days, ".")
     takers = tuple(keep_for_members(member.id) for member in _list_minute_takers(tx, meeting))
-    offices = ((speech.words("Chair"), _keep_chair(tx, meeting)), (speech.words("Minutes"), takers))
+    offices = ((l10n.words("Chair"), _keep_chair(tx, meeting)), (l10n.words("Minutes"), takers))
     pairs = [(office, people) for office, people in offices if people]
-    return [line, speech.fields(pairs)] if pairs else [line]
+    return [line, l10n.fields(pairs)] if pairs else [line]
 
 
 def _keep_chair(tx: Transaction, meeting: Meeting) -> Spans:
@@ -108,19 +108,19 @@ def _group_by_place(tx: Transaction, meeting: Meeting) -> dict[int, dict[Presenc
     return grouped
 
 
-def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Spans:
+def say_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
     present = _find_present(tx, meeting)
     if not present:
         return ()
     everybody = {*present, *tx.days.list_organisations(meeting.id)}
     if not tx.attendance.of_meeting(meeting.id):
-        return speech.count(
+        return l10n.count(
             "{count} of {all} organisations had signed up.",
             "{count} of {all} organisations had signed up.",
             len(present),
             all=len(everybody),
         )
-    return speech.count(
+    return l10n.count(
         "{count} of {all} organisations took part.",
         "{count} of {all} organisations took part.",
         len(present),
@@ -128,7 +128,7 @@ def say_participation(tx: Transaction, meeting: Meeting, speech: Speech) -> Span
     )
 
 
-def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     """A table with a row for each organisation and each place of its people. `list_participants` shows it."""
     presences = _group_by_place(tx, meeting)
     if not presences:
@@ -138,27 +138,27 @@ def render_attendance(tx: Transaction, meeting: Meeting, speech: Speech) -> list
     organisations = sorted(named, key=lambda one: (one.name.casefold(), one.id))
     rows: list[tuple[Cell, ...]] = []
     for how in _LISTS:
-        label = speech.words(_LISTS[how]).capitalize()
+        label = l10n.words(_LISTS[how]).capitalize()
         for one in (one for one in organisations if how in presences[one.id]):
             ids = [one.person_id] if one.person_id else presences[one.id][how]
             rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
-    header = (speech.words("Attendance"), speech.words("Organisation"), speech.words("Person"))
-    table = speech.table(header, rows)
+    header = (l10n.words("Attendance"), l10n.words("Organisation"), l10n.words("Person"))
+    table = l10n.table(header, rows)
     if tx.attendance.of_meeting(meeting.id):
         return [table]
-    return [speech.text("Nobody was marked as present. This is how organisations had signed up."), table]
+    return [l10n.text("Nobody was marked as present. This is how organisations had signed up."), table]
 
 
-def list_participants(tx: Transaction, table: Table, which: Edition, speech: Speech) -> Iterator[Text]:
+def list_participants(tx: Transaction, table: Table, which: Edition, l10n: Localizer) -> Iterator[Text]:
     """“In the room: Harbour Aid (Tomas Reyes), …”. Without names, a community of people gets a number."""
     for label in dict.fromkeys(plain(row[0]) for row in table.rows):
         rows = [row for row in table.rows if plain(row[0]) == label]
         entries = [_say_participant(tx, row, which) for row in rows]
         listed = join_list(filter(None, entries))
         if unnamed := entries.count(()):
-            more = speech.say("{names} and {number} more", names=listed, number=unnamed)
+            more = l10n.say("{names} and {number} more", names=listed, number=unnamed)
             listed = more if listed else (str(unnamed),)
-        yield speech.text("{label}: {text}", label=Strong(label), text=listed)
+        yield l10n.text("{label}: {text}", label=Strong(label), text=listed)
 
 
 def _say_participant(tx: Transaction, row: Sequence[Spans], which: Edition) -> Spans:

@@ -10,7 +10,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
 from bot.minutes.cards.parts import MinutedItem, keep_heading, list_minuted_items, write_item_heading
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans
 
@@ -31,11 +31,11 @@ class Course:
     """the headings of the items that were not reached"""
 
 
-def read_course(tx: Transaction, meeting: Meeting, speech: Speech) -> Course:
+def read_course(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Course:
     items = list_minuted_items(tx, meeting)
     sessions = tx.sessions.of_meeting(meeting.id)
     unreached = {
-        str(one.number): keep_heading(tx, one.item, write_item_heading(tx, one, speech), speech)
+        str(one.number): keep_heading(tx, one.item, write_item_heading(tx, one, l10n), l10n)
         for one in _list_unreached(items, sessions)
     }
     starts: Mapping[int | None, Session] = {session.id: session for session in sessions}
@@ -44,15 +44,15 @@ def read_course(tx: Transaction, meeting: Meeting, speech: Speech) -> Course:
         number = str(minuted.number)
         if minuted.item.begun_at:
             day = to_local(minuted.item.begun_at, meeting.zone).date()
-            days[number] = Day(day, _name_day(day, speech))
+            days[number] = Day(day, _name_day(day, l10n))
         elif number not in unreached and (session := starts.get(minuted.item.session_id)):
             day = to_local(session.starts_at, meeting.zone).date()
-            days[number] = Day(day, speech.words("On the agenda for {day}", day=speech.day(day)))
+            days[number] = Day(day, l10n.words("On the agenda for {day}", day=l10n.day(day)))
     return Course(days, unreached)
 
 
-def _name_day(day: date, speech: Speech) -> str:
-    name = f"{speech.weekday(day)} {day.year}"
+def _name_day(day: date, l10n: Localizer) -> str:
+    name = f"{l10n.weekday(day)} {day.year}"
     return name[:1].upper() + name[1:]
 
 

@@ -14,7 +14,7 @@ from bot.minutes.content import Content
 from bot.minutes.passages import NEW_ITEM, Passage
 from bot.minutes.replaced_parts import WITH_REPORTS
 from bot.minutes.texts import Kind, Original, Texts
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Button, Element, Line, Paragraph, Spans, Style, Text, join_sentences
 
@@ -65,86 +65,86 @@ def find_limit(original: Original) -> int:
     return max(LONGEST_NOTES if original.kind is Kind.DISCUSSION else LIMIT, len(original.text) + GROWTH)
 
 
-def build_box(original: Original, value: str, speech: Speech) -> Line | Paragraph:
+def build_box(original: Original, value: str, l10n: Localizer) -> Line | Paragraph:
     name = name_box(original)
-    label = speech.words(_LABELS[original.kind])
-    hint = speech.words(_HINTS[original.kind]) if original.kind in _HINTS else ""
+    label = l10n.words(_LABELS[original.kind])
+    hint = l10n.words(_HINTS[original.kind]) if original.kind in _HINTS else ""
     if original.kind is Kind.TITLE:
         return Line(name, label, value, optional=True)
     is_markdown = original.kind in _MARKDOWN
     return Paragraph(name, label, value, hint, optional=True, limit=find_limit(original), shaped=is_markdown)
 
 
-def render_original(original: Original, speech: Speech) -> Element:
-    return speech.prose(original.text) if original.kind in _MARKDOWN else speech.paragraph(original.text)
+def render_original(original: Original, l10n: Localizer) -> Element:
+    return l10n.prose(original.text) if original.kind in _MARKDOWN else l10n.paragraph(original.text)
 
 
-def name_editor(passage: Passage, speech: Speech) -> str:
+def name_editor(passage: Passage, l10n: Localizer) -> str:
     if passage.key == NEW_ITEM:
-        return speech.words("Add an item")
+        return l10n.words("Add an item")
     if passage.number:
-        return speech.words("Edit item {number}", number=passage.number)
-    return speech.words("Edit “{name}”", name=passage.name)
+        return l10n.words("Edit item {number}", number=passage.number)
+    return l10n.words("Edit “{name}”", name=passage.name)
 
 
-def name_saving(passage: Passage, speech: Speech) -> str:
+def name_saving(passage: Passage, l10n: Localizer) -> str:
     is_item = passage.item or passage.key == NEW_ITEM
-    return speech.words("Save the item") if is_item else speech.words("Save the correction")
+    return l10n.words("Save the item") if is_item else l10n.words("Save the correction")
 
 
-def list_outcome_rows(tx: Transaction, passage: Passage, speech: Speech) -> Iterator[Row]:
+def list_outcome_rows(tx: Transaction, passage: Passage, l10n: Localizer) -> Iterator[Row]:
     for outcome in passage.outcomes:
         subject = str(outcome.subject)
         if outcome.kind is Kind.DECISION:
-            change = speech.button("Change", "correct-decision", subject)
-            withdraw = speech.button("Withdraw", "withdraw-decision", subject)
-            yield Row(speech.words("Decided"), "good", (outcome.text,), (change, withdraw))
+            change = l10n.button("Change", "correct-decision", subject)
+            withdraw = l10n.button("Withdraw", "withdraw-decision", subject)
+            yield Row(l10n.words("Decided"), "good", (outcome.text,), (change, withdraw))
         else:
-            change = speech.button("Change", "change-action", subject)
-            withdraw = speech.button("Withdraw", "withdraw-action", subject)
-            yield Row(speech.words("Action"), "info", (outcome.text,), (change, withdraw))
+            change = l10n.button("Change", "change-action", subject)
+            withdraw = l10n.button("Withdraw", "withdraw-action", subject)
+            yield Row(l10n.words("Action"), "info", (outcome.text,), (change, withdraw))
     for vote in passage.votes:
-        result = join_sentences(say_result(tx, vote, speech), speech.say("A result cannot be edited."))
-        yield Row(speech.words("Vote"), "", result)
+        result = join_sentences(say_result(tx, vote, l10n), l10n.say("A result cannot be edited."))
+        yield Row(l10n.words("Vote"), "", result)
 
 
-def build_adding_buttons(passage: Passage, speech: Speech) -> list[Button]:
+def build_adding_buttons(passage: Passage, l10n: Localizer) -> list[Button]:
     if passage.item is None:
         return []
     return [
-        speech.button("Record a decision", "item-decision", str(passage.item.id)),
-        speech.button("Give an action", "item-action", str(passage.item.id)),
+        l10n.button("Record a decision", "item-decision", str(passage.item.id)),
+        l10n.button("Give an action", "item-action", str(passage.item.id)),
     ]
 
 
 def list_language_rows(
-    tx: Transaction, meeting_id: int, passage: Passage, texts: Texts, speech: Speech
+    tx: Transaction, meeting_id: int, passage: Passage, texts: Texts, l10n: Localizer
 ) -> Iterator[Row]:
     """The languages that need a translation, or have one."""
     for code in tx.community.languages:
         missing = [one for one in passage.translatable if texts.lacks_translation(one, code)]
         if any(texts.find_translation(one, code) for one in passage.translatable):
-            badge = speech.words("Changed since") if missing else speech.words("Translated")
+            badge = l10n.words("Changed since") if missing else l10n.words("Translated")
             tone = "soon" if missing else "good"
         elif missing:
-            badge = speech.words("Not translated")
+            badge = l10n.words("Not translated")
             tone = ""
         else:
             continue
-        name = speech.name("language", code)
+        name = l10n.name("language", code)
         args = (str(meeting_id), passage.key, code)
-        translate = speech.button("Translate: {name}", "translate-minutes", *args, name=name)
+        translate = l10n.button("Translate: {name}", "translate-minutes", *args, name=name)
         yield Row(badge, tone, (name[:1].upper() + name[1:],), (translate,))
 
 
-def render_replaced(content: Content, speech: Speech) -> list[Text]:
+def render_replaced(content: Content, l10n: Localizer) -> list[Text]:
     """Warns of the parts that no longer follow the notes and reports."""
     replaced = {part for part, _ in content.replaced}
     return [
-        speech.text(
+        l10n.text(
             "“{part}” was replaced as a whole, so later changes of notes and reports are not in it.",
             Style.NOTICE,
-            part=speech.words(TITLES[part]),
+            part=l10n.words(TITLES[part]),
         )
         for part in WITH_REPORTS
         if part in replaced

@@ -5,27 +5,27 @@ from __future__ import annotations
 from bot.domain.community import GroupKind
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.facts.votes import read_vote
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards import questions
 
 
-def name_item(tx: Transaction, item: Item, speech: Speech) -> str:
+def name_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
     if item.title or item.source is None:
         return item.title
     match item.source.kind:
         case SourceKind.OPENING:
-            return speech.words("Opening and adoption of the agenda")
+            return l10n.words("Opening and adoption of the agenda")
         case SourceKind.OTHER_BUSINESS:
-            return speech.words("Any other business")
+            return l10n.words("Any other business")
         case SourceKind.ACTIONS:
-            return speech.words("Still open from earlier meetings")
+            return l10n.words("Still open from earlier meetings")
         case SourceKind.VOTE:
-            return plain(questions.say_question(read_vote(tx, item.source.id).rule, speech))
+            return plain(questions.say_question(read_vote(tx, item.source.id).rule, l10n))
         case SourceKind.GROUP:
             group = tx.groups.get(item.source.id)
             report = tx.updates.find_report(group.id, item.meeting_id)
             if group.kind is GroupKind.ADVISORY or report is None or report.is_report:
-                return speech.words("Report of {group}", group=group)
-            return speech.words("Update of {group}", group=group)
+                return l10n.words("Report of {group}", group=group)
+            return l10n.words("Update of {group}", group=group)

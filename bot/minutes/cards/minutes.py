@@ -29,7 +29,7 @@ from bot.minutes.content import Content
 from bot.minutes.public import select_edition
 from bot.minutes.readers import list_rounds
 from bot.minutes.typed_names import hide_typed_names
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Code, Element, Link, Spans, Style, Text, join_list, join_sentences
 from bot.votes.cards import consensus, endorsements, questions
@@ -38,9 +38,9 @@ from bot.votes.cards.notices import render_vote_over
 from bot.votes.cards.remarks import render_discussion
 
 
-def name_minutes(tx: Transaction, speech: Speech) -> str:
+def name_minutes(tx: Transaction, l10n: Localizer) -> str:
     names = tx.community.record.names if tx.community.record else ()
-    return choose_name(names, speech.language) if names else speech.words("Minutes")
+    return choose_name(names, l10n.language) if names else l10n.words("Minutes")
 
 
 def write_number(tx: Transaction, minutes: Minutes) -> str:
@@ -49,13 +49,13 @@ def write_number(tx: Transaction, minutes: Minutes) -> str:
     return minutes.number.write(record.series if record else "NFR") if minutes.number else ""
 
 
-def write_title(tx: Transaction, minutes: Minutes, speech: Speech, *, has_number: bool = True) -> str:
-    name = name_minutes(tx, speech)
+def write_title(tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_number: bool = True) -> str:
+    name = name_minutes(tx, l10n)
     if minutes.number and not tx.community.record and minutes.latest.results is None:
-        name = speech.words("Note for the Record")  # the name under which early minutes were published
+        name = l10n.words("Note for the Record")  # the name under which early minutes were published
     if has_number:
         name = f"{name} {write_number(tx, minutes)}".strip()
-    return speech.words("{note}: {meeting}", note=name, meeting=read_meeting(tx, minutes.meeting_id))
+    return l10n.words("{note}: {meeting}", note=name, meeting=read_meeting(tx, minutes.meeting_id))
 
 
 _STATES = {
@@ -70,32 +70,32 @@ _EDITIONS = {
 }
 
 
-def name_edition(which: Edition, speech: Speech) -> str:
-    return speech.words(_EDITIONS[which])
+def name_edition(which: Edition, l10n: Localizer) -> str:
+    return l10n.words(_EDITIONS[which])
 
 
-def render_erasure(minutes: Minutes, version: Version | None, which: Edition, speech: Speech) -> list[Text]:
+def render_erasure(minutes: Minutes, version: Version | None, which: Edition, l10n: Localizer) -> list[Text]:
     """The notice in an edition of the published version that an erasure has changed."""
     if minutes.erased is None or version != minutes.latest:
         return []
     if minutes.erased is Erased.PERSON and which is Edition.PUBLIC:
         return []
-    spans = speech.say("A name was erased from these minutes after they were published.")
+    spans = l10n.say("A name was erased from these minutes after they were published.")
     if minutes.erased is Erased.TEXT:
-        spans += (" ", *speech.say("Their hash has changed with it."))
-    return [speech.paragraph(*spans, style=Style.NOTICE)]
+        spans += (" ", *l10n.say("Their hash has changed with it."))
+    return [l10n.paragraph(*spans, style=Style.NOTICE)]
 
 
 def _list_facts(
-    tx: Transaction, minutes: Minutes, version: Version | None, speech: Speech
+    tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer
 ) -> list[tuple[str, Spans]]:
     """Reference and state; for a stored version also its number and hash."""
     reference, state = write_number(tx, minutes), read_minutes_state(tx, minutes)
-    pairs: list[tuple[str, Spans]] = [(speech.words("Reference"), (reference,))] if reference else []
-    pairs.append((speech.words("State"), (speech.words(_STATES[state]),)))
+    pairs: list[tuple[str, Spans]] = [(l10n.words("Reference"), (reference,))] if reference else []
+    pairs.append((l10n.words("State"), (l10n.words(_STATES[state]),)))
     if version:
-        dated = speech.say("{number}, of {at}", number=version.number, at=version.at)
-        pairs += [(speech.words("Version"), dated), (speech.words("Hash (SHA-256)"), (Code(version.hash),))]
+        dated = l10n.say("{number}, of {at}", number=version.number, at=version.at)
+        pairs += [(l10n.words("Version"), dated), (l10n.words("Hash (SHA-256)"), (Code(version.hash),))]
     return pairs
 
 
@@ -105,16 +105,16 @@ def render_edition(
     content: Content,
     version: Version | None,
     which: Edition,
-    speech: Speech,
+    l10n: Localizer,
     *,
     url: str | None = None,
 ) -> Card:
     """The whole minutes, for the page and the files. Without a `url`, they have no links to us."""
-    content = select_edition(tx, minutes.meeting_id, content, which, speech)
-    body = _render_sheet(tx, minutes, content, version, which, speech, url=url)
+    content = select_edition(tx, minutes.meeting_id, content, which, l10n)
+    body = _render_sheet(tx, minutes, content, version, which, l10n, url=url)
     if which is Edition.PUBLIC:
-        body = hide_typed_names(tx, minutes, content, body, speech)
-    return speech.card(write_title(tx, minutes, speech), *body)
+        body = hide_typed_names(tx, minutes, content, body, l10n)
+    return l10n.card(write_title(tx, minutes, l10n), *body)
 
 
 def _render_sheet(
@@ -123,41 +123,41 @@ def _render_sheet(
     content: Content,
     version: Version | None,
     which: Edition,
-    speech: Speech,
+    l10n: Localizer,
     *,
     url: str | None,
 ) -> list[Element]:
-    summary = read_summary(content.find_outcomes(speech.language))
+    summary = read_summary(content.find_outcomes(l10n.language))
     if summary is None:
-        return _render_by_part(tx, minutes, content, version, which, speech)
-    parts = {part: content.part(part, speech.language) for part in Part}
+        return _render_by_part(tx, minutes, content, version, which, l10n)
+    parts = {part: content.part(part, l10n.language) for part in Part}
     is_replaced = (Part.AGENDA, parts[Part.AGENDA].language) in content.replaced
-    sheet = Sheet(tx, parts, summary, which, speech, url, is_replaced)
-    head = sheet.render_head(_say_state(tx, minutes, version, speech))
-    erasure = render_erasure(minutes, version, which, speech)
-    fingerprint = _say_fingerprint(minutes, version, speech, url)
-    closing = join_sentences(sheet.say_numbering(), _say_worth(tx, speech), fingerprint)
-    end = [speech.paragraph(*closing, style=Style.MUTED)] if closing else []
-    return [*head, *_render_later_news(tx, minutes, version, speech), *erasure, *sheet.render_body(), *end]
+    sheet = Sheet(tx, parts, summary, which, l10n, url, is_replaced)
+    head = sheet.render_head(_say_state(tx, minutes, version, l10n))
+    erasure = render_erasure(minutes, version, which, l10n)
+    fingerprint = _say_fingerprint(minutes, version, l10n, url)
+    closing = join_sentences(sheet.say_numbering(), _say_worth(tx, l10n), fingerprint)
+    end = [l10n.paragraph(*closing, style=Style.MUTED)] if closing else []
+    return [*head, *_render_later_news(tx, minutes, version, l10n), *erasure, *sheet.render_body(), *end]
 
 
-def _say_state(tx: Transaction, minutes: Minutes, version: Version | None, speech: Speech) -> Spans:
+def _say_state(tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer) -> Spans:
     state = read_minutes_state(tx, minutes)
     if state is MinutesState.DRAFT:
-        return speech.say("This is a draft.")
+        return l10n.say("This is a draft.")
     if version is None and has_unsent_corrections(tx, minutes):
-        return speech.say("This draft has corrections that are not sent yet.")
+        return l10n.say("This draft has corrections that are not sent yet.")
     if version and version != minutes.latest:
-        return speech.say("A later version replaces this one.")
+        return l10n.say("A later version replaces this one.")
     if state is MinutesState.CIRCULATED:
-        return speech.say("Sent round, not agreed yet.")
+        return l10n.say("Sent round, not agreed yet.")
     zone = read_meeting(tx, minutes.meeting_id).zone
     days = [to_local(call.ended_at, zone).date() for call in list_minutes_calls(tx, minutes)]
-    return speech.say("Agreed on {day}.", day=days[-1]) if days else ()
+    return l10n.say("Agreed on {day}.", day=days[-1]) if days else ()
 
 
 def _render_later_news(
-    tx: Transaction, minutes: Minutes, version: Version | None, speech: Speech
+    tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer
 ) -> list[Text]:
     """Says what has happened since a version that waits to be published, because its text cannot change."""
     is_waiting = read_minutes_state(tx, minutes) in (MinutesState.CIRCULATED, MinutesState.AGREED)
@@ -165,29 +165,29 @@ def _render_later_news(
         return []
     news: list[Spans] = []
     if votes := list_votes_final_since(tx, read_meeting(tx, minutes.meeting_id), version):
-        names = join_list((questions.name_vote(vote, speech),) for vote in votes)
-        news.append(speech.say("Final since then: {votes}.", votes=names))
+        names = join_list((questions.name_vote(vote, l10n),) for vote in votes)
+        news.append(l10n.say("Final since then: {votes}.", votes=names))
     if has_changed_record(tx, minutes):
-        news.append(speech.say("A result, a decision or a note has changed since then."))
+        news.append(l10n.say("A result, a decision or a note has changed since then."))
     if not news:
         return []
-    dated = speech.say("This text is from {at}.", at=version.at)
-    return [speech.paragraph(*join_sentences(dated, *news), style=Style.NOTICE)]
+    dated = l10n.say("This text is from {at}.", at=version.at)
+    return [l10n.paragraph(*join_sentences(dated, *news), style=Style.NOTICE)]
 
 
-def _say_worth(tx: Transaction, speech: Speech) -> Spans:
+def _say_worth(tx: Transaction, l10n: Localizer) -> Spans:
     if not uses_mandates(tx):
         return ()
-    return speech.say(
+    return l10n.say(
         "The groups’ reports are shared for information. The meeting endorses only what it has voted for."
     )
 
 
-def _say_fingerprint(minutes: Minutes, version: Version | None, speech: Speech, url: str | None) -> Spans:
+def _say_fingerprint(minutes: Minutes, version: Version | None, l10n: Localizer, url: str | None) -> Spans:
     if version is None:
         return ()
     if url is None:
-        return speech.say(
+        return l10n.say(
             "Version {number}; its fingerprint begins with {hash}. "
             "The secretariat has the whole fingerprint, and the count of each vote.",
             number=version.number,
@@ -195,7 +195,7 @@ def _say_fingerprint(minutes: Minutes, version: Version | None, speech: Speech, 
         )
     address = f"{url}/notes/{minutes.meeting_id}/{version.number}"
     link = Link(address.partition("://")[2] or address, f"{address}#fingerprint")
-    return speech.say("Version {number}; its fingerprint is at {link}.", number=version.number, link=link)
+    return l10n.say("Version {number}; its fingerprint is at {link}.", number=version.number, link=link)
 
 
 def _render_by_part(
@@ -204,121 +204,119 @@ def _render_by_part(
     content: Content,
     version: Version | None,
     which: Edition,
-    speech: Speech,
+    l10n: Localizer,
 ) -> list[Element]:
     """A version that was drafted without item numbers keeps its layout, and ends with facts about itself."""
-    days = say_days(read_meeting(tx, minutes.meeting_id), speech)
+    days = say_days(read_meeting(tx, minutes.meeting_id), l10n)
     state = read_minutes_state(tx, minutes)
-    body: list[Element] = [speech.paragraph(*days, " · ", speech.words(_STATES[state]), style=Style.MUTED)]
-    body += render_erasure(minutes, version, which, speech)
-    if outcomes := content.find_outcomes(speech.language):
+    body: list[Element] = [l10n.paragraph(*days, " · ", l10n.words(_STATES[state]), style=Style.MUTED)]
+    body += render_erasure(minutes, version, which, l10n)
+    if outcomes := content.find_outcomes(l10n.language):
         figures, *decided = show_persons(tx, outcomes.body, which)
         body += [figures, *([_render_heading(outcomes), *decided] if decided else ())]
-    for _, card in content.list_parts(speech.language):
+    for _, card in content.list_parts(l10n.language):
         body += [_render_heading(card), *show_persons(tx, card.body, which)]
-    about = _list_facts(tx, minutes, version, speech)
-    about.append((speech.words("Edition"), (name_edition(which, speech),)))
-    return [*body, speech.text("About this version", Style.HEADING), speech.fields(about)]
+    about = _list_facts(tx, minutes, version, l10n)
+    about.append((l10n.words("Edition"), (name_edition(which, l10n),)))
+    return [*body, l10n.text("About this version", Style.HEADING), l10n.fields(about)]
 
 
 def _render_heading(card: Card) -> Text:
     return Text((card.title,), card.language, Style.HEADING)
 
 
-def render_published(tx: Transaction, minutes: Minutes, speech: Speech, *way: Element | Button) -> Card:
+def render_published(tx: Transaction, minutes: Minutes, l10n: Localizer, *way: Element | Button) -> Card:
     """The news that the minutes are published, followed by the `way` to them."""
-    return speech.card(
-        speech.words("The minutes of {meeting} are published", meeting=read_meeting(tx, minutes.meeting_id)),
-        speech.paragraph(f"{name_minutes(tx, speech)} {write_number(tx, minutes)}", style=Style.MUTED),
-        *render_erasure(minutes, minutes.latest, Edition.PUBLIC, speech),
+    return l10n.card(
+        l10n.words("The minutes of {meeting} are published", meeting=read_meeting(tx, minutes.meeting_id)),
+        l10n.paragraph(f"{name_minutes(tx, l10n)} {write_number(tx, minutes)}", style=Style.MUTED),
+        *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
         *way,
     )
 
 
-def render_notice(tx: Transaction, minutes: Minutes, speech: Speech, url: str) -> Card:
+def render_notice(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
     """The message in the community's channels."""
-    return render_published(tx, minutes, speech, endorsements.link_minutes(minutes.meeting_id, speech, url))
+    return render_published(tx, minutes, l10n, endorsements.link_minutes(minutes.meeting_id, l10n, url))
 
 
-def render_summary(tx: Transaction, minutes: Minutes, speech: Speech, url: str) -> Card:
+def render_summary(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
     state = read_minutes_state(tx, minutes)
     opened = [vote for vote in list_minutes_calls(tx, minutes) if vote.opened_at]  # a draft has no page
     call_link = (
-        speech.paragraph(Link(_name_call_link(tx, vote, speech), f"{url}/votes/{vote.id}"))
+        l10n.paragraph(Link(_name_call_link(tx, vote, l10n), f"{url}/votes/{vote.id}"))
         for vote in opened[-1:]
     )
-    fingerprint = (speech.words("Fingerprint"), (Code(minutes.latest.hash),))
-    return speech.card(
-        write_title(tx, minutes, speech),
-        speech.text(
-            "Version {number}: {state}.", number=minutes.latest.number, state=speech.words(_STATES[state])
+    fingerprint = (l10n.words("Fingerprint"), (Code(minutes.latest.hash),))
+    return l10n.card(
+        write_title(tx, minutes, l10n),
+        l10n.text(
+            "Version {number}: {state}.", number=minutes.latest.number, state=l10n.words(_STATES[state])
         ),
-        speech.fields([fingerprint]) if minutes.number and shows_codes(tx) else None,
-        *render_erasure(minutes, minutes.latest, Edition.PUBLIC, speech),
+        l10n.fields([fingerprint]) if minutes.number and shows_codes(tx) else None,
+        *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
         *call_link,
-        endorsements.link_minutes(minutes.meeting_id, speech, url),
+        endorsements.link_minutes(minutes.meeting_id, l10n, url),
     )
 
 
-def _name_call_link(tx: Transaction, vote: Vote, speech: Speech) -> str:
+def _name_call_link(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if vote.rule.kind is not Kind.CONSENSUS:
-        return speech.words("See the vote")
+        return l10n.words("See the vote")
     if vote_facts.is_open(tx, vote):
-        return speech.words("See whether anybody objects")
-    return speech.words("See whether anybody objected")
+        return l10n.words("See whether anybody objects")
+    return l10n.words("See whether anybody objected")
 
 
-def link_public_edition(meeting_id: int, speech: Speech, url: str) -> Text:
-    return speech.paragraph(
-        Link(speech.words("Check the public edition"), f"{url}/notes/{meeting_id}/public")
-    )
+def link_public_edition(meeting_id: int, l10n: Localizer, url: str) -> Text:
+    return l10n.paragraph(Link(l10n.words("Check the public edition"), f"{url}/notes/{meeting_id}/public"))
 
 
-def link_published(tx: Transaction, speech: Speech, url: str) -> list[Element]:
+def link_published(tx: Transaction, l10n: Localizer, url: str) -> list[Element]:
     """Links to the published minutes, the latest first."""
     return [
-        speech.paragraph(Link(write_title(tx, minutes, speech), f"{url}/notes/{minutes.meeting_id}"))
+        l10n.paragraph(Link(write_title(tx, minutes, l10n), f"{url}/notes/{minutes.meeting_id}"))
         for minutes in tx.minutes.list_latest()
         if minutes.number
     ]
 
 
-def write_question(tx: Transaction, minutes: Minutes, speech: Speech) -> Spans:
-    name, meeting = name_minutes(tx, speech), read_meeting(tx, minutes.meeting_id)
-    if name == speech.words("Minutes"):
-        return speech.say("Do you agree with the minutes of {meeting}?", meeting=meeting)
-    return speech.say("Do you agree with the {note} of {meeting}?", note=name, meeting=meeting)
+def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
+    name, meeting = name_minutes(tx, l10n), read_meeting(tx, minutes.meeting_id)
+    if name == l10n.words("Minutes"):
+        return l10n.say("Do you agree with the minutes of {meeting}?", meeting=meeting)
+    return l10n.say("Do you agree with the {note} of {meeting}?", note=name, meeting=meeting)
 
 
 def render_corrected(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     minutes = tx.minutes.get(prompt.subject_id)
     calls = list_minutes_calls(tx, minutes)[-1:] if minutes else []
     if minutes is None or not calls or not vote_facts.is_open(tx, calls[0]):
         return None
-    title = speech.words(
+    title = l10n.words(
         "The minutes of {meeting} were corrected", meeting=read_meeting(tx, minutes.meeting_id)
     )
-    card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, speech)
+    card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, l10n)
     if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
-        card = speech.card(title, *card.buttons)
+        card = l10n.card(title, *card.buttons)
     changes = next((one.changes for one in minutes.versions if str(one.number) == prompt.unit), [])
-    return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, speech)
+    return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, l10n)
 
 
 def render_corrected_ending(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     """Replaces the notice of a correction once the time for objections is over."""
     minutes = tx.minutes.get(prompt.subject_id)
     calls = list_minutes_calls(tx, minutes) if minutes else []
     return (
-        render_vote_over(tx, replace(prompt, subject_id=calls[-1].id), member, speech, url) if calls else None
+        render_vote_over(tx, replace(prompt, subject_id=calls[-1].id), member, l10n, url) if calls else None
     )
 
 
-def render_comments(tx: Transaction, minutes: Minutes, speech: Speech) -> list[tuple[Element, ...]]:
+def render_comments(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[tuple[Element, ...]]:
     """The comments of all rounds, the newest first. Only members may read them."""
     votes = reversed([*list_rounds(tx, minutes)])
-    return [remark for vote in votes for remark in render_discussion(tx, vote, speech)]
+    return [remark for vote in votes for remark in render_discussion(tx, vote, l10n)]

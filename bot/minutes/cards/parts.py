@@ -33,7 +33,7 @@ from bot.minutes.cards.votes import (
     write_question,
 )
 from bot.minutes.texts import Original, Texts
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text
 
@@ -55,16 +55,16 @@ ORDER = (
 NO_ITEM = "–"
 
 
-def render_minutes_part(tx: Transaction, meeting: Meeting, which: Part, texts: Texts, speech: Speech) -> Card:
+def render_minutes_part(
+    tx: Transaction, meeting: Meeting, which: Part, texts: Texts, l10n: Localizer
+) -> Card:
     """A part of the minutes from current data; it may be empty. People are stored by id."""
-    body = (
-        _WORDED[which](tx, meeting, texts, speech) if which in _WORDED else _FIXED[which](tx, meeting, speech)
-    )
-    return speech.card(speech.words(TITLES[which]), *body)
+    body = _WORDED[which](tx, meeting, texts, l10n) if which in _WORDED else _FIXED[which](tx, meeting, l10n)
+    return l10n.card(l10n.words(TITLES[which]), *body)
 
 
-def render_remark(speech: Speech) -> Text:
-    return speech.text("You read the original here, because it has no up-to-date translation.", Style.MUTED)
+def render_remark(l10n: Localizer) -> Text:
+    return l10n.text("You read the original here, because it has no up-to-date translation.", Style.MUTED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,16 +118,14 @@ def number_items(tx: Transaction, meeting: Meeting) -> Mapping[int | None, str]:
     return {item.id: str(number) for number, item in enumerate(list_agenda_items(tx, meeting), 1)}
 
 
-def find_item_title(tx: Transaction, minuted: MinutedItem, speech: Speech) -> Original:
-    title = name_item(tx, minuted.item, speech)
-    topics = {
-        write_question(vote, speech): name_topic(tx, vote, speech) for vote in minuted.proceedings.votes
-    }
+def find_item_title(tx: Transaction, minuted: MinutedItem, l10n: Localizer) -> Original:
+    title = name_item(tx, minuted.item, l10n)
+    topics = {write_question(vote, l10n): name_topic(tx, vote, l10n) for vote in minuted.proceedings.votes}
     return Texts(tx, minuted.item.meeting_id).find_title(minuted.item, topics.get(title, title))
 
 
-def write_item_heading(tx: Transaction, minuted: MinutedItem, speech: Speech) -> str:
-    title = Texts(tx, minuted.item.meeting_id).read(find_item_title(tx, minuted, speech), speech.language)
+def write_item_heading(tx: Transaction, minuted: MinutedItem, l10n: Localizer) -> str:
+    title = Texts(tx, minuted.item.meeting_id).read(find_item_title(tx, minuted, l10n), l10n.language)
     return f"{minuted.number}. {title}" if minuted.number else title
 
 
@@ -136,27 +134,27 @@ def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
     return [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
 
 
-def _render_agenda(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> Iterator[Element]:
+def _render_agenda(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> Iterator[Element]:
     for minuted in (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting)):
         if _is_printed(tx, meeting, minuted):
-            yield from _render_item(tx, minuted, texts, speech)
+            yield from _render_item(tx, minuted, texts, l10n)
 
 
-def _render_item(tx: Transaction, minuted: MinutedItem, texts: Texts, speech: Speech) -> Iterator[Element]:
-    heading = keep_heading(tx, minuted.item, write_item_heading(tx, minuted, speech), speech)
-    yield from _render_reports(tx, heading, minuted.reports, texts, speech)
+def _render_item(tx: Transaction, minuted: MinutedItem, texts: Texts, l10n: Localizer) -> Iterator[Element]:
+    heading = keep_heading(tx, minuted.item, write_item_heading(tx, minuted, l10n), l10n)
+    yield from _render_reports(tx, heading, minuted.reports, texts, l10n)
     discussion = texts.find_discussion(minuted.item.id, minuted.proceedings.discussion)
     if minuted.reports and discussion.text:
-        yield speech.paragraph(Strong(speech.words("Discussion.")))
+        yield l10n.paragraph(Strong(l10n.words("Discussion.")))
     if discussion.text:
-        yield speech.prose(texts.read(discussion, speech.language))
-    originals = (find_item_title(tx, minuted, speech), *texts.list_report_texts(minuted.reports), discussion)
-    yield from _remark_on(originals, texts, speech)
+        yield l10n.prose(texts.read(discussion, l10n.language))
+    originals = (find_item_title(tx, minuted, l10n), *texts.list_report_texts(minuted.reports), discussion)
+    yield from _remark_on(originals, texts, l10n)
 
 
-def _remark_on(originals: Iterable[Original], texts: Texts, speech: Speech) -> Iterator[Text]:
-    if any(texts.lacks_translation(original, speech.language) for original in originals):
-        yield render_remark(speech)
+def _remark_on(originals: Iterable[Original], texts: Texts, l10n: Localizer) -> Iterator[Text]:
+    if any(texts.lacks_translation(original, l10n.language) for original in originals):
+        yield render_remark(l10n)
 
 
 def _is_printed(tx: Transaction, meeting: Meeting, minuted: MinutedItem) -> bool:
@@ -173,87 +171,87 @@ def _is_printed(tx: Transaction, meeting: Meeting, minuted: MinutedItem) -> bool
     return any(vote.id in printed for vote in held.votes)
 
 
-def keep_heading(tx: Transaction, item: Item, heading: str, speech: Speech) -> Spans:
+def keep_heading(tx: Transaction, item: Item, heading: str, l10n: Localizer) -> Spans:
     """The question of an election can name a candidate, who must be stored by id."""
     is_vote = item.source is not None and item.source.kind is SourceKind.VOTE
     election = tx.elections.of_vote(item.source.id) if item.source and is_vote else None
-    return mark_spans((heading,), list_candidate_labels(tx, election, speech)) if election else (heading,)
+    return mark_spans((heading,), list_candidate_labels(tx, election, l10n)) if election else (heading,)
 
 
 def _render_other_reports(
-    tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech
+    tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer
 ) -> Iterator[Element]:
     for group_id, (*reports,) in groupby(list_other_reports(tx, meeting), attrgetter("group_id")):
-        name = tx.groups.get(group_id).name_in(speech.language)
-        yield from _render_reports(tx, (name,), reports, texts, speech)
-        yield from _remark_on(texts.list_report_texts(reports), texts, speech)
+        name = tx.groups.get(group_id).name_in(l10n.language)
+        yield from _render_reports(tx, (name,), reports, texts, l10n)
+        yield from _remark_on(texts.list_report_texts(reports), texts, l10n)
 
 
 def _render_reports(
-    tx: Transaction, heading: Spans, reports: Sequence[Update], texts: Texts, speech: Speech
+    tx: Transaction, heading: Spans, reports: Sequence[Update], texts: Texts, l10n: Localizer
 ) -> Iterator[Element]:
     """A heading that ends with the group's state, and the reports below it."""
     states = (report.state for report in reports if report.withdrawn_at is None)
-    remark = next((name_state(state, speech) for state in states if state), "")
-    yield speech.paragraph(*heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
+    remark = next((name_state(state, l10n) for state in states if state), "")
+    yield l10n.paragraph(*heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
     for report in reports:
         if report.withdrawn_at is not None:
-            yield speech.text("The report was withdrawn.", Style.MUTED)
+            yield l10n.text("The report was withdrawn.", Style.MUTED)
             continue
-        yield from render_text_and_links(_reword_report(report, texts, speech), speech)
-        who = keep_person(tx, report.member_id, report.author_organisation_id, speech, report.meeting_id)
-        yield speech.text("Reported by {who}", Style.MUTED, who=who)
+        yield from render_text_and_links(_reword_report(report, texts, l10n), l10n)
+        who = keep_person(tx, report.member_id, report.author_organisation_id, l10n, report.meeting_id)
+        yield l10n.text("Reported by {who}", Style.MUTED, who=who)
 
 
-def _reword_report(report: Update, texts: Texts, speech: Speech) -> Update:
+def _reword_report(report: Update, texts: Texts, l10n: Localizer) -> Update:
     """The report as minuted. A reworded text includes the links."""
     original = texts.find_report(report)
-    text = texts.read(original, speech.language)
-    minuted = replace(report, request=texts.read(texts.find_request(report), speech.language))
+    text = texts.read(original, l10n.language)
+    minuted = replace(report, request=texts.read(texts.find_request(report), l10n.language))
     return minuted if text == original.recorded else replace(minuted, text=text, markdown_from=1, links=())
 
 
-def _write_outcome(original: Original, texts: Texts, speech: Speech) -> str:
+def _write_outcome(original: Original, texts: Texts, l10n: Localizer) -> str:
     """A decision or an action has its own remark, because it also appears in a list."""
-    text = texts.read(original, speech.language)
-    is_missing = texts.lacks_translation(original, speech.language)
-    return speech.words("{text} (not translated)", text=text) if is_missing else text
+    text = texts.read(original, l10n.language)
+    is_missing = texts.lacks_translation(original, l10n.language)
+    return l10n.words("{text} (not translated)", text=text) if is_missing else text
 
 
-def _render_decisions(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> Iterator[Element]:
+def _render_decisions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> Iterator[Element]:
     """Each decision begins with its reference, by which the sheet finds its item."""
     for decision in list_decisions(tx, meeting):
-        text = _write_outcome(texts.find_decision(decision), texts, speech)
-        yield speech.paragraph(Strong(decision.reference), ". ", text)
+        text = _write_outcome(texts.find_decision(decision), texts, l10n)
+        yield l10n.paragraph(Strong(decision.reference), ". ", text)
 
 
-def _render_actions(tx: Transaction, meeting: Meeting, texts: Texts, speech: Speech) -> list[Element]:
+def _render_actions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> list[Element]:
     numbers = number_items(tx, meeting)
     rows = tuple(
         (
             numbers.get(action.item_id, NO_ITEM),
-            _write_outcome(texts.find_action(action), texts, speech),
-            _say_owner(tx, action, speech),
+            _write_outcome(texts.find_action(action), texts, l10n),
+            _say_owner(tx, action, l10n),
         )
         for action in tx.days.list_actions(meeting.id)
     )
-    header = (speech.words("Item"), speech.words("Action"), speech.words("Owner"))
-    return [speech.table(header, rows)] if rows else []
+    header = (l10n.words("Item"), l10n.words("Action"), l10n.words("Owner"))
+    return [l10n.table(header, rows)] if rows else []
 
 
-def _say_owner(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
-    who = keep_person(tx, action.member_id, action.organisation_id, speech, action.meeting_id)
+def _say_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
+    who = keep_person(tx, action.member_id, action.organisation_id, l10n, action.meeting_id)
     day = to_local(action.due_at, tx.people.member(action.giver_id).zone).date()
-    return speech.say("{who}, by {day}", who=who, day=day)
+    return l10n.say("{who}, by {day}", who=who, day=day)
 
 
-_WORDED: Mapping[Part, Callable[[Transaction, Meeting, Texts, Speech], Iterable[Element]]] = {
+_WORDED: Mapping[Part, Callable[[Transaction, Meeting, Texts, Localizer], Iterable[Element]]] = {
     Part.AGENDA: _render_agenda,
     Part.UPDATES: _render_other_reports,
     Part.DECISIONS: _render_decisions,
     Part.ACTIONS: _render_actions,
 }
-_FIXED: Mapping[Part, Callable[[Transaction, Meeting, Speech], Iterable[Element]]] = {
+_FIXED: Mapping[Part, Callable[[Transaction, Meeting, Localizer], Iterable[Element]]] = {
     Part.MEETING: render_meeting,
     Part.ATTENDANCE: render_attendance,
     Part.VOTES: render_votes,

@@ -10,7 +10,7 @@ from typing import assert_never
 
 from bot.domain.meetings.minutes import Edition
 from bot.facts.people import name_organisation
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import (
     Actions,
@@ -35,15 +35,15 @@ def keep_person(
     tx: Transaction,
     member_id: int,
     organisation_id: int | None,
-    speech: Speech,
+    l10n: Localizer,
     meeting_id: int | None = None,
 ) -> Person:
     """A person in a stored text, with what readers see who may not see names: usually the organisation."""
     if organisation_id is None:
-        return Person(speech.words("the secretariat"), member_id=member_id)
+        return Person(l10n.words("the secretariat"), member_id=member_id)
     name = tx.days.list_organisations(meeting_id).get(organisation_id)
     return Person(
-        name or name_organisation(tx, organisation_id) or speech.words("a member"), member_id=member_id
+        name or name_organisation(tx, organisation_id) or l10n.words("a member"), member_id=member_id
     )
 
 
@@ -52,12 +52,12 @@ def keep_for_members(member_id: int) -> Person:
     return Person("", member_id=member_id)
 
 
-def keep_voters(elements: Iterable[Element], speech: Speech) -> tuple[Element, ...]:
+def keep_voters(elements: Iterable[Element], l10n: Localizer) -> tuple[Element, ...]:
     """The elements of a vote without the names of people who have objected or vetoed."""
 
     def keep(span: Span) -> Spans:
         if isinstance(span, Person) and span.member_id is not None:
-            return (replace(span, name=speech.words("a member")),)
+            return (replace(span, name=l10n.words("a member")),)
         return (span,)
 
     return tuple(_change_spans(element, keep) for element in elements)

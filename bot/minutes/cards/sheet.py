@@ -19,7 +19,7 @@ from bot.minutes.cards.persons import list_names, show_persons
 from bot.minutes.cards.summary import Outcome, Summary
 from bot.minutes.cards.votes import name_counts
 from bot.minutes.references import read_decisions, read_item_number
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import (
     Card,
@@ -69,7 +69,7 @@ class Sheet:
     parts: Mapping[Part, Card]
     summary: Summary
     edition: Edition
-    speech: Speech
+    l10n: Localizer
     url: str | None
     """the address of Plenary's pages; None if the reader cannot reach them"""
     has_replaced_agenda: bool = False
@@ -83,7 +83,7 @@ class Sheet:
             named = ((office, list_names(self.tx, people)) for office, people in offices)
             sentences += [(*self._say_labelled(office, names), ".") for office, names in named if names]
         lines = (join_sentences(*sentences), join_sentences(self.summary.participation, state))
-        return [*show_persons(self.tx, (self.speech.paragraph(*line) for line in lines), self.edition)]
+        return [*show_persons(self.tx, (self.l10n.paragraph(*line) for line in lines), self.edition)]
 
     def render_body(self) -> list[Element]:
         decided = [*self._list_votes(), *self._list_elections(), *self._list_decisions()]
@@ -103,27 +103,27 @@ class Sheet:
         numbers = {*filter(None, map(read_item_number, headings)), *self.summary.course.unreached}
         if all(str(place + 1) in numbers for place in range(len(numbers))):
             return ()
-        return self.speech.say("Items keep their numbers from the agenda; empty ones are left out.")
+        return self.l10n.say("Items keep their numbers from the agenda; empty ones are left out.")
 
     def _render_decisions(self, matters: Sequence[_Matter]) -> list[Element]:
         ordered = sorted(matters, key=lambda matter: (matter.item == NO_ITEM, matter.item.zfill(9)))
         rows = [
             (one.item, one.statement or one.question or one.name, one.result) for one in ordered if one.result
         ]
-        header = (self.speech.words("Item"), self.speech.words("Decision"), self.speech.words("Result"))
+        header = (self.l10n.words("Item"), self.l10n.words("Decision"), self.l10n.words("Result"))
         if not rows:
             return []
-        return [self.speech.text("Decisions", Style.HEADING), self.speech.table(header, rows)]
+        return [self.l10n.text("Decisions", Style.HEADING), self.l10n.table(header, rows)]
 
     def _render_part(self, card: Card) -> list[Element]:
         return [self._render_heading((card.title,)), *card.body] if card.body else []
 
     def _render_heading(self, spans: Spans) -> Text:
-        return self.speech.paragraph(*spans, style=Style.HEADING)
+        return self.l10n.paragraph(*spans, style=Style.HEADING)
 
     def _render_one_text(self, decided: Sequence[_Matter]) -> list[Element]:
         outcomes = (element for matter in decided for element in self._render_matter(matter, ""))
-        first = self.speech.card(self.speech.words("Votes and decisions"), *outcomes)
+        first = self.l10n.card(self.l10n.words("Votes and decisions"), *outcomes)
         return [*self._render_part(first), *self._render_part(self.parts[Part.AGENDA])]
 
     def _render_items(self, decided: Sequence[_Matter]) -> Iterator[Element]:
@@ -136,12 +136,12 @@ class Sheet:
             waiting = [matter for matter in waiting if matter.item != number]
             yield self._render_heading(passage.heading or (agenda.title,))
             if number in self.summary.course.unreached:
-                yield self.speech.text("This item was not reached.")
+                yield self.l10n.text("This item was not reached.")
             yield from _run_in_leads(passage.body)
             for matter in own:
                 yield from self._render_matter(matter, plain(passage.heading))
         if others := [matter for matter in waiting if matter in decided]:
-            yield self.speech.text("Other votes and decisions", Style.HEADING)
+            yield self.l10n.text("Other votes and decisions", Style.HEADING)
             for matter in others:
                 yield from self._render_matter(matter, "")
 
@@ -157,24 +157,24 @@ class Sheet:
             days.setdefault(day.date, (day, []))[1].append(passage)
         has_several = len(days.keys() - {date.min}) > 1
         for _, (day, (first, *others)) in sorted(days.items()):
-            line: list[Element] = [Divider(), self.speech.paragraph(Strong(day.title))]
+            line: list[Element] = [Divider(), self.l10n.paragraph(Strong(day.title))]
             yield line if has_several and day.title else [], first
             yield from (([], passage) for passage in others)
 
     def _render_unreached(self) -> Iterator[Element]:
         if headings := self.summary.course.unreached.values():
-            yield self.speech.text("Items that were not reached", Style.HEADING)
-            yield from (self.speech.paragraph(*heading) for heading in headings)
+            yield self.l10n.text("Items that were not reached", Style.HEADING)
+            yield from (self.l10n.paragraph(*heading) for heading in headings)
 
     def _render_matter(self, matter: _Matter, heading: str) -> Iterator[Element]:
         if matter.name and not heading.endswith(f". {plain(matter.question)}"):
-            yield self.speech.paragraph(*self._say_labelled(Strong(matter.name), matter.question))
+            yield self.l10n.paragraph(*self._say_labelled(Strong(matter.name), matter.question))
         if matter.title and not heading.endswith(f". {matter.title}"):
-            yield self.speech.paragraph(Strong(matter.title))
+            yield self.l10n.paragraph(Strong(matter.title))
         yield from matter.body
 
     def _say_labelled(self, label: str | Strong, text: Spans) -> Spans:
-        return self.speech.say("{label}: {text}", label=label, text=text) if text else (label,)
+        return self.l10n.say("{label}: {text}", label=label, text=text) if text else (label,)
 
     def _list_votes(self) -> Iterator[_Matter]:
         for passage, outcome in _pair_passages(self.parts[Part.VOTES], self.summary.votes):
@@ -186,22 +186,22 @@ class Sheet:
                     body = (*self._add_proof(result, outcome), *rest)
                     yield _Matter(outcome.item, body, question, outcome.result, name, outcome.statement)
                 case _:
-                    counted = self._add_proof(self.speech.paragraph(*outcome.result), outcome)
+                    counted = self._add_proof(self.l10n.paragraph(*outcome.result), outcome)
                     yield _Matter(outcome.item, (*passage.body, *counted), (), outcome.result, name)
 
     def _list_elections(self) -> Iterator[_Matter]:
         for passage, outcome in _pair_passages(self.parts[Part.ELECTIONS], self.summary.elections):
             title = plain(passage.heading)
             if outcome:
-                body = (*passage.body, *self._add_proof(self.speech.paragraph(), outcome))
+                body = (*passage.body, *self._add_proof(self.l10n.paragraph(), outcome))
                 yield _Matter(outcome.item, body, passage.heading, outcome.result, title=title)
-            elif title != name_counts(self.speech):
+            elif title != name_counts(self.l10n):
                 yield _Matter(NO_ITEM, passage.body, title=title)
 
     def _render_counts(self) -> Iterator[Element]:
         """The arithmetic of the elections is for few readers, so it ends the minutes."""
         for passage in _split_passages(self.parts[Part.ELECTIONS].body):
-            if plain(passage.heading) == name_counts(self.speech):
+            if plain(passage.heading) == name_counts(self.l10n):
                 yield self._render_heading(passage.heading)
                 yield from passage.body
 
@@ -214,26 +214,26 @@ class Sheet:
         return [replace(result, spans=spans)] if spans else []
 
     def _list_decisions(self) -> Iterator[_Matter]:
-        added = Outcome(NO_ITEM, self.speech.say("Agreed in the room"))
+        added = Outcome(NO_ITEM, self.l10n.say("Agreed in the room"))
         for reference, text in read_decisions(self.parts[Part.DECISIONS]):
             outcome = self.summary.decisions.get(reference, added)
-            line = self.speech.paragraph(*self._say_labelled(Strong(self.speech.words("Decision")), (text,)))
+            line = self.l10n.paragraph(*self._say_labelled(Strong(self.l10n.words("Decision")), (text,)))
             yield _Matter(outcome.item, (line,), (text,), outcome.result)
 
     def _list_actions(self) -> Iterator[_Matter]:
-        label = Strong(self.speech.words("Action"))
+        label = Strong(self.l10n.words("Action"))
         for table in (element for element in self.parts[Part.ACTIONS].body if isinstance(element, Table)):
             for item, text, owner in table.rows:
-                line = self.speech.paragraph(*self._say_labelled(label, (*text, " — ", *owner)))
+                line = self.l10n.paragraph(*self._say_labelled(label, (*text, " — ", *owner)))
                 yield _Matter(plain(item), (line,))
 
     def _render_participants(self) -> Iterator[Element]:
         stored = self.parts[Part.ATTENDANCE].body
         if stored:
-            yield self.speech.text("Who took part", Style.HEADING)
+            yield self.l10n.text("Who took part", Style.HEADING)
         for element in stored:
             if isinstance(element, Table):
-                yield from list_participants(self.tx, element, self.edition, self.speech)
+                yield from list_participants(self.tx, element, self.edition, self.l10n)
             else:
                 yield element
 

@@ -21,7 +21,7 @@ from bot.facts.votes import find_call
 from bot.minutes.cards.minutes import write_title
 from bot.minutes.readers import find_members_version
 from bot.minutes.unsent import find_unsent
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
@@ -45,135 +45,135 @@ class NextStep:
     """what the secretariat can do instead"""
 
 
-def find_next_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep | None:
+def find_next_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep | None:
     """None before the meeting, and once its minutes are published."""
     minutes = tx.minutes.get(meeting.id)
     if not meeting.has_begun(tx.now) or (minutes and minutes.number):
         return None
     if minutes is None:
-        return _build_drafting_step(tx, meeting, speech)
+        return _build_drafting_step(tx, meeting, l10n)
     obstacle = facts.find_obstacle(tx, minutes)
     if obstacle and obstacle.wait is facts.Wait.NEW_VERSION and not facts.find_deciding_vote(tx, minutes):
-        return _build_correcting_step(tx, minutes, speech)
+        return _build_correcting_step(tx, minutes, l10n)
     if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
-        return _build_publishing_step(tx, meeting, speech)
+        return _build_publishing_step(tx, meeting, l10n)
     if obstacle.vote:
-        return _find_step_of_vote(tx, obstacle.vote, speech)
+        return _find_step_of_vote(tx, obstacle.vote, l10n)
     if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
-        return _find_step_of_draft(tx, meeting, speech)
-    return _find_step_of_call(tx, minutes, speech)
+        return _find_step_of_draft(tx, meeting, l10n)
+    return _find_step_of_call(tx, minutes, l10n)
 
 
-def build_sending_button(meeting_id: int, speech: Speech) -> Button:
-    return speech.button("Send the corrections", "note", str(meeting_id), MinutesStep.DRAFT.value)
+def build_sending_button(meeting_id: int, l10n: Localizer) -> Button:
+    return l10n.button("Send the corrections", "note", str(meeting_id), MinutesStep.DRAFT.value)
 
 
-def _build_correcting_step(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
+def _build_correcting_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -> NextStep:
     title = (
-        speech.words("A result has changed")
+        l10n.words("A result has changed")
         if facts.has_changed_result(tx, minutes)
-        else speech.words("The corrections are not sent yet")
+        else l10n.words("The corrections are not sent yet")
     )
-    names = say_corrections(find_unsent(tx, minutes).corrections, speech)
-    discard = speech.button("Discard corrections", "discard-corrections", str(minutes.meeting_id))
+    names = say_corrections(find_unsent(tx, minutes).corrections, l10n)
+    discard = l10n.button("Discard corrections", "discard-corrections", str(minutes.meeting_id))
     others = (discard,) if facts.has_unsent_corrections(tx, minutes) else ()
-    return NextStep(title, names, build_sending_button(minutes.meeting_id, speech), others=others)
+    return NextStep(title, names, build_sending_button(minutes.meeting_id, l10n), others=others)
 
 
-def _find_step_of_call(tx: Transaction, minutes: Minutes, speech: Speech) -> NextStep:
+def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> NextStep:
     vote = list_minutes_calls(tx, minutes)[-1]
-    title = speech.words("The minutes are sent round")
+    title = l10n.words("The minutes are sent round")
     if vote.id not in minutes.calls:
-        return NextStep(title, (questions.name_vote(vote, speech),))
+        return NextStep(title, (questions.name_vote(vote, l10n),))
     call = find_call(tx, vote)
     if not call.objections:
-        return NextStep(title, speech.say("They stand unless somebody objects by {at}.", at=call.ends_at))
-    texts = (*consensus.render_objections(tx, vote, speech), consensus.render_stopped_clock(call, speech))
+        return NextStep(title, l10n.say("They stand unless somebody objects by {at}.", at=call.ends_at))
+    texts = (*consensus.render_objections(tx, vote, l10n), consensus.render_stopped_clock(call, l10n))
     about = join_sentences(*(text.spans for text in texts))
-    return NextStep(speech.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
+    return NextStep(l10n.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
 
 
-def _build_drafting_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
-    draft = speech.button("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
-    advice = speech.say("I draft them from the facts.")
+def _build_drafting_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
+    draft = l10n.button("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+    advice = l10n.say("I draft them from the facts.")
     is_routine = will_plenary_take(tx, Routine.DRAFT, meeting.id)
-    return NextStep(speech.words("Write the minutes"), advice, draft, is_routine)
+    return NextStep(l10n.words("Write the minutes"), advice, draft, is_routine)
 
 
-def _build_publishing_step(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
-    publish = speech.button("Publish", "note", str(meeting.id), MinutesStep.PUBLISH.value)
+def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
+    publish = l10n.button("Publish", "note", str(meeting.id), MinutesStep.PUBLISH.value)
     if will_plenary_take(tx, Routine.PUBLISH, meeting.id):
-        advice = speech.say("They are agreed. I publish them after a day’s notice, or you can do it now.")
-        return NextStep(speech.words("I publish the minutes"), advice, publish, is_routine=True)
-    advice = speech.say("They are agreed. Once published, they can no longer change.")
+        advice = l10n.say("They are agreed. I publish them after a day’s notice, or you can do it now.")
+        return NextStep(l10n.words("I publish the minutes"), advice, publish, is_routine=True)
+    advice = l10n.say("They are agreed. Once published, they can no longer change.")
     calls = list_minutes_calls(tx, expect(tx.minutes.get(meeting.id)))
-    warnings = (text.spans for call in calls[-1:] for text in render_outage(tx, call, speech))
-    return NextStep(speech.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
+    warnings = (text.spans for call in calls[-1:] for text in render_outage(tx, call, l10n))
+    return NextStep(l10n.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
 
 
-def _find_step_of_vote(tx: Transaction, vote: Vote, speech: Speech) -> NextStep:
+def _find_step_of_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> NextStep:
     if vote.result is None:
-        closes = speech.say(
+        closes = l10n.say(
             "The minutes wait for vote {number}. It closes {at}.", number=vote.id, at=vote.closes_at
         )
-        return NextStep(speech.words("A vote is still open"), closes)
-    waits = speech.say("The minutes wait until vote {number} is final.", number=vote.id)
+        return NextStep(l10n.words("A vote is still open"), closes)
+    waits = l10n.say("The minutes wait until vote {number} is final.", number=vote.id)
     if waits_for_certifier(tx, vote):
-        certify = speech.button("Make it final", "certify", str(vote.id))
-        return NextStep(speech.words("Make vote {number} final", number=vote.id), waits, certify)
-    return NextStep(speech.words("A result is not final yet"), waits)
+        certify = l10n.button("Make it final", "certify", str(vote.id))
+        return NextStep(l10n.words("Make vote {number} final", number=vote.id), waits, certify)
+    return NextStep(l10n.words("A result is not final yet"), waits)
 
 
-def _find_step_of_draft(tx: Transaction, meeting: Meeting, speech: Speech) -> NextStep:
+def _find_step_of_draft(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
     signed_up = build_plenary_roll(tx.sign_ups.registrations(meeting.id), tx.organisations.by_id())
     if tx.community.needs_sign_up and not signed_up:
-        why = speech.say("Only organisations that signed up for the meeting can vote.")
-        remedy = speech.say("Mark who was there. Then press “Send it round”.")
-        mark = speech.button("Mark who is there", "attendance", str(meeting.id))
-        title = speech.words("Nobody could agree to the minutes")
+        why = l10n.say("Only organisations that signed up for the meeting can vote.")
+        remedy = l10n.say("Mark who was there. Then press “Send it round”.")
+        mark = l10n.button("Mark who is there", "attendance", str(meeting.id))
+        title = l10n.words("Nobody could agree to the minutes")
         return NextStep(title, join_sentences(why, remedy), mark)
     for vote in facts.list_minuted_votes(tx, meeting):
         if waits_for_certifier(tx, vote):
-            then = speech.say("Then you can send the minutes round.")
+            then = l10n.say("Then you can send the minutes round.")
             return NextStep(
-                speech.words("Make vote {number} final", number=vote.id),
+                l10n.words("Make vote {number} final", number=vote.id),
                 then,
-                speech.button("Make it final", "certify", str(vote.id)),
+                l10n.button("Make it final", "certify", str(vote.id)),
             )
-    circulate = speech.button("Send it round", "note", str(meeting.id), MinutesStep.CIRCULATE.value)
-    advice = speech.say("Read and correct them first. They are agreed unless somebody objects.")
-    return NextStep(speech.words("Send the minutes round"), advice, circulate)
+    circulate = l10n.button("Send it round", "note", str(meeting.id), MinutesStep.CIRCULATE.value)
+    advice = l10n.say("Read and correct them first. They are agreed unless somebody objects.")
+    return NextStep(l10n.words("Send the minutes round"), advice, circulate)
 
 
-def build_step_buttons(tx: Transaction, minutes: Minutes, speech: Speech) -> list[Button]:
+def build_step_buttons(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[Button]:
     """The buttons to correct the minutes and to take their next step."""
     meeting = str(minutes.meeting_id)
     state = read_minutes_state(tx, minutes)
     may_change = facts.can_be_corrected(tx, minutes)
-    buttons = [speech.button("Correct it", "edit-minutes", meeting)] if may_change else []
-    step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), speech)
+    buttons = [l10n.button("Correct it", "edit-minutes", meeting)] if may_change else []
+    step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), l10n)
     is_draft = state is MinutesState.DRAFT
     if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
-        buttons.append(speech.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
+        buttons.append(l10n.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
     if step and step.button:
         buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
         buttons += step.others
     return buttons
 
 
-def render_unsent(tx: Transaction, minutes: Minutes, speech: Speech, url: str) -> Card:
+def render_unsent(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
     """The answer to a member who asks for a draft, or for a version that members do not read."""
-    title = write_title(tx, minutes, speech)
+    title = write_title(tx, minutes, l10n)
     if find_members_version(tx, minutes):
-        why = speech.text(
+        why = l10n.text(
             "Only the secretariat and the chair can read this version. "
             "It was not sent round, or words were struck from it."
         )
-        return speech.card(title, why, link_minutes(minutes.meeting_id, speech, url))
-    return speech.card(
+        return l10n.card(title, why, link_minutes(minutes.meeting_id, l10n, url))
+    return l10n.card(
         title,
-        speech.text("This is still a draft. You can read it when it is sent round."),
-        speech.button("See the meeting", "meeting", str(minutes.meeting_id)),
+        l10n.text("This is still a draft. You can read it when it is sent round."),
+        l10n.button("See the meeting", "meeting", str(minutes.meeting_id)),
     )
 
 
@@ -184,33 +184,33 @@ _NEWS = {
 
 
 def render_next_step(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     minutes = tx.minutes.get(prompt.subject_id)
     meeting = tx.meetings.get(prompt.subject_id)
     state = read_minutes_state(tx, minutes) if minutes else None
-    step = find_next_step(tx, meeting, speech) if meeting else None
+    step = find_next_step(tx, meeting, l10n) if meeting else None
     if minutes is None or meeting is None or step is None or state not in _NEWS:
         return None
     if facts.has_unsent_corrections(tx, minutes):
         state = MinutesState.DRAFT
-    return speech.card(
-        speech.words(_NEWS[state], meeting=meeting),
-        speech.paragraph(f"{step.title}. ", *step.text),
-        speech.button("Read the minutes", "note", str(minutes.meeting_id)),
-        *build_step_buttons(tx, minutes, speech),
+    return l10n.card(
+        l10n.words(_NEWS[state], meeting=meeting),
+        l10n.paragraph(f"{step.title}. ", *step.text),
+        l10n.button("Read the minutes", "note", str(minutes.meeting_id)),
+        *build_step_buttons(tx, minutes, l10n),
     )
 
 
 def render_minutes_over(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     minutes = tx.minutes.get(prompt.subject_id)
     is_published = minutes is not None and minutes.number is not None
-    return speech.card(
-        speech.words("The minutes are published")
+    return l10n.card(
+        l10n.words("The minutes are published")
         if is_published
-        else speech.words("The minutes are not published yet"),
-        speech.paragraph(speech.title(read_meeting(tx, prompt.subject_id))),
-        speech.button("Read the minutes", "note", str(prompt.subject_id)),
+        else l10n.words("The minutes are not published yet"),
+        l10n.paragraph(l10n.title(read_meeting(tx, prompt.subject_id))),
+        l10n.button("Read the minutes", "note", str(prompt.subject_id)),
     )

@@ -29,7 +29,7 @@ from bot.minutes.cards.votes import (
     say_result,
     say_tally,
 )
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Fields, Language, Link, Spans, Strong, Text, join_list, plain
 from bot.votes.cards.questions import name_vote
@@ -58,7 +58,7 @@ class Summary:
     course: Course
 
 
-def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
+def render_outcomes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
     """The summary as a card, which is how versions store it. `read_summary` reads it."""
     items = {
         vote.id: str(minuted.number)
@@ -66,24 +66,24 @@ def render_outcomes(tx: Transaction, meeting: Meeting, speech: Speech) -> Card:
         for vote in minuted.proceedings.votes
     }
     votes = {
-        name_vote(vote, speech): _sum_up_vote(tx, vote, items.get(vote.id, NO_ITEM), speech)
+        name_vote(vote, l10n): _sum_up_vote(tx, vote, items.get(vote.id, NO_ITEM), l10n)
         for vote in list_plain_votes(tx, meeting)
     }
     numbers = number_items(tx, meeting)
     elections = {
-        name_election(tx, election, speech): _sum_up_election(
-            tx, meeting, election, items, numbers.get(election.item_id, NO_ITEM), speech
+        name_election(tx, election, l10n): _sum_up_election(
+            tx, meeting, election, items, numbers.get(election.item_id, NO_ITEM), l10n
         )
         for election in list_minuted_elections(tx, meeting)
     }
-    agreed = speech.say("Agreed in the room")
+    agreed = l10n.say("Agreed in the room")
     decisions = {
         entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
         for entry in list_decisions(tx, meeting)
     }
-    participation = say_participation(tx, meeting, speech)
-    summary = Summary(participation, votes, elections, decisions, read_course(tx, meeting, speech))
-    return speech.card(speech.words("Decided"), *_write_summary(summary, speech.language))
+    participation = say_participation(tx, meeting, l10n)
+    summary = Summary(participation, votes, elections, decisions, read_course(tx, meeting, l10n))
+    return l10n.card(l10n.words("Decided"), *_write_summary(summary, l10n.language))
 
 
 def replace_summary(card: Card, summary: Summary) -> Card:
@@ -141,19 +141,19 @@ def _read_pairs(fields: Fields) -> dict[str, Outcome]:
     }
 
 
-def _sum_up_vote(tx: Transaction, vote: Vote, item: str, speech: Speech) -> Outcome:
+def _sum_up_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> Outcome:
     decides = not vote.rule.straw and vote.state is not VoteState.VOID
-    result = say_result(tx, vote, speech) if decides else ()
+    result = say_result(tx, vote, l10n) if decides else ()
     if vote.state not in COUNTED_STATES:
         return Outcome(item, result)
-    statement = say_endorsement(tx, vote, speech)
+    statement = say_endorsement(tx, vote, l10n)
     if statement and gives_endorsement(vote):
-        result = say_tally(tx, vote, speech) or result
-    return Outcome(item, result, _link_count(vote, speech), statement)
+        result = say_tally(tx, vote, l10n) or result
+    return Outcome(item, result, _link_count(vote, l10n), statement)
 
 
-def _link_count(vote: Vote, speech: Speech) -> Spans:
-    return (Link(speech.words("Check this result"), f"/votes/{vote.id}"),)
+def _link_count(vote: Vote, l10n: Localizer) -> Spans:
+    return (Link(l10n.words("Check this result"), f"/votes/{vote.id}"),)
 
 
 def _sum_up_election(
@@ -162,30 +162,30 @@ def _sum_up_election(
     election: Election,
     items: Mapping[int, str],
     own_item: str,
-    speech: Speech,
+    l10n: Localizer,
 ) -> Outcome:
     votes = list_election_votes(tx, meeting, election)
     item = items.get(votes[0].id, NO_ITEM) if votes else own_item
-    result = say_elected(tx, election, speech)
+    result = say_elected(tx, election, l10n)
     counted = [vote for vote in votes if vote.state in COUNTED_STATES]
     if not counted:
         return Outcome(item, result)
-    return Outcome(item, result, _link_count(counted[-1], speech))
+    return Outcome(item, result, _link_count(counted[-1], l10n))
 
 
-def say_elected(tx: Transaction, election: Election, speech: Speech) -> Spans:
+def say_elected(tx: Transaction, election: Election, l10n: Localizer) -> Spans:
     votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
     votes = [vote for vote in votes if vote.state is not VoteState.VOID]  # such as a replaced draft
     seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
     people = join_list(
-        (keep_person(tx, c.member_id, c.organisation_id, speech, election.meeting_id),) for c in seated
+        (keep_person(tx, c.member_id, c.organisation_id, l10n, election.meeting_id),) for c in seated
     )
     if any(vote.result is None for vote in votes):
-        word = speech.words("Still open")
+        word = l10n.words("Still open")
     elif not all(map(is_final, votes)):
-        word = speech.words("Not final yet")
+        word = l10n.words("Not final yet")
     elif election.state is ElectionState.SETTLED and not people:
-        word = speech.words("No seat filled")
+        word = l10n.words("No seat filled")
     else:
-        word = speech.words("Elected") if people else speech.words("Not decided")
-    return speech.say("{label}: {text}", label=Strong(word), text=people) if people else (Strong(word),)
+        word = l10n.words("Elected") if people else l10n.words("Not decided")
+    return l10n.say("{label}: {text}", label=Strong(word), text=people) if people else (Strong(word),)

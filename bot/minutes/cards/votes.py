@@ -16,7 +16,7 @@ from bot.facts.elections import name_seat
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.votes import find_shown_figures
 from bot.minutes.cards.persons import keep_person, keep_voters, mark_persons
-from bot.phrases import Cell, Speech
+from bot.phrases import Cell, Localizer
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Style, Table, Text, join_sentences, plain
 from bot.votes.cards import consensus, count_stages, endorsements, history, results
@@ -33,112 +33,112 @@ def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -
     return [vote for vote in list_minuted_votes(tx, meeting) if vote.id in own]
 
 
-def render_votes(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     body: list[Element] = []
     for vote in list_plain_votes(tx, meeting):
-        body.append(speech.paragraph(Strong(name_vote(vote, speech)), style=Style.SUBHEADING))
-        body.append(speech.paragraph(_write_motion(tx, vote, speech)))
-        body += _render_result(tx, vote, speech)
+        body.append(l10n.paragraph(Strong(name_vote(vote, l10n)), style=Style.SUBHEADING))
+        body.append(l10n.paragraph(_write_motion(tx, vote, l10n)))
+        body += _render_result(tx, vote, l10n)
     return body
 
 
-def write_question(vote: Vote, speech: Speech) -> str:
-    return plain(say_question(vote.rule, speech))
+def write_question(vote: Vote, l10n: Localizer) -> str:
+    return plain(say_question(vote.rule, l10n))
 
 
-def name_topic(tx: Transaction, vote: Vote, speech: Speech) -> str:
+def name_topic(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     """“Endorsement of …”, the name of an election, or the question of any other vote."""
     if election := tx.elections.of_vote(vote.id):
-        return elections.name_election(tx, election, speech)
+        return elections.name_election(tx, election, l10n)
     if not _seeks_endorsement(vote):
-        return write_question(vote, speech)
-    return speech.words("Endorsement of {subject}", subject=_name_subject(tx, vote, speech))
+        return write_question(vote, l10n)
+    return l10n.words("Endorsement of {subject}", subject=_name_subject(tx, vote, l10n))
 
 
-def _write_motion(tx: Transaction, vote: Vote, speech: Speech) -> str:
+def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     """A question that somebody has typed stays, because it can contain conditions."""
-    question = write_question(vote, speech)
+    question = write_question(vote, l10n)
     if not _seeks_endorsement(vote):
         return question
-    usual = endorsements.write_endorsement_question(tx, Subject.parse(vote.rule.subject), speech)
-    return name_topic(tx, vote, speech) if question == usual else question
+    usual = endorsements.write_endorsement_question(tx, Subject.parse(vote.rule.subject), l10n)
+    return name_topic(tx, vote, l10n) if question == usual else question
 
 
 def _seeks_endorsement(vote: Vote) -> bool:
     return bool(vote.rule.endorses and vote.rule.subject and not vote.rule.withdraws)
 
 
-def _name_subject(tx: Transaction, vote: Vote, speech: Speech) -> str:
+def _name_subject(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     subject = Subject.parse(vote.rule.subject)
-    name = endorsements.name_subject(tx, subject, speech)
+    name = endorsements.name_subject(tx, subject, l10n)
     if subject.kind is SubjectKind.MANDATE:
-        return speech.words("the {mandate}", mandate=name)
+        return l10n.words("the {mandate}", mandate=name)
     if subject.version > 1:
-        return speech.words("“{title}”, version {version}", title=name, version=subject.version)
-    return speech.words("“{title}”", title=name)
+        return l10n.words("“{title}”, version {version}", title=name, version=subject.version)
+    return l10n.words("“{title}”", title=name)
 
 
-def say_endorsement(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def say_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """“The meeting endorsed …” once that is final, otherwise “Endorsement of …”. Nothing for other votes."""
     if not _seeks_endorsement(vote):
         return ()
     if not gives_endorsement(vote):
-        return (name_topic(tx, vote, speech),)
-    return speech.say("The meeting endorsed {subject}.", subject=_name_subject(tx, vote, speech))
+        return (name_topic(tx, vote, l10n),)
+    return l10n.say("The meeting endorsed {subject}.", subject=_name_subject(tx, vote, l10n))
 
 
-def _render_result(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
-    sentences = join_sentences(say_result(tx, vote, speech), _say_turnout(tx, vote, speech))
-    body: list[Element] = [speech.paragraph(*sentences)]
+def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
+    sentences = join_sentences(say_result(tx, vote, l10n), _say_turnout(tx, vote, l10n))
+    body: list[Element] = [l10n.paragraph(*sentences)]
     if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
-        body += consensus.render_objections(tx, vote, speech)
+        body += consensus.render_objections(tx, vote, l10n)
     elif vote.state in COUNTED_STATES and (figures := find_shown_figures(tx, vote)):
-        body += history.render_vetoes(tx, vote, speech)
+        body += history.render_vetoes(tx, vote, l10n)
         if isinstance(figures, Contest) and tx.elections.of_vote(vote.id) is None:
-            body.append(_render_options(vote, figures, speech))
+            body.append(_render_options(vote, figures, l10n))
     if vote.rule.subject:
-        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), speech)
-        body.append(speech.paragraph(*subject, style=Style.MUTED))
+        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), l10n)
+        body.append(l10n.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
-    return keep_voters((*body, *render_history(tx, vote, speech)), speech)
+    return keep_voters((*body, *render_history(tx, vote, l10n)), l10n)
 
 
-def _render_options(vote: Vote, contest: Contest, speech: Speech) -> Text:
+def _render_options(vote: Vote, contest: Contest, l10n: Localizer) -> Text:
     """All options with their numbers, because the result only names the winner."""
-    chart = results.render_chart(vote.rule, contest, speech)
+    chart = results.render_chart(vote.rule, contest, l10n)
     numbers = " · ".join(f"{option} ({number})" for option, number in chart.bars)
-    return speech.text("{label}: {text}", label=chart.title, text=numbers)
+    return l10n.text("{label}: {text}", label=chart.title, text=numbers)
 
 
-def say_result(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def say_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """“Endorsed, with 21 for, 4 against and 2 abstained.” A result that can still change says so."""
     if vote.state is VoteState.VOID:
-        return (Strong(speech.words("Cancelled.")),)
+        return (Strong(l10n.words("Cancelled.")),)
     if vote.result is None:
-        return speech.say("It is open until {at}.", at=vote.closes_at)
-    return join_sentences(_say_outcome(tx, vote, speech), _say_finality(vote, speech))
+        return l10n.say("It is open until {at}.", at=vote.closes_at)
+    return join_sentences(_say_outcome(tx, vote, l10n), _say_finality(vote, l10n))
 
 
-def say_tally(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def say_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """The numbers without the outcome; nothing if the vote keeps them secret."""
     tally = find_shown_figures(tx, vote)
     if not isinstance(tally, Tally):
         return ()
-    return speech.say(
+    return l10n.say(
         "{yes} for, {no} against, {abstain} abstained.", yes=tally.yes, no=tally.no, abstain=tally.abstain
     )
 
 
-def _say_finality(vote: Vote, speech: Speech) -> Spans:
-    return () if is_final(vote) else speech.say("Not final yet.")
+def _say_finality(vote: Vote, l10n: Localizer) -> Spans:
+    return () if is_final(vote) else l10n.say("Not final yet.")
 
 
-def _say_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    word = _name_outcome(vote, speech)
+def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    word = _name_outcome(vote, l10n)
     figures = find_shown_figures(tx, vote)
     if not word or figures is None or isinstance(figures, Contest):
-        return results.say_outcome(tx, vote, speech)
-    return speech.say(
+        return results.say_outcome(tx, vote, l10n)
+    return l10n.say(
         "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
         outcome=Strong(word),
         yes=figures.yes,
@@ -147,54 +147,52 @@ def _say_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     )
 
 
-def _name_outcome(vote: Vote, speech: Speech) -> str:
+def _name_outcome(vote: Vote, l10n: Localizer) -> str:
     """The word for a motion that has passed or was rejected; "" for any other result."""
     endorses = vote.rule.endorses and not vote.rule.withdraws and vote.state is VoteState.CERTIFIED
     if vote.result is Result.PASSED:
-        return speech.words("Endorsed") if endorses else speech.words("Passed")
-    return speech.words("Rejected") if vote.result is Result.NOT_PASSED else ""
+        return l10n.words("Endorsed") if endorses else l10n.words("Passed")
+    return l10n.words("Rejected") if vote.result is Result.NOT_PASSED else ""
 
 
-def _say_turnout(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def _say_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     figures = find_shown_figures(tx, vote) if _has_count(vote) else None
-    return join_sentences(*results.say_turnout(figures, speech)) if figures else ()
+    return join_sentences(*results.say_turnout(figures, l10n)) if figures else ()
 
 
 def _has_count(vote: Vote) -> bool:
     return vote.state in COUNTED_STATES and vote.rule.kind is not Kind.CONSENSUS
 
 
-def render_elections(tx: Transaction, meeting: Meeting, speech: Speech) -> list[Element]:
+def render_elections(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     """Each election with its seats. The whole counts follow, because visitors cannot open the votes."""
     body: list[Element] = []
     counts: list[Element] = []
     for election in list_minuted_elections(tx, meeting):
-        body.append(speech.paragraph(elections.name_election(tx, election, speech), style=Style.SUBHEADING))
-        body.append(render_seats(tx, election, speech))
-        labels = list_candidate_labels(tx, election, speech)
+        body.append(l10n.paragraph(elections.name_election(tx, election, l10n), style=Style.SUBHEADING))
+        body.append(render_seats(tx, election, l10n))
+        labels = list_candidate_labels(tx, election, l10n)
         for vote in list_election_votes(tx, meeting, election):
-            body += mark_persons((_render_question(vote, speech), *_render_result(tx, vote, speech)), labels)
-            counts += mark_persons(_render_count(tx, vote, speech), labels)
-    heading = speech.paragraph(name_counts(speech), style=Style.SUBHEADING)
+            body += mark_persons((_render_question(vote, l10n), *_render_result(tx, vote, l10n)), labels)
+            counts += mark_persons(_render_count(tx, vote, l10n), labels)
+    heading = l10n.paragraph(name_counts(l10n), style=Style.SUBHEADING)
     return [*body, heading, *counts] if counts else body
 
 
-def name_counts(speech: Speech) -> str:
-    return speech.words("How the elections were counted")
+def name_counts(l10n: Localizer) -> str:
+    return l10n.words("How the elections were counted")
 
 
-def _render_question(vote: Vote, speech: Speech) -> Text:
-    return speech.text(
-        "{label}: {text}", label=Strong(name_vote(vote, speech)), text=write_question(vote, speech)
-    )
+def _render_question(vote: Vote, l10n: Localizer) -> Text:
+    return l10n.text("{label}: {text}", label=Strong(name_vote(vote, l10n)), text=write_question(vote, l10n))
 
 
-def _render_count(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def _render_count(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     figures = find_shown_figures(tx, vote) if _has_count(vote) else None
     if not isinstance(figures, Contest):
         return []
-    stages = map(_flatten_heading, count_stages.render_count(vote.rule, figures, speech))
-    return [_render_question(vote, speech), _render_options(vote, figures, speech), *stages]
+    stages = map(_flatten_heading, count_stages.render_count(vote.rule, figures, l10n))
+    return [_render_question(vote, l10n), _render_options(vote, figures, l10n), *stages]
 
 
 def _flatten_heading(element: Element) -> Element:
@@ -204,26 +202,26 @@ def _flatten_heading(element: Element) -> Element:
     return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
 
 
-def render_seats(tx: Transaction, election: Election, speech: Speech) -> Table:
+def render_seats(tx: Transaction, election: Election, l10n: Localizer) -> Table:
     holders = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
     rows: list[tuple[Cell, ...]] = []
     for slug in election.seats:
         holder = holders.get(slug)
         person = (
-            keep_person(tx, holder.member_id, holder.organisation_id, speech, election.meeting_id)
+            keep_person(tx, holder.member_id, holder.organisation_id, l10n, election.meeting_id)
             if holder
-            else speech.words("not filled")
+            else l10n.words("not filled")
         )
-        rows.append((name_seat(tx, slug, speech), person))
-    return speech.table((speech.words("Seat"), speech.words("Elected")), rows)
+        rows.append((name_seat(tx, slug, l10n), person))
+    return l10n.table((l10n.words("Seat"), l10n.words("Elected")), rows)
 
 
-def list_candidate_labels(tx: Transaction, election: Election, speech: Speech) -> dict[str, Person]:
+def list_candidate_labels(tx: Transaction, election: Election, l10n: Localizer) -> dict[str, Person]:
     """The names of the candidates, now and as options in the votes."""
     labels: dict[str, Person] = {}
     votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
     for candidate in tx.elections.candidates(election.id):
-        who = keep_person(tx, candidate.member_id, candidate.organisation_id, speech, election.meeting_id)
+        who = keep_person(tx, candidate.member_id, candidate.organisation_id, l10n, election.meeting_id)
         labels[election_facts.name_candidate(tx, candidate)] = who
         for vote in filter(None, votes_held):
             options = (option for option in vote.rule.options if option.key == candidate.key)

@@ -43,7 +43,7 @@ TRANSLATION = Param(
     "Other languages",
     optional=True,
     hint="Without this, their readers get your text too.",
-    options=lambda ctx: [(YES, ctx.speech.words("Leave them: this is a translation"))],
+    options=lambda ctx: [(YES, ctx.l10n.words("Leave them: this is a translation"))],
 )
 _TEXT = Param("text", Takes.TEXT, "Text", optional=True, shaped=True, limit=LONGEST_BOX)
 _KEYS = (
@@ -91,7 +91,7 @@ def correct(ctx: Context) -> Reply:
     ctx.exact["language"] = language
     text = ctx.text("text")
     if part is Part.DECISIONS:
-        text = spell_out_lines(ctx.speech.prose(text).lines) if text != editors.AS_RECORDED else text
+        text = spell_out_lines(ctx.l10n.prose(text).lines) if text != editors.AS_RECORDED else text
     return _save_parts(editing, {part: text})
 
 
@@ -119,9 +119,9 @@ def _read_language(ctx: Context) -> str:
 
 
 def _find_original(editing: Editing, part: Part) -> Original:
-    speech = editing.ctx.speeches(_read_language(editing.ctx))
-    drafted = render_minutes_part(editing.ctx.tx, editing.meeting, part, editing.texts, speech)
-    return find_part_text(editing.texts, part, drafted, speech)
+    l10n = editing.ctx.localizers(_read_language(editing.ctx))
+    drafted = render_minutes_part(editing.ctx.tx, editing.meeting, part, editing.texts, l10n)
+    return find_part_text(editing.texts, part, drafted, l10n)
 
 
 def _read_decisions(editing: Editing) -> dict[Original, str]:
@@ -160,7 +160,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     boxes = (
         Paragraph(
             name,
-            ctx.speech.words(TITLES[part]),
+            ctx.l10n.words(TITLES[part]),
             values[name],
             optional=True,
             limit=editors.find_limit(_find_original(editing, part)),
@@ -172,7 +172,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     mark = YES if _is_replaced_elsewhere(editing, _read_part(ctx)) else ""
     intro = (
         ctx.muted("This changes the text, not the tables. To undo all corrections, write only “-”."),
-        link_minutes(editing.meeting.id, ctx.speech, ctx.url),
+        link_minutes(editing.meeting.id, ctx.l10n, ctx.url),
         *editing.render_round(),
     )
     params = (*_KEYS, TRANSLATION) if len(ctx.tx.community.languages) > 1 else _KEYS
@@ -241,11 +241,11 @@ def _save_parts(editing: Editing, changes: Mapping[Part, str]) -> Reply:
             form = _open_decision_form(editing, text)
     if form and len(changes) == 1:
         return Reply(form)
-    shown = [ctx.speech.prose(ctx.text("text"))] if ctx.text("text") not in ("", editors.AS_RECORDED) else []
+    shown = [ctx.l10n.prose(ctx.text("text"))] if ctx.text("text") not in ("", editors.AS_RECORDED) else []
     saved = editing.finish(Kind.PART.of(next(iter(changes))), *shown)
     if form is None:
         return saved
-    return Reply(replace(form, intro=(ctx.speech.text("I have saved your other changes."), *form.intro)))
+    return Reply(replace(form, intro=(ctx.l10n.text("I have saved your other changes."), *form.intro)))
 
 
 def _replace_part(editing: Editing, original: Original, text: str, *, is_translation: bool) -> None:
@@ -259,7 +259,7 @@ def _replace_part(editing: Editing, original: Original, text: str, *, is_transla
 
 
 def _split_decisions(ctx: Context, text: str) -> list[tuple[str, str]]:
-    return read_decisions(ctx.speech.card("", *map(ctx.speech.paragraph, tidy_lines(text).splitlines())))
+    return read_decisions(ctx.l10n.card("", *map(ctx.l10n.paragraph, tidy_lines(text).splitlines())))
 
 
 def _translate_decisions(editing: Editing, text: str) -> None:
@@ -292,10 +292,8 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
         )
     else:
         form = open_other_form(ctx, "decide", {"meeting": str(editing.meeting.id), "text": new})
-    notice = ctx.speech.text(
-        "A decision changes only in its own form, so I have not saved this:", Style.NOTICE
-    )
-    return replace(form, intro=(notice, ctx.speech.prose(quote_plain(text or "—")), *form.intro))
+    notice = ctx.l10n.text("A decision changes only in its own form, so I have not saved this:", Style.NOTICE)
+    return replace(form, intro=(notice, ctx.l10n.prose(quote_plain(text or "—")), *form.intro))
 
 
 @router.command(
@@ -339,5 +337,5 @@ def _open_replaced_agenda(editing: Editing, keys: Mapping[str, str]) -> Form:
     form = open_other_form(ctx, "edit-minutes", {**keys, "passage": Kind.PART.of(Part.AGENDA)})
     if not ctx.text("text"):
         return form
-    notice = ctx.speech.text("The items are now one text, so I have not saved this:", Style.NOTICE)
-    return replace(form, intro=(notice, ctx.speech.prose(ctx.text("text")), *form.intro))
+    notice = ctx.l10n.text("The items are now one text, so I have not saved this:", Style.NOTICE)
+    return replace(form, intro=(notice, ctx.l10n.prose(ctx.text("text")), *form.intro))

@@ -63,7 +63,7 @@ MEETING = Param(
     Takes.MEETING,
     "Meeting",
     options=lambda ctx: [
-        (str(n.meeting_id), cards.write_title(ctx.tx, n, ctx.speech)) for n in ctx.tx.minutes.list_latest()
+        (str(n.meeting_id), cards.write_title(ctx.tx, n, ctx.l10n)) for n in ctx.tx.minutes.list_latest()
     ],
 )
 STEP = Param(
@@ -95,7 +95,7 @@ def _offer_objecting(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
     for call in list_minutes_calls(ctx.tx, minutes)[-1:]:
         is_called = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
         if is_called:
-            return build_own_buttons(ctx.tx, call, ctx.member, ctx.speech)
+            return build_own_buttons(ctx.tx, call, ctx.member, ctx.l10n)
     return ()
 
 
@@ -105,13 +105,13 @@ def _is_too_early(ctx: Context, minutes: Minutes) -> bool:
 
 def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     if _is_too_early(ctx, minutes):
-        return Reply(render_unsent(ctx.tx, minutes, ctx.speech, ctx.url))
-    card = cards.render_summary(ctx.tx, minutes, ctx.speech, ctx.url)
+        return Reply(render_unsent(ctx.tx, minutes, ctx.l10n, ctx.url))
+    card = cards.render_summary(ctx.tx, minutes, ctx.l10n, ctx.url)
     may_sign_in = ctx.has_pages and ctx.in_chat
     private = (
         ctx.muted("Names are in the members’ edition only: sign in to read it.") if may_sign_in else None
     )
-    buttons = build_step_buttons(ctx.tx, minutes, ctx.speech) if ctx.is_allowed(Action.ADMINISTER) else []
+    buttons = build_step_buttons(ctx.tx, minutes, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
     buttons = [*buttons, *_offer_objecting(ctx, minutes)]
     notes = (_explain_wait(ctx, minutes), private)
     sign_in = ctx.button("Sign in", "web", f"notes/{minutes.meeting_id}") if may_sign_in else None
@@ -132,19 +132,19 @@ def offer_sending(ctx: Context, meeting_id: int) -> list[Element | Button]:
     minutes = ctx.tx.minutes.get(meeting_id)
     if minutes is None or not has_unsent_corrections(ctx.tx, minutes):
         return []
-    notice = ctx.speech.text("The minutes have corrections that are not sent yet.", Style.NOTICE)
+    notice = ctx.l10n.text("The minutes have corrections that are not sent yet.", Style.NOTICE)
     may_send = ctx.is_allowed(Action.ADMINISTER) and can_be_corrected(ctx.tx, minutes)
-    return [notice, build_sending_button(meeting_id, ctx.speech)] if may_send else [notice]
+    return [notice, build_sending_button(meeting_id, ctx.l10n)] if may_send else [notice]
 
 
 def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
     """Tells a secretary what the minutes wait for, if no button says it."""
     if not ctx.is_allowed(Action.ADMINISTER):
         return None
-    step = find_next_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.speech)
+    step = find_next_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
     if step and step.others:
-        return ctx.speech.paragraph(f"{step.title}. ", *step.text)
-    return ctx.speech.paragraph(*step.text) if step and step.button is None else None
+        return ctx.l10n.paragraph(f"{step.title}. ", *step.text)
+    return ctx.l10n.paragraph(*step.text) if step and step.button is None else None
 
 
 @router.command(
@@ -160,16 +160,16 @@ def read_minutes(ctx: Context) -> Reply:
     """The members' edition, for people who cannot reach its page. A draft follows the facts."""
     minutes = find_minutes(ctx)
     if _is_too_early(ctx, minutes):
-        return Reply(render_unsent(ctx.tx, minutes, ctx.speech, ctx.url))
+        return Reply(render_unsent(ctx.tx, minutes, ctx.l10n, ctx.url))
     is_unsent = is_being_written(ctx.tx, minutes.meeting_id)
     has_draft = ctx.is_allowed(Action.DECIDE) and (is_unsent or has_unsent_corrections(ctx.tx, minutes))
     version = None if has_draft else find_members_version(ctx.tx, minutes)
     content = (
         read_content(version.content)
         if version
-        else preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.speech)
+        else preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
     )
-    card = cards.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.speech)
+    card = cards.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.l10n)
     comments = _offer_comments(ctx, minutes)
     if not ctx.is_allowed(Action.ADMINISTER):
         return ctx.show(card.title, *card.body, *comments)
@@ -178,7 +178,7 @@ def read_minutes(ctx: Context) -> Reply:
         ctx.button("Record a decision", "decide", str(minutes.meeting_id)),
         ctx.button("Give an action", "action", form=True),
     )
-    steps = build_step_buttons(ctx.tx, minutes, ctx.speech)
+    steps = build_step_buttons(ctx.tx, minutes, ctx.l10n)
     return ctx.show(card.title, *card.body, Actions(additions) if is_unsent else None, *steps, *comments)
 
 
@@ -187,7 +187,7 @@ def _find_latest(ctx: Context) -> Minutes:
     if not latest:
         raise Refusal(
             "{note}: not written yet.",
-            note=cards.name_minutes(ctx.tx, ctx.speech),
+            note=cards.name_minutes(ctx.tx, ctx.l10n),
             remedy="The draft comes after the meeting.",
         )
     return latest[0]
@@ -199,11 +199,11 @@ def find_minutes(ctx: Context) -> Minutes:
     if minutes is None:
         refusal = Refusal(
             "{note}, {meeting}: not written yet.",
-            note=cards.name_minutes(ctx.tx, ctx.speech),
+            note=cards.name_minutes(ctx.tx, ctx.l10n),
             meeting=meeting,
             remedy="The draft comes after the meeting.",
         )
-        if ctx.is_allowed(Action.ADMINISTER) and find_next_step(ctx.tx, meeting, ctx.speech):
+        if ctx.is_allowed(Action.ADMINISTER) and find_next_step(ctx.tx, meeting, ctx.l10n):
             raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
         raise refusal.offer("See the meeting", "meeting", str(meeting.id))
     return minutes
@@ -219,13 +219,13 @@ def _draft(ctx: Context) -> Reply:
         refuse_settled(ctx, before)
         if not is_being_written(ctx.tx, meeting.id):
             return _send_corrections(ctx, before)
-    minutes = draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
-    question = ctx.speech.words("Draft the minutes of {meeting}?", meeting=meeting)
-    ctx.propose(question, yes=ctx.speech.words("Draft the minutes"))
+    minutes = draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
+    question = ctx.l10n.words("Draft the minutes of {meeting}?", meeting=meeting)
+    ctx.propose(question, yes=ctx.l10n.words("Draft the minutes"))
     headline = (
-        ctx.speech.text("Nothing has changed since version {number}.", number=minutes.latest.number)
+        ctx.l10n.text("Nothing has changed since version {number}.", number=minutes.latest.number)
         if before and minutes.latest == before.latest
-        else ctx.speech.text("Drafted from what is recorded: version {number}.", number=minutes.latest.number)
+        else ctx.l10n.text("Drafted from what is recorded: version {number}.", number=minutes.latest.number)
     )
     return _show_minutes(ctx, minutes, headline)
 
@@ -233,24 +233,22 @@ def _draft(ctx: Context) -> Reply:
 def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     if not needs_new_version(ctx.tx, before):
         refuse_agreed(ctx, before)
-        unchanged = ctx.speech.text(
-            "Nothing has changed since version {number}.", number=before.latest.number
-        )
+        unchanged = ctx.l10n.text("Nothing has changed since version {number}.", number=before.latest.number)
         return _show_minutes(ctx, before, unchanged)
     refuse_ended_call(ctx, before)
     refuse_awaited_votes(ctx, before)
-    minutes = send_corrections(ctx.tx, before, ctx.speeches, ctx.member.id)
-    question = ctx.speech.words("Send the corrections?")
-    names = ctx.speech.paragraph(*say_corrections(minutes.latest.changes, ctx.speech))
-    warnings = render_replaced(read_content(minutes.latest.content), ctx.speech)
-    yes = ctx.speech.words("Send the corrections")
+    minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id)
+    question = ctx.l10n.words("Send the corrections?")
+    names = ctx.l10n.paragraph(*say_corrections(minutes.latest.changes, ctx.l10n))
+    warnings = render_replaced(read_content(minutes.latest.content), ctx.l10n)
+    yes = ctx.l10n.words("Send the corrections")
     if is_being_written(ctx.tx, minutes.meeting_id):
         minutes = _open_call(ctx, minutes)
-        again = ctx.speech.text("The minutes were agreed, so this starts a new round.")
+        again = ctx.l10n.text("The minutes were agreed, so this starts a new round.")
         ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes)
     else:
         ctx.propose(question, names, *warnings, yes=yes)
-    return _show_minutes(ctx, minutes, ctx.speech.text("The corrections are sent."), names)
+    return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections are sent."), names)
 
 
 def _circulate(ctx: Context) -> Reply:
@@ -268,19 +266,19 @@ def _circulate(ctx: Context) -> Reply:
         )
     refuse_awaited_votes(ctx, draft)
     meeting = read_meeting(ctx.tx, draft.meeting_id)
-    sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id))
+    sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id))
     ctx.confirm(
-        ctx.speech.words("Send the minutes of {meeting} round?", meeting=meeting),
+        ctx.l10n.words("Send the minutes of {meeting} round?", meeting=meeting),
         _render_window(ctx),
-        *render_replaced(read_content(sent.latest.content), ctx.speech),
-        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
-        yes=ctx.speech.words("Send it round"),
+        *render_replaced(read_content(sent.latest.content), ctx.l10n),
+        cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
+        yes=ctx.l10n.words("Send it round"),
     )
-    return _show_minutes(ctx, sent, ctx.speech.text("Sent round to all voters."))
+    return _show_minutes(ctx, sent, ctx.l10n.text("Sent round to all voters."))
 
 
 def _render_window(ctx: Context) -> Text:
-    return ctx.speech.text(
+    return ctx.l10n.text(
         "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
         length=_find_profile(ctx).window,
     )
@@ -289,7 +287,7 @@ def _render_window(ctx: Context) -> Text:
 def _open_call(ctx: Context, draft: Minutes) -> Minutes:
     profile = _find_profile(ctx)
     question = say_in_each(
-        ctx.tx.community.languages, ctx.speeches, lambda speech: cards.write_question(ctx.tx, draft, speech)
+        ctx.tx.community.languages, ctx.localizers, lambda l10n: cards.write_question(ctx.tx, draft, l10n)
     )
     call = ctx.tx.votes.add_draft(
         ctx.tx.groups.plenary.id,
@@ -344,23 +342,21 @@ def _publish(ctx: Context) -> Reply:
     has_unsent = has_unsent_corrections(ctx.tx, agreed)
     if has_unsent and read_content(agreed.latest.content).has_earlier_layout:  # publishing drafts it again
         raise build_unsent_refusal(agreed)
-    published = publish_minutes(ctx.tx, meeting, ctx.speeches, ctx.member.id)
+    published = publish_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     numbered = cards.write_number(ctx.tx, published)
     ctx.confirm(
-        ctx.speech.words("Publish the minutes of {meeting}?", meeting=meeting),
-        ctx.speech.text("Published minutes get their number and can no longer change."),
-        ctx.speech.text("The unsent corrections will not be in them.", Style.NOTICE) if has_unsent else None,
+        ctx.l10n.words("Publish the minutes of {meeting}?", meeting=meeting),
+        ctx.l10n.text("Published minutes get their number and can no longer change."),
+        ctx.l10n.text("The unsent corrections will not be in them.", Style.NOTICE) if has_unsent else None,
         *(
-            ctx.speech.text(
-                "This result becomes final too: {vote}", vote=say_numbered_question(vote, ctx.speech)
-            )
+            ctx.l10n.text("This result becomes final too: {vote}", vote=say_numbered_question(vote, ctx.l10n))
             for vote in pending
         ),
-        *render_replaced(read_content(published.latest.content), ctx.speech),
-        cards.link_public_edition(meeting.id, ctx.speech, ctx.url),
-        yes=ctx.speech.words("Publish the minutes"),
+        *render_replaced(read_content(published.latest.content), ctx.l10n),
+        cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
+        yes=ctx.l10n.words("Publish the minutes"),
     )
-    return _show_minutes(ctx, published, ctx.speech.text("Published as {number}.", number=numbered))
+    return _show_minutes(ctx, published, ctx.l10n.text("Published as {number}.", number=numbered))
 
 
 _STEPS: Mapping[MinutesStep, Callable[[Context], Reply]] = {

@@ -36,7 +36,7 @@ class Editing:
     texts: Texts
 
     def list_passages(self) -> list[Passage]:
-        return list_passages(self.ctx.tx, self.meeting, self.texts, self.ctx.speech)
+        return list_passages(self.ctx.tx, self.meeting, self.texts, self.ctx.l10n)
 
     def find_passage(self) -> Passage:
         for passage in self.list_passages():
@@ -46,13 +46,11 @@ class Editing:
         raise refusal.offer("Correct the minutes", "edit-minutes", str(self.meeting.id))
 
     def list_language_rows(self, passage: Passage) -> list[editors.Row]:
-        return [
-            *editors.list_language_rows(self.ctx.tx, self.meeting.id, passage, self.texts, self.ctx.speech)
-        ]
+        return [*editors.list_language_rows(self.ctx.tx, self.meeting.id, passage, self.texts, self.ctx.l10n)]
 
     def render_round(self) -> list[Text]:
         if not is_being_written(self.ctx.tx, self.meeting.id):
-            return [self.ctx.speech.text("Corrections stay in a draft until you send them.")]
+            return [self.ctx.l10n.text("Corrections stay in a draft until you send them.")]
         return []
 
     def save_original(self, original: Original, text: str) -> None:
@@ -88,9 +86,9 @@ class Editing:
             follow_changed_entry(ctx.tx, self.meeting.id)
             body += (*shown, *offer_sending(ctx, self.meeting.id))
         elif self.minutes:
-            latest = draft_minutes(ctx.tx, self.meeting, ctx.speeches, ctx.member.id).latest
-            body.append(ctx.speech.text("This is version {number}.", number=latest.number))
-            body += (*shown, *editors.render_replaced(read_content(latest.content), ctx.speech))
+            latest = draft_minutes(ctx.tx, self.meeting, ctx.localizers, ctx.member.id).latest
+            body.append(ctx.l10n.text("This is version {number}.", number=latest.number))
+            body += (*shown, *editors.render_replaced(read_content(latest.content), ctx.l10n))
         after = Editing(ctx, self.meeting, None, Texts(ctx.tx, self.meeting.id))
         passages = (passage for passage in after.list_passages() if passage.key == key)
         rows = [
@@ -118,7 +116,7 @@ def open_editing(ctx: Context) -> Editing:
     require_editable(ctx)  # a form can be built without `requires`
     meeting = find_minuted_meeting(ctx)
     minutes = ctx.tx.minutes.get(meeting.id)
-    return Editing(ctx, meeting, minutes, read_texts(ctx.tx, meeting.id, minutes, ctx.speech))
+    return Editing(ctx, meeting, minutes, read_texts(ctx.tx, meeting.id, minutes, ctx.l10n))
 
 
 def _check_length(original: Original, text: str) -> str:

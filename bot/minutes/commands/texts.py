@@ -93,29 +93,25 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
         return _offer_attendance(ctx, form)
     editing = open_editing(ctx)
     passage = editing.find_passage()
-    outcomes = list(editors.list_outcome_rows(ctx.tx, passage, ctx.speech))
+    outcomes = list(editors.list_outcome_rows(ctx.tx, passage, ctx.l10n))
     languages = editing.list_language_rows(passage)
-    intro = (ctx.speech.text("{label}: {text}", label=Strong(row.badge), text=row.text) for row in outcomes)
+    intro = (ctx.l10n.text("{label}: {text}", label=Strong(row.badge), text=row.text) for row in outcomes)
     changes = (
-        replace(
-            row.buttons[0], label=ctx.speech.words("Correct “{part}”", part=ctx.speech.excerpt(one.text, 20))
-        )
+        replace(row.buttons[0], label=ctx.l10n.words("Correct “{part}”", part=ctx.l10n.excerpt(one.text, 20)))
         for one, row in zip(passage.outcomes, outcomes, strict=False)
     )
     return Form(
-        editors.name_editor(passage, ctx.speech),
+        editors.name_editor(passage, ctx.l10n),
         ctx.command.name,
-        tuple(
-            editors.build_box(one, values.get(editors.name_box(one), ""), ctx.speech) for one in passage.own
-        ),
-        editors.name_saving(passage, ctx.speech),
+        tuple(editors.build_box(one, values.get(editors.name_box(one), ""), ctx.l10n) for one in passage.own),
+        editors.name_saving(passage, ctx.l10n),
         ctx.language,
         args=(("meeting", str(editing.meeting.id)), ("passage", passage.key)),
         intro=(*intro, *editing.render_round()),
         others=(
             *(row.buttons[0] for row in languages),
             *changes,
-            *editors.build_adding_buttons(passage, ctx.speech),
+            *editors.build_adding_buttons(passage, ctx.l10n),
         ),
     )
 
@@ -188,23 +184,21 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return form
     editing = open_editing(ctx)
     passage, originals, language = _find_translatable(editing)
-    speech = ctx.speech
+    l10n = ctx.l10n
     intro: list[Element] = []
     boxes = []
     args = [("meeting", str(editing.meeting.id)), ("passage", passage.key), ("language", language)]
     for original in originals:
-        box = editors.build_box(original, values.get(editors.name_box(original), ""), speech)
+        box = editors.build_box(original, values.get(editors.name_box(original), ""), l10n)
         is_outdated = box.value and not editing.texts.is_translated(original, language)
-        boxes.append(
-            replace(box, hint=speech.words("The original has changed since.") if is_outdated else "")
-        )
-        intro += (speech.paragraph(box.label, style=Style.MUTED), editors.render_original(original, speech))
+        boxes.append(replace(box, hint=l10n.words("The original has changed since.") if is_outdated else ""))
+        intro += (l10n.paragraph(box.label, style=Style.MUTED), editors.render_original(original, l10n))
         args.append((f"{box.name}-of", digest_text(original.text)))
     return Form(
-        speech.words("Translate: {name}", name=speech.name("language", language)),
+        l10n.words("Translate: {name}", name=l10n.name("language", language)),
         ctx.command.name,
         tuple(boxes),
-        speech.words("Save the translation"),
+        l10n.words("Save the translation"),
         ctx.language,
         args=tuple(args),
         intro=(*intro, *editing.render_round()),

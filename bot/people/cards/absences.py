@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import list_places
 from bot.people.cards.delegates import name_body
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, Style, Text
 
@@ -26,60 +26,60 @@ class Held:
     alternate: Member | None
 
 
-def describe_mandates(tx: Transaction, member_id: int, speech: Speech) -> tuple[Held, ...]:
+def describe_mandates(tx: Transaction, member_id: int, l10n: Localizer) -> tuple[Held, ...]:
     entries = {seat_unit(s.id): tx.community.seat(s.slug) for s in tx.seats.of_member(member_id)}
     return tuple(
         Held(
             place,
-            choose_name(entry.names, speech.language)
+            choose_name(entry.names, l10n.language)
             if (entry := entries.get(place.unit))
             else tx.organisations.get(read_unit_id(place.unit)).name,
-            name_body(tx, place.group_id, speech),
+            name_body(tx, place.group_id, l10n),
             tx.people.member(place.alternate_id) if place.alternate_id is not None else None,
         )
         for place in list_places(tx, member_id)
     )
 
 
-def render_absence(tx: Transaction, member: Member, speech: Speech) -> tuple[tuple[str, Spans], ...]:
+def render_absence(tx: Transaction, member: Member, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:
     """The end of a member's absence as a field; nothing if they are not away."""
     until = member.find_absence_end(tx.now)
-    return ((speech.words("Away until"), speech.say("{at}", at=until)),) if until else ()
+    return ((l10n.words("Away until"), l10n.say("{at}", at=until)),) if until else ()
 
 
 def render_absence_notice(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Tells somebody with the same mandate that its holder is away or back."""
     absent = tx.people.member(prompt.subject_id)
     until = absent.find_absence_end(tx.now)
     if until is None:
-        title = speech.words("{person} is back.", person=absent.name)
+        title = l10n.words("{person} is back.", person=absent.name)
         headline = []
     else:
-        title = speech.words("{person} is away", person=absent.name)
-        mine = [h.unit for h in describe_mandates(tx, absent.id, speech) if h.place.alternate_id == member.id]
+        title = l10n.words("{person} is away", person=absent.name)
+        mine = [h.unit for h in describe_mandates(tx, absent.id, l10n) if h.place.alternate_id == member.id]
         headline = [
-            speech.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
+            l10n.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
             *(
-                speech.text(
+                l10n.text(
                     "Until then you stand in for {unit}: you vote and get the reminders.", unit=Strong(unit)
                 )
                 for unit in dict.fromkeys(mine)
             ),
         ]
-    return speech.card(title, *headline, speech.button("See votes", "votes"))
+    return l10n.card(title, *headline, l10n.button("See votes", "votes"))
 
 
 def render_stand_in(ctx: Context, mandate: Held) -> Text:
     if mandate.alternate is None:
-        return ctx.speech.text(
+        return ctx.l10n.text(
             "{unit} ({body}) has no alternate, so nobody else can vote for it.",
             Style.NOTICE,
             unit=Strong(mandate.unit),
             body=mandate.body,
         )
-    return ctx.speech.text(
+    return ctx.l10n.text(
         "{person} stands in for you: they vote for {unit} ({body}) and get the reminders.",
         person=Strong(mandate.alternate.name),
         unit=Strong(mandate.unit),

@@ -8,65 +8,65 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.closed_accounts import has_way_in, is_in_question, list_closed_accounts
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Actions, Button, Card, Element, Spans, Strong, Style
 
 
 def render_question(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str, *, mails: bool = True
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str, *, mails: bool = True
 ) -> Card | None:
     person = tx.people.member(prompt.subject_id)
     if not is_in_question(tx, person):
         return None
-    return speech.card(
-        _word_question(tx, person, speech),
-        speech.paragraph(*_explain_question(tx, person, speech)),
-        *_offer_leaving(tx, person, speech, Style.PRIMARY),
-        _offer_staying(tx, person, speech, mails=mails),
+    return l10n.card(
+        _word_question(tx, person, l10n),
+        l10n.paragraph(*_explain_question(tx, person, l10n)),
+        *_offer_leaving(tx, person, l10n, Style.PRIMARY),
+        _offer_staying(tx, person, l10n, mails=mails),
     )
 
 
-def render_entry(tx: Transaction, person: Member, speech: Speech, *, mails: bool) -> tuple[Element, ...]:
+def render_entry(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> tuple[Element, ...]:
     """The same question on the desk."""
-    question = Strong(_word_question(tx, person, speech))
+    question = Strong(_word_question(tx, person, l10n))
     return (
-        speech.paragraph(question, " ", *_explain_question(tx, person, speech)),
-        Actions((*_offer_leaving(tx, person, speech), _offer_staying(tx, person, speech, mails=mails))),
+        l10n.paragraph(question, " ", *_explain_question(tx, person, l10n)),
+        Actions((*_offer_leaving(tx, person, l10n), _offer_staying(tx, person, l10n, mails=mails))),
     )
 
 
-def render_outcome(tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str) -> Card:
+def render_outcome(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     person = tx.people.member(prompt.subject_id)
     if person.organisation_id is None:
-        return speech.card(speech.words("{person} has left", person=person.name))
+        return l10n.card(l10n.words("{person} has left", person=person.name))
     is_back = not list_closed_accounts(tx, person.id)
-    return speech.card(
-        speech.words("{person} stays", person=person.name),
-        speech.text("The account is open again.") if is_back else None,
+    return l10n.card(
+        l10n.words("{person} stays", person=person.name),
+        l10n.text("The account is open again.") if is_back else None,
     )
 
 
 def _offer_leaving(
-    tx: Transaction, person: Member, speech: Speech, style: Style = Style.NORMAL
+    tx: Transaction, person: Member, l10n: Localizer, style: Style = Style.NORMAL
 ) -> tuple[Button, ...]:
     """The button *Yes, has left*. The last secretary cannot leave."""
     if list_secretary_ids(tx) == [person.id]:
         return ()
-    return (speech.button("Yes, has left", "left", f"#{person.id}", "yes", style=style),)
+    return (l10n.button("Yes, has left", "left", f"#{person.id}", "yes", style=style),)
 
 
-def _offer_staying(tx: Transaction, person: Member, speech: Speech, *, mails: bool) -> Button:
+def _offer_staying(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> Button:
     number = f"#{person.id}"
     if has_way_in(tx, person.id):
-        return speech.button("No, stays", "keep-member", number)
+        return l10n.button("No, stays", "keep-member", number)
     if not mails:
-        return speech.button("Invite with a code", "keep-member", number)
+        return l10n.button("Invite with a code", "keep-member", number)
     has_bounced = any(one.unreachable is Unreachable.BOUNCED for one in tx.accounts.of_member(person.id))
     if not person.mail or has_bounced or person.has_stopped_mail:
-        return speech.button("Invite by mail", "keep-member", *ask_for_address(person), form=True)
-    return speech.button("Invite by mail", "keep-member", number)
+        return l10n.button("Invite by mail", "keep-member", *ask_for_address(person), form=True)
+    return l10n.button("Invite by mail", "keep-member", number)
 
 
 def ask_for_address(person: Member) -> tuple[str, ...]:
@@ -74,18 +74,18 @@ def ask_for_address(person: Member) -> tuple[str, ...]:
     return Args.from_names({"person": f"#{person.id}", EDIT: "yes"}).to_button()
 
 
-def _word_question(tx: Transaction, person: Member, speech: Speech) -> str:
-    return speech.words("Has {person} left?", person=describe_member(tx, person))
+def _word_question(tx: Transaction, person: Member, l10n: Localizer) -> str:
+    return l10n.words("Has {person} left?", person=describe_member(tx, person))
 
 
-def _explain_question(tx: Transaction, person: Member, speech: Speech) -> Spans:
+def _explain_question(tx: Transaction, person: Member, l10n: Localizer) -> Spans:
     account = next(one for one in list_closed_accounts(tx, person.id) if not one.is_given_up)
-    closed = speech.say("The {platform} account is closed.", platform=account.key.platform.value.capitalize())
+    closed = l10n.say("The {platform} account is closed.", platform=account.key.platform.value.capitalize())
     groups = (tx.groups.get(number) for number in tx.memberships.list_group_ids(person.id))
-    names = sorted(group.name_in(speech.language) for group in groups)
+    names = sorted(group.name_in(l10n.language) for group in groups)
     if not names:
         return closed
     *others, listed = names
     if others:
-        listed = speech.words("{names} and {name}", names=", ".join(others), name=listed)
-    return (*closed, " ", *speech.say("{person} was in {groups}.", person=person.name, groups=listed))
+        listed = l10n.words("{names} and {name}", names=", ".join(others), name=listed)
+    return (*closed, " ", *l10n.say("{person} was in {groups}.", person=person.name, groups=listed))

@@ -14,16 +14,16 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import to_type
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Strong, Style, Text, link_button
 
 
-def render_sign_in(link: str, speech: Speech) -> Card:
-    return speech.card(
-        speech.words("Your link to sign in"),
-        Actions((link_button(speech.words("Sign in"), link, Style.PRIMARY),)),
-        speech.text("It signs you in. It works once, for 10 minutes. Do not share it.", Style.MUTED),
+def render_sign_in(link: str, l10n: Localizer) -> Card:
+    return l10n.card(
+        l10n.words("Your link to sign in"),
+        Actions((link_button(l10n.words("Sign in"), link, Style.PRIMARY),)),
+        l10n.text("It signs you in. It works once, for 10 minutes. Do not share it.", Style.MUTED),
     )
 
 
@@ -35,31 +35,31 @@ def find_inviter(tx: Transaction, prompt: Prompt) -> Member | None:
 
 
 def render_invitation(
-    tx: Transaction, member: Member, inviter: Member | None, link: str, until: datetime, speech: Speech
+    tx: Transaction, member: Member, inviter: Member | None, link: str, until: datetime, l10n: Localizer
 ) -> Card:
     """Says who invites whom and what for, so that it does not look like phishing."""
-    community = choose_name(tx.community.names, speech.language)
+    community = choose_name(tx.community.names, l10n.language)
     is_delegate = any(held.is_plenary_delegate for held in list_mandates_held(tx, member.id))
     # A first secretary may have no name but their address.
     person = inviter.name if inviter and "@" not in inviter.name else ""
     case = bool(person), is_delegate
-    reason = speech.text(
+    reason = l10n.text(
         _REASONS[case],
         person=person,
         organisation=Strong(tx.organisations.get(expect(member.organisation_id)).name),
     )
-    return speech.card(
-        speech.words("{person} invites you to {community}", person=person, community=community)
+    return l10n.card(
+        l10n.words("{person} invites you to {community}", person=person, community=community)
         if person
-        else speech.words("Your invitation to {community}", community=community),
-        speech.text("Welcome, {name}", Style.HEADING, name=member.name),
+        else l10n.words("Your invitation to {community}", community=community),
+        l10n.text("Welcome, {name}", Style.HEADING, name=member.name),
         reason,
-        speech.text(
+        l10n.text(
             "{community} uses Plenary for its working groups, meetings and votes. You need no password and "
             "no app.",
             community=community,
         ),
-        *_offer_link(speech.words("Accept the invitation"), link, until, speech),
+        *_offer_link(l10n.words("Accept the invitation"), link, until, l10n),
     )
 
 
@@ -72,53 +72,53 @@ _REASONS = {
 """By whether the inviter has a name, and whether the reader is a delegate."""
 
 
-def add_invitation(tx: Transaction, cards: Sequence[Card], until: datetime, speech: Speech) -> Card:
+def add_invitation(tx: Transaction, cards: Sequence[Card], until: datetime, l10n: Localizer) -> Card:
     """One mail of these cards, whose links accept an invitation."""
     first, *others = cards
     body = [*first.body]
     for card in others:
-        body.append(speech.paragraph(card.title, style=Style.HEADING))
+        body.append(l10n.paragraph(card.title, style=Style.HEADING))
         body += [part for part in card.body if part not in first.body]
-    community = choose_name(tx.community.names, speech.language)
-    return speech.card(
+    community = choose_name(tx.community.names, l10n.language)
+    return l10n.card(
         first.title,
         *body,
-        speech.text(
+        l10n.text(
             "You are invited to {community}. The link accepts the invitation. You need no password and "
             "no app.",
             community=community,
         ),
-        speech.text("The link works once, until {at}.", Style.MUTED, at=until),
+        l10n.text("The link works once, until {at}.", Style.MUTED, at=until),
     )
 
 
-def _offer_link(label: str, link: str, until: datetime, speech: Speech) -> tuple[Element, ...]:
+def _offer_link(label: str, link: str, until: datetime, l10n: Localizer) -> tuple[Element, ...]:
     return (
         Actions((link_button(label, link, Style.PRIMARY),)),
-        speech.text("The link works once, until {at}.", Style.MUTED, at=until),
+        l10n.text("The link works once, until {at}.", Style.MUTED, at=until),
     )
 
 
-def explain_invitation(tx: Transaction, prompt: Prompt, _: Member, speech: Speech) -> Text:
+def explain_invitation(tx: Transaction, prompt: Prompt, _: Member, l10n: Localizer) -> Text:
     inviter = find_inviter(tx, prompt)
     if inviter and inviter.mail:
-        return speech.text("Not you? Ignore this mail, or write to {address}.", address=inviter.mail)
-    return speech.text("Not you? Ignore this mail.")
+        return l10n.text("Not you? Ignore this mail, or write to {address}.", address=inviter.mail)
+    return l10n.text("Not you? Ignore this mail.")
 
 
-def render_welcome(tx: Transaction, link: str, until: datetime, speech: Speech) -> Card:
-    community = choose_name(tx.community.names, speech.language)
-    return speech.card(
-        speech.words("Plenary is ready for {community}", community=community),
-        speech.text("You run its secretariat. Sign in, add the organisations, and invite their people."),
-        *_offer_link(speech.words("Sign in"), link, until, speech),
+def render_welcome(tx: Transaction, link: str, until: datetime, l10n: Localizer) -> Card:
+    community = choose_name(tx.community.names, l10n.language)
+    return l10n.card(
+        l10n.words("Plenary is ready for {community}", community=community),
+        l10n.text("You run its secretariat. Sign in, add the organisations, and invite their people."),
+        *_offer_link(l10n.words("Sign in"), link, until, l10n),
     )
 
 
-def render_code(code: str, speech: Speech) -> Card:
-    return speech.card(
-        speech.words("A code for your mail address"),
-        speech.text(
+def render_code(code: str, l10n: Localizer) -> Card:
+    return l10n.card(
+        l10n.words("A code for your mail address"),
+        l10n.text(
             "To get messages at this address, open Plenary and send me {command} within the hour.",
             command=to_type("mail", code),
         ),
@@ -128,23 +128,23 @@ def render_code(code: str, speech: Speech) -> Card:
 MOST_NAMES = 20
 
 
-def render_progress(tx: Transaction, progress: InvitationProgress, speech: Speech) -> tuple[Element, ...]:
+def render_progress(tx: Transaction, progress: InvitationProgress, l10n: Localizer) -> tuple[Element, ...]:
     pairs = (
-        (speech.words("No mail address"), _join_names(tx, progress.unaddressed, speech)),
-        (speech.words("Being sent"), str(len(progress.on_the_way)) if progress.on_the_way else ""),
-        (speech.words("Not delivered"), _join_names(tx, progress.failed, speech)),
-        (speech.words("Invited, not here yet"), _join_names(tx, progress.sent, speech)),
-        (speech.words("Have come"), str(len(progress.come)) if progress.come else ""),
+        (l10n.words("No mail address"), _join_names(tx, progress.unaddressed, l10n)),
+        (l10n.words("Being sent"), str(len(progress.on_the_way)) if progress.on_the_way else ""),
+        (l10n.words("Not delivered"), _join_names(tx, progress.failed, l10n)),
+        (l10n.words("Invited, not here yet"), _join_names(tx, progress.sent, l10n)),
+        (l10n.words("Have come"), str(len(progress.come)) if progress.come else ""),
     )
     filled = tuple((label, words) for label, words in pairs if words)
     if not filled:
-        return () if progress.ready else (speech.text("Everybody listed has an account."),)
-    fields = speech.fields(filled)
+        return () if progress.ready else (l10n.text("Everybody listed has an account."),)
+    fields = l10n.fields(filled)
     if not progress.unaddressed:
         return (fields,)
-    note = speech.text("Without an address, invite them one by one and pass the code on.", Style.MUTED)
+    note = l10n.text("Without an address, invite them one by one and pass the code on.", Style.MUTED)
     return fields, note
 
 
-def _join_names(tx: Transaction, people: Sequence[Member], speech: Speech) -> str:
-    return speech.join_some([describe_member(tx, member) for member in people[:MOST_NAMES]], len(people))
+def _join_names(tx: Transaction, people: Sequence[Member], l10n: Localizer) -> str:
+    return l10n.join_some([describe_member(tx, member) for member in people[:MOST_NAMES]], len(people))

@@ -12,7 +12,7 @@ from bot.domain.rhythms import LAST, WEEKS
 from bot.domain.settings import collect_periods
 from bot.facts.votes import list_plenary_units
 from bot.groups.cards.call_series import name_days
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text, join_sentences
 from bot.votes.cards.rule_words import describe_quorum
@@ -41,59 +41,59 @@ _MOST_NAMED = 3
 _RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS.items()}
 
 
-def name_setting(setting: Setting, speech: Speech) -> str:
-    return speech.words(LABELS[setting])
+def name_setting(setting: Setting, l10n: Localizer) -> str:
+    return l10n.words(LABELS[setting])
 
 
-def name_months(months: Sequence[int], speech: Speech) -> str:
-    *first, last = (speech.month(date.min.replace(month=month)) for month in months)
-    return speech.words("{months} and {month}", months=", ".join(first), month=last) if first else last
+def name_months(months: Sequence[int], l10n: Localizer) -> str:
+    *first, last = (l10n.month(date.min.replace(month=month)) for month in months)
+    return l10n.words("{months} and {month}", months=", ".join(first), month=last) if first else last
 
 
-def name_rule(calendar: CalendarRule, speech: Speech) -> str:
+def name_rule(calendar: CalendarRule, l10n: Localizer) -> str:
     """“on the second Tuesday of each month”."""
     days = read_meeting_days(calendar.rule)
     if days is None:
-        return speech.words("on the days in the community file")
+        return l10n.words("on the days in the community file")
     if days.weeks:
-        return name_days(_RHYTHMS[days.weeks], calendar.first, speech)
-    day = speech.words(_PLACES[days.place], weekday=speech.vocabulary.weekdays[days.weekday])
+        return name_days(_RHYTHMS[days.weeks], calendar.first, l10n)
+    day = l10n.words(_PLACES[days.place], weekday=l10n.vocabulary.weekdays[days.weekday])
     if days.months:
-        return speech.words("{day} in {months}", day=day, months=name_months(days.months, speech))
-    return speech.words("{day} of each month", day=day)
+        return l10n.words("{day} in {months}", day=day, months=name_months(days.months, l10n))
+    return l10n.words("{day} of each month", day=day)
 
 
-def name_new_day(community: Community, speech: Speech) -> str:
+def name_new_day(community: Community, l10n: Localizer) -> str:
     calendar = community.calendar
     if calendar is None:
-        return speech.words("We no longer meet regularly")
+        return l10n.words("We no longer meet regularly")
     if read_meeting_days(calendar.rule) is None:
-        return speech.words("Our meetings have new dates")
-    hour = speech.hour(calendar.at, calendar.zone)
-    return speech.words("We now meet {days}, at {hour}", days=name_rule(calendar, speech), hour=hour)
+        return l10n.words("Our meetings have new dates")
+    hour = l10n.hour(calendar.at, calendar.zone)
+    return l10n.words("We now meet {days}, at {hour}", days=name_rule(calendar, l10n), hour=hour)
 
 
-def name_meetings(community: Community, speech: Speech) -> str:
+def name_meetings(community: Community, l10n: Localizer) -> str:
     calendar = community.calendar
     if calendar is None:
-        return speech.words("Not regularly")
-    facts = (name_rule(calendar, speech), speech.hour(calendar.at, calendar.zone), calendar.place)
+        return l10n.words("Not regularly")
+    facts = (name_rule(calendar, l10n), l10n.hour(calendar.at, calendar.zone), calendar.place)
     return ", ".join(filter(None, facts))
 
 
-def name_period(period: timedelta, speech: Speech) -> str:
+def name_period(period: timedelta, l10n: Localizer) -> str:
     """In days, as the forms count it, unless the file has given it in hours."""
     if period % timedelta(days=1):
-        return speech.length(period)
-    return speech.count_words("{count} day", "{count} days", period.days)
+        return l10n.length(period)
+    return l10n.count_words("{count} day", "{count} days", period.days)
 
 
-def name_reminders(community: Community, speech: Speech) -> str:
-    periods = {key: name_period(period, speech) for key, period in collect_periods(community).items()}
+def name_reminders(community: Community, l10n: Localizer) -> str:
+    periods = {key: name_period(period, l10n) for key, period in collect_periods(community).items()}
     values = {"reports": periods[Setting.REPORTS], "briefing": periods[Setting.BRIEFING]}
     if Setting.NOTICE not in periods:
-        return speech.words("reports {reports} before, briefing {briefing}", **values)
-    return speech.words(
+        return l10n.words("reports {reports} before, briefing {briefing}", **values)
+    return l10n.words(
         "invitation {notice} before, reports {reports}, briefing {briefing}",
         notice=periods[Setting.NOTICE],
         **values,
@@ -105,15 +105,15 @@ def count_voters(tx: Transaction) -> int:
     return 0 if tx.community.needs_sign_up else len(list_plenary_units(tx, Roll.EVERYBODY, None))
 
 
-def say_votes(tx: Transaction, speech: Speech) -> Spans:
+def say_votes(tx: Transaction, l10n: Localizer) -> Spans:
     """The rules of the plenary's usual vote, and the kinds of vote that have another quorum."""
     usual, *others = tx.community.plenary_profiles
-    differing = [choose_name(one.names, speech.language) for one in others if one.quorum != usual.quorum]
-    names = speech.join_some(differing[:_MOST_NAMED], len(differing))
+    differing = [choose_name(one.names, l10n.language) for one in others if one.quorum != usual.quorum]
+    names = l10n.join_some(differing[:_MOST_NAMED], len(differing))
     return join_sentences(
-        speech.say("A vote is open for {time}.", time=name_period(usual.window, speech)),
-        speech.phrase(describe_quorum(usual.quorum, count_voters(tx))),
-        speech.say("These have another quorum: {names}.", names=names) if names else (),
+        l10n.say("A vote is open for {time}.", time=name_period(usual.window, l10n)),
+        l10n.phrase(describe_quorum(usual.quorum, count_voters(tx))),
+        l10n.say("These have another quorum: {names}.", names=names) if names else (),
     )
 
 
@@ -121,11 +121,11 @@ def has_club_votes(tx: Transaction) -> bool:
     return tx.community.is_of_people and bool(tx.community.plenary_profiles)
 
 
-def render_overview(tx: Transaction, speech: Speech) -> list[Text]:
+def render_overview(tx: Transaction, l10n: Localizer) -> list[Text]:
     lines: dict[str, Spans] = {
-        speech.words("Meetings"): (name_meetings(tx.community, speech),),
-        speech.words("Reminders"): (name_reminders(tx.community, speech),),
+        l10n.words("Meetings"): (name_meetings(tx.community, l10n),),
+        l10n.words("Reminders"): (name_reminders(tx.community, l10n),),
     }
     if has_club_votes(tx):
-        lines[speech.words("Votes")] = say_votes(tx, speech)
-    return [speech.paragraph(Strong(label), speech.words(": "), *value) for label, value in lines.items()]
+        lines[l10n.words("Votes")] = say_votes(tx, l10n)
+    return [l10n.paragraph(Strong(label), l10n.words(": "), *value) for label, value in lines.items()]

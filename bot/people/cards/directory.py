@@ -11,7 +11,7 @@ from bot.facts.directory import Entry
 from bot.facts.elections import name_held_seats
 from bot.facts.organisations import describe_class, has_organisations, list_mandates_held
 from bot.facts.people import describe_member
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Element, Strong, Style, Text, join_sentences
 
@@ -20,14 +20,14 @@ MOST_PEOPLE = 40
 MOST_NAMES = 6
 
 
-def count_people(count: int, speech: Speech) -> str:
-    return speech.count_words("{count} person", "{count} people", count)
+def count_people(count: int, l10n: Localizer) -> str:
+    return l10n.count_words("{count} person", "{count} people", count)
 
 
-def count_entries(tx: Transaction, speech: Speech) -> str:
+def count_entries(tx: Transaction, l10n: Localizer) -> str:
     """“96 people of 40 organisations”."""
-    people = count_people(tx.directory.count_people(), speech)
-    return speech.count_words(
+    people = count_people(tx.directory.count_people(), l10n)
+    return l10n.count_words(
         "{people} of {count} organisation",
         "{people} of {count} organisations",
         tx.directory.count_organisations(),
@@ -35,23 +35,23 @@ def count_entries(tx: Transaction, speech: Speech) -> str:
     )
 
 
-def name_groups(groups: Iterable[Group], speech: Speech) -> str:
-    return ", ".join(group.name_in(speech.language) for group in groups)
+def name_groups(groups: Iterable[Group], l10n: Localizer) -> str:
+    return ", ".join(group.name_in(l10n.language) for group in groups)
 
 
-def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_address: bool) -> str:
+def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_address: bool) -> str:
     """A member's mandates, offices and groups."""
     roles: dict[Group, list[str]] = {}
     for membership in tx.memberships.of_member(member.id):
-        special = [speech.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
+        special = [l10n.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
         roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
     mandates = (held for held in list_mandates_held(tx, member.id) if held.group_id is None)
     facts = (
-        *dict.fromkeys(speech.name("rank", held.rank.value) for held in mandates),
-        *(speech.name("office", office) for office in sorted(member.community_roles)),
-        name_held_seats(tx, member.id, speech),
+        *dict.fromkeys(l10n.name("rank", held.rank.value) for held in mandates),
+        *(l10n.name("office", office) for office in sorted(member.community_roles)),
+        name_held_seats(tx, member.id, l10n),
         *(
-            group.name_in(speech.language) + (f" ({', '.join(names)})" if names else "")
+            group.name_in(l10n.language) + (f" ({', '.join(names)})" if names else "")
             for group, names in roles.items()
         ),
         member.mail if with_address else "",
@@ -59,61 +59,61 @@ def describe_person(tx: Transaction, member: Member, speech: Speech, *, with_add
     return " · ".join(fact for fact in facts if fact)
 
 
-def list_facts(tx: Transaction, organisation: Organisation, speech: Speech) -> Iterator[str]:
-    yield describe_class(tx, organisation, speech)
+def list_facts(tx: Transaction, organisation: Organisation, l10n: Localizer) -> Iterator[str]:
+    yield describe_class(tx, organisation, l10n)
     if organisation.parent_id is not None:
         parent = tx.organisations.get(organisation.parent_id)
-        yield speech.words("part of {organisation}", organisation=parent.name)
+        yield l10n.words("part of {organisation}", organisation=parent.name)
     if organisation.former_names:
-        yield speech.words("formerly {name}", name=", ".join(organisation.former_names))
+        yield l10n.words("formerly {name}", name=", ".join(organisation.former_names))
 
 
 def render_people(
-    tx: Transaction, people: Sequence[Member], speech: Speech, *, with_address: bool
+    tx: Transaction, people: Sequence[Member], l10n: Localizer, *, with_address: bool
 ) -> Iterator[Text]:
     for member in people[:MOST_PEOPLE]:
-        about = describe_person(tx, member, speech, with_address=with_address)
+        about = describe_person(tx, member, l10n, with_address=with_address)
         name = member.name if has_organisations(tx) else describe_member(tx, member)
-        yield speech.paragraph(name, *((" · ", about) if about else ()))
-    yield from speech.count_more(len(people) - MOST_PEOPLE)
+        yield l10n.paragraph(name, *((" · ", about) if about else ()))
+    yield from l10n.count_more(len(people) - MOST_PEOPLE)
 
 
-def render_entry(tx: Transaction, entry: Entry, speech: Speech, *, with_address: bool) -> Iterator[Element]:
-    yield speech.paragraph(" · ".join(list_facts(tx, entry.organisation, speech)), style=Style.MUTED)
-    yield from render_people(tx, entry.people, speech, with_address=with_address)
+def render_entry(tx: Transaction, entry: Entry, l10n: Localizer, *, with_address: bool) -> Iterator[Element]:
+    yield l10n.paragraph(" · ".join(list_facts(tx, entry.organisation, l10n)), style=Style.MUTED)
+    yield from render_people(tx, entry.people, l10n, with_address=with_address)
     if not entry.people:
-        yield speech.text("Nobody from there is here yet.")
+        yield l10n.text("Nobody from there is here yet.")
     if entry.groups:
-        yield speech.fields([(speech.words("Groups"), name_groups(entry.groups, speech))])
+        yield l10n.fields([(l10n.words("Groups"), name_groups(entry.groups, l10n))])
 
 
-def render_line(entry: Entry, speech: Speech) -> Text:
+def render_line(entry: Entry, l10n: Localizer) -> Text:
     """An organisation with its first people and its groups."""
-    people = speech.join_some([member.name for member in entry.people[:MOST_NAMES]], len(entry.people))
-    facts = (fact for fact in (people, name_groups(entry.groups, speech)) if fact)
-    return speech.paragraph(Strong(entry.organisation.name), *(f" · {fact}" for fact in facts))
+    people = l10n.join_some([member.name for member in entry.people[:MOST_NAMES]], len(entry.people))
+    facts = (fact for fact in (people, name_groups(entry.groups, l10n)) if fact)
+    return l10n.paragraph(Strong(entry.organisation.name), *(f" · {fact}" for fact in facts))
 
 
-def build_upkeep_buttons(organisation: Organisation, speech: Speech) -> tuple[Button, ...]:
+def build_upkeep_buttons(organisation: Organisation, l10n: Localizer) -> tuple[Button, ...]:
     """What the secretariat can do with an organisation."""
     return (
-        speech.button("Invite a person", "invite", organisation.name, style=Style.PRIMARY),
-        speech.button("Name a delegate", "delegate", organisation.name),
-        speech.button("Change name or class", "rename", organisation.name, form=True),
-        speech.button("End membership", "end membership", organisation.name, style=Style.MUTED),
+        l10n.button("Invite a person", "invite", organisation.name, style=Style.PRIMARY),
+        l10n.button("Name a delegate", "delegate", organisation.name),
+        l10n.button("Change name or class", "rename", organisation.name, form=True),
+        l10n.button("End membership", "end membership", organisation.name, style=Style.MUTED),
     )
 
 
 def render_added(
-    tx: Transaction, added: Organisation, delegate: Member, speech: Speech
+    tx: Transaction, added: Organisation, delegate: Member, l10n: Localizer
 ) -> tuple[Text, Button]:
     """Where a new organisation votes, and who votes for it."""
-    listed = speech.say(
+    listed = l10n.say(
         "{organisation} is on the list: {kind}.",
         organisation=added.name,
-        kind=describe_class(tx, added, speech),
+        kind=describe_class(tx, added, l10n),
     )
-    named = speech.say("{person} is its delegate.", person=delegate.name)
-    return speech.paragraph(*join_sentences(listed, named)), speech.button(
+    named = l10n.say("{person} is its delegate.", person=delegate.name)
+    return l10n.paragraph(*join_sentences(listed, named)), l10n.button(
         "Name a delegate", "delegate", added.name
     )

@@ -34,7 +34,7 @@ from bot.domain.people.organisation_columns import (
 from bot.domain.people.organisation_import import ListUnclear, OrganisationList
 from bot.domain.tables import ListRefused, Problem
 from bot.facts.organisations import list_classes
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Choice, Input, Several
 
@@ -61,60 +61,60 @@ _FIELDS = {
 _RARE_FIELDS = ("parent", "votes", "language")
 
 
-def build_corrections(tx: Transaction, refused: ListRefused, speech: Speech) -> tuple[Input, ...]:
+def build_corrections(tx: Transaction, refused: ListRefused, l10n: Localizer) -> tuple[Input, ...]:
     """A choice of the right value for each wrong one that is not free text, and a menu for each field."""
     choosable = (problem for problem in refused.problems if problem.value or problem.column == "class")
     wrong = {name_choice(problem.column, problem.value): problem for problem in choosable}
-    inputs: list[Input] = [_build_correction(tx, one, speech) for one in [*wrong.values()][:MOST_CHOICES]]
+    inputs: list[Input] = [_build_correction(tx, one, l10n) for one in [*wrong.values()][:MOST_CHOICES]]
     if isinstance(refused, ListUnclear):
         if refused.can_skip:
-            inputs.append(_build_tick(SKIP, speech.words("Leave out the lines with problems")))
+            inputs.append(_build_tick(SKIP, l10n.words("Leave out the lines with problems")))
         if name_choice("class", "") not in wrong:
-            inputs += _offer_class(tx, refused.columns, speech)
-        menus = _build_menus(tx, refused.columns, refused.layout, speech)
+            inputs += _offer_class(tx, refused.columns, l10n)
+        menus = _build_menus(tx, refused.columns, refused.layout, l10n)
         if refused.lacks_names:
             full_name, *others = menus
             inputs = [replace(full_name, value="", optional=True), *others, *inputs]
         else:
             inputs += menus
         # A preselected reading would outlast a correction of the columns, on which it depends.
-        inputs += (replace(one, value="", optional=True) for one in _build_lines(refused.doubts, speech))
+        inputs += (replace(one, value="", optional=True) for one in _build_lines(refused.doubts, l10n))
     return tuple(inputs)
 
 
 def build_choices(
-    tx: Transaction, listed: OrganisationList, plan: Plan, speech: Speech
+    tx: Transaction, listed: OrganisationList, plan: Plan, l10n: Localizer
 ) -> tuple[tuple[Input, ...], tuple[str, ...]]:
     """The inputs of a preview, and the names of those that are folded away."""
     similar = {
         name_choice(SAME, one.name): one for one in sorted(plan.similar, key=lambda one: bool(one.answer))
     }
-    questions: list[Input] = [_build_question(one, speech) for one in [*similar.values()][:MOST_CHOICES]]
+    questions: list[Input] = [_build_question(one, l10n) for one in [*similar.values()][:MOST_CHOICES]]
     if len(plan.open_questions) > MOST_CHOICES:
-        questions.append(_build_tick(ALL_NEW, speech.words("All other similar names are new")))
+        questions.append(_build_tick(ALL_NEW, l10n.words("All other similar names are new")))
     columns = [
-        *_build_menus(tx, listed.columns, listed.layout, speech),
-        *_offer_class(tx, listed.columns, speech),
+        *_build_menus(tx, listed.columns, listed.layout, l10n),
+        *_offer_class(tx, listed.columns, l10n),
     ]
     words = [
-        Choice(name_choice(column, word), _label_word(word, speech), _list_values(tx, column, speech), value)
+        Choice(name_choice(column, word), _label_word(word, l10n), _list_values(tx, column, l10n), value)
         for column, word, value in listed.meanings[:MOST_CHOICES]
     ]
-    lines = _build_lines(listed.doubts, speech)
+    lines = _build_lines(listed.doubts, l10n)
     are_columns_plain = not listed.unread and any(column.heading for column in listed.columns)
     folded = (*columns, *lines, *words) if are_columns_plain else (*lines, *words)
     return (*questions, *columns, *lines, *words), tuple(choice.name for choice in folded)
 
 
-def name_role(role: Role | Rank, speech: Speech) -> str:
-    return speech.name("rank" if isinstance(role, Rank) else "role", role.value)
+def name_role(role: Role | Rank, l10n: Localizer) -> str:
+    return l10n.name("rank" if isinstance(role, Rank) else "role", role.value)
 
 
 def _build_tick(name: str, label: str) -> Several:
     return Several(name, label, (("yes", label),), optional=True)
 
 
-def _build_menus(tx: Transaction, columns: Sequence[Column], layout: str, speech: Speech) -> list[Choice]:
+def _build_menus(tx: Transaction, columns: Sequence[Column], layout: str, l10n: Localizer) -> list[Choice]:
     """A menu of the columns for each field, the full name first."""
     offered = [column for column in columns if column.meaning or column.sample]
     fields = set(list_meanings(is_of_people=tx.community.is_of_people))
@@ -122,7 +122,7 @@ def _build_menus(tx: Transaction, columns: Sequence[Column], layout: str, speech
         offered = [column for column in offered if column.meaning or has_letters(column.sample)]
         fields -= set(_RARE_FIELDS) - {column.meaning for column in columns}
     labels = _label_columns(offered)
-    return [_build_menu(field, offered, labels, layout, speech) for field in _FIELDS if field in fields]
+    return [_build_menu(field, offered, labels, layout, l10n) for field in _FIELDS if field in fields]
 
 
 def _label_columns(columns: Sequence[Column]) -> dict[str, str]:
@@ -134,82 +134,82 @@ def _label_columns(columns: Sequence[Column]) -> dict[str, str]:
 
 
 def _build_menu(
-    field: str, columns: Sequence[Column], labels: dict[str, str], layout: str, speech: Speech
+    field: str, columns: Sequence[Column], labels: dict[str, str], layout: str, l10n: Localizer
 ) -> Choice:
     read = [column for column in columns if column.meaning == field]
     value = write_numbers(read, field)
-    options = {LEFT_OUT: speech.words("No column"), **labels}
+    options = {LEFT_OUT: l10n.words("No column"), **labels}
     if field == "last-name":
         options.setdefault(value, " + ".join(labels[str(column.number)] for column in read))
     return Choice(
         name_field_choice(layout, field),
-        speech.words(_FIELDS[field]),
+        l10n.words(_FIELDS[field]),
         tuple(options.items()),
         value if value in options else "",
         hint=join_cells(column.sample for column in read if column.heading)[:MOST_SHOWN],
     )
 
 
-def _offer_class(tx: Transaction, columns: Sequence[Column], speech: Speech) -> list[Choice]:
+def _offer_class(tx: Transaction, columns: Sequence[Column], l10n: Localizer) -> list[Choice]:
     """Asks for a class while the column of organisations can still be chosen, to save a second form."""
     has_classes = not tx.community.is_of_people and len(tx.community.kinds) > 1
     if not has_classes or any(column.meaning in ("name", "class") for column in columns):
         return []
-    classes = _list_values(tx, "class", speech)
-    return [Choice(name_choice("class", ""), _label_word("", speech), classes, optional=True)]
+    classes = _list_values(tx, "class", l10n)
+    return [Choice(name_choice("class", ""), _label_word("", l10n), classes, optional=True)]
 
 
-def _build_lines(doubts: Sequence[Verdict], speech: Speech) -> list[Choice]:
+def _build_lines(doubts: Sequence[Verdict], l10n: Localizer) -> list[Choice]:
     """A choice for each line that may be meant in another way. Those that are left out come first."""
-    options = ((LOAD, speech.words("to be loaded")), (LEFT_OUT, speech.words("left out")))
-    headings = ((HEADINGS, speech.words("the names of the columns")),)
+    options = ((LOAD, l10n.words("to be loaded")), (LEFT_OUT, l10n.words("left out")))
+    headings = ((HEADINGS, l10n.words("the names of the columns")),)
     choices: dict[str, Choice] = {}
     for doubt in sorted(doubts, key=lambda doubt: doubt.reading == LOAD)[:MOST_CHOICES]:
         name = name_line_choice(doubt.row)
-        label = speech.words("Line “{word}”", word=join_cells(doubt.row[1])[:MOST_SHOWN])
+        label = l10n.words("Line “{word}”", word=join_cells(doubt.row[1])[:MOST_SHOWN])
         offered = (*options, *headings) if doubt.may_be_headings else options
         choices.setdefault(name, Choice(name, label, offered, doubt.reading))
     return list(choices.values())
 
 
-def _build_question(similar: SimilarName, speech: Speech) -> Choice:
+def _build_question(similar: SimilarName, l10n: Localizer) -> Choice:
     name, other = (label[:MOST_SHOWN] for label in similar.labels)
     return Choice(
         name_choice(SAME, similar.name),
-        speech.words("Does “{word}” mean “{other}”?", word=name, other=other),
-        ((similar.other, speech.words("Yes, it is the same")), (NEW, speech.words("No, it is new"))),
+        l10n.words("Does “{word}” mean “{other}”?", word=name, other=other),
+        ((similar.other, l10n.words("Yes, it is the same")), (NEW, l10n.words("No, it is new"))),
         similar.answer,
         optional=True,
     )
 
 
-def _label_word(word: str, speech: Speech) -> str:
+def _label_word(word: str, l10n: Localizer) -> str:
     if not word:
-        return speech.words("Class for all that have none")
-    return speech.words("“{word}” means", word=word[:MOST_SHOWN])
+        return l10n.words("Class for all that have none")
+    return l10n.words("“{word}” means", word=word[:MOST_SHOWN])
 
 
-def _build_correction(tx: Transaction, problem: Problem, speech: Speech) -> Choice:
+def _build_correction(tx: Transaction, problem: Problem, l10n: Localizer) -> Choice:
     likely = guess_kind(tx.community.kinds, problem.value) if problem.column == "class" else None
     return Choice(
         name_choice(problem.column, problem.value),
-        _label_word(problem.value, speech),
-        tuple((name, name) for name in problem.choices) or _list_values(tx, problem.column, speech),
+        _label_word(problem.value, l10n),
+        tuple((name, name) for name in problem.choices) or _list_values(tx, problem.column, l10n),
         likely.slug if likely else "",
         optional=True,
     )
 
 
-def _list_values(tx: Transaction, column: str, speech: Speech) -> tuple[tuple[str, str], ...]:
+def _list_values(tx: Transaction, column: str, l10n: Localizer) -> tuple[tuple[str, str], ...]:
     match column:
         case "class":
-            return tuple(list_classes(tx, speech))
+            return tuple(list_classes(tx, l10n))
         case "language":
-            return tuple((code, speech.name("language", code)) for code in tx.community.languages)
+            return tuple((code, l10n.name("language", code)) for code in tx.community.languages)
         case "votes":
-            return tuple((key, speech.name("choice", key)) for key in (YES, NO))
+            return tuple((key, l10n.name("choice", key)) for key in (YES, NO))
         case _:
-            return tuple((role.value, name_role(role, speech)) for role in _list_roles(tx))
+            return tuple((role.value, name_role(role, l10n)) for role in _list_roles(tx))
 
 
 def _list_roles(tx: Transaction) -> Iterator[Role | Rank]:

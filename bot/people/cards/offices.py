@@ -6,37 +6,37 @@ from collections.abc import Iterator
 
 from bot.domain.people.people import OFFICES, Member
 from bot.facts.elections import name_held_seats, name_seat
-from bot.phrases import Cell, Speech
+from bot.phrases import Cell, Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Strong
 
 
-def name_offices(member: Member, speech: Speech) -> str:
-    return ", ".join(speech.name("office", office) for office in OFFICES if office in member.community_roles)
+def name_offices(member: Member, l10n: Localizer) -> str:
+    return ", ".join(l10n.name("office", office) for office in OFFICES if office in member.community_roles)
 
 
-def list_seat_fields(tx: Transaction, member: Member, speech: Speech) -> list[tuple[str, Cell]]:
-    seats = name_held_seats(tx, member.id, speech)
-    return [(speech.words("Seats"), seats)] if seats else []
+def list_seat_fields(tx: Transaction, member: Member, l10n: Localizer) -> list[tuple[str, Cell]]:
+    seats = name_held_seats(tx, member.id, l10n)
+    return [(l10n.words("Seats"), seats)] if seats else []
 
 
-def render_offices(tx: Transaction, member: Member, speech: Speech) -> Card:
-    offices = name_offices(member, speech)
-    seats = name_held_seats(tx, member.id, speech)
+def render_offices(tx: Transaction, member: Member, l10n: Localizer) -> Card:
+    offices = name_offices(member, l10n)
+    seats = name_held_seats(tx, member.id, l10n)
     if offices:
-        title = speech.words("You hold the office: {office}.", office=offices)
+        title = l10n.words("You hold the office: {office}.", office=offices)
     elif seats:
-        title = speech.words("You have no rights as chair or secretary now.")
+        title = l10n.words("You have no rights as chair or secretary now.")
     else:
-        title = speech.words("You hold no office of the community any more.")
-    kept = speech.text("This stays as it is: {seats}.", seats=seats) if seats else None
-    return speech.card(title, kept, speech.button("Help", "help"), speech.button("My to-do list", "home"))
+        title = l10n.words("You hold no office of the community any more.")
+    kept = l10n.text("This stays as it is: {seats}.", seats=seats) if seats else None
+    return l10n.card(title, kept, l10n.button("Help", "help"), l10n.button("My to-do list", "home"))
 
 
-def render_elected_offices(tx: Transaction, member: Member, speech: Speech) -> Iterator[Element]:
+def render_elected_offices(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[Element]:
     """Each seat that somebody holds, with the buttons that change it. `office` only changes rights."""
     for seat in tx.seats.all():
         if seat.holder_id == member.id:
-            yield speech.text("This stays as it is: {seats}.", seats=Strong(name_seat(tx, seat.slug, speech)))
-            change = speech.button("Name somebody else", "seat", seat.slug, form=True)
-            yield Actions((change, speech.button("Make it vacant", "vacate", seat.slug, form=True)))
+            yield l10n.text("This stays as it is: {seats}.", seats=Strong(name_seat(tx, seat.slug, l10n)))
+            change = l10n.button("Name somebody else", "seat", seat.slug, form=True)
+            yield Actions((change, l10n.button("Make it vacant", "vacate", seat.slug, form=True)))

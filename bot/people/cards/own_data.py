@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, Kept
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import name_organisation
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Card, Element, Fields, Moment, Spans, Style
@@ -39,99 +39,99 @@ _WHY: Mapping[Kept, str] = {
 }
 
 
-def name_kind(kept: Kept, speech: Speech) -> str:
-    return speech.words(_TITLES[kept])
+def name_kind(kept: Kept, l10n: Localizer) -> str:
+    return l10n.words(_TITLES[kept])
 
 
-def explain_kind(kept: Kept, speech: Speech) -> str:
-    return speech.words(_WHY[kept])
+def explain_kind(kept: Kept, l10n: Localizer) -> str:
+    return l10n.words(_WHY[kept])
 
 
-def describe_period(tx: Transaction, kept: Kept, speech: Speech) -> Spans:
+def describe_period(tx: Transaction, kept: Kept, l10n: Localizer) -> Spans:
     period = tx.community.keep.get(kept)
     if period is None:
-        return (speech.words("for good, without your name once you are forgotten"),)
+        return (l10n.words("for good, without your name once you are forgotten"),)
     if kept is Kept.PEOPLE:
-        return speech.say("until {time} after you were last here", time=write_period(period, speech))
-    return speech.say("for {time}", time=write_period(period, speech))
+        return l10n.say("until {time} after you were last here", time=write_period(period, l10n))
+    return l10n.say("for {time}", time=write_period(period, l10n))
 
 
-def write_period(period: timedelta, speech: Speech) -> str:
+def write_period(period: timedelta, l10n: Localizer) -> str:
     years, days = divmod(period, YEAR)
     if days:
-        return speech.count_words("{count} day", "{count} days", period.days)
-    return speech.count_words("{count} year", "{count} years", years)
+        return l10n.count_words("{count} day", "{count} days", period.days)
+    return l10n.count_words("{count} year", "{count} years", years)
 
 
 def summarise_data(
-    tx: Transaction, member: Member, stored: Mapping[Kept, Sequence[StoredRow]], speech: Speech
+    tx: Transaction, member: Member, stored: Mapping[Kept, Sequence[StoredRow]], l10n: Localizer
 ) -> Fields:
     organisation = name_organisation(tx, member.organisation_id)
     known = ", ".join(filter(None, (member.name, organisation, member.mail)))
     pairs = (
         (
-            name_kind(kept, speech),
+            name_kind(kept, l10n),
             (
-                *speech.count("{count} entry", "{count} entries", len(rows)),
+                *l10n.count("{count} entry", "{count} entries", len(rows)),
                 ", ",
-                *describe_period(tx, kept, speech),
+                *describe_period(tx, kept, l10n),
             ),
         )
         for kept, rows in stored.items()
     )
-    return speech.fields(((speech.words("You"), known), *pairs))
+    return l10n.fields(((l10n.words("You"), known), *pairs))
 
 
-def render_exports(tx: Transaction, member: Member, speech: Speech) -> Element:
+def render_exports(tx: Transaction, member: Member, l10n: Localizer) -> Element:
     reads = tx.vote_exports.of_member(member.id)
     if not reads:
-        return speech.text("Nobody has exported votes of yours.", Style.MUTED)
+        return l10n.text("Nobody has exported votes of yours.", Style.MUTED)
     rows = tuple((Moment(read.at), tx.people.member(read.member_id).name, read.subject) for read in reads)
-    header = (speech.words("When"), speech.words("Who"), speech.words("What"))
-    return speech.table(header, rows)
+    header = (l10n.words("When"), l10n.words("Who"), l10n.words("What"))
+    return l10n.table(header, rows)
 
 
-def render_consequences(speech: Speech) -> Fields:
+def render_consequences(l10n: Localizer) -> Fields:
     pairs = (
         (
-            speech.words("Goes"),
-            speech.words(
+            l10n.words("Goes"),
+            l10n.words(
                 "names, accounts, addresses, comments, reasons, statements; mandates, seats and offices end"
             ),
         ),
         (
-            speech.words("Stays, without the name"),
-            speech.words("votes of the organisation, and what was done for groups and meetings"),
+            l10n.words("Stays, without the name"),
+            l10n.words("votes of the organisation, and what was done for groups and meetings"),
         ),
         (
-            speech.words("Cannot be erased"),
-            speech.words("mails, files others saved, answers in private chats, and backups until they end"),
+            l10n.words("Cannot be erased"),
+            l10n.words("mails, files others saved, answers in private chats, and backups until they end"),
         ),
     )
-    return speech.fields(pairs)
+    return l10n.fields(pairs)
 
 
 def render_erasure_notice(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Warns somebody of an erasure that they did not ask for. None once it is cancelled."""
     erasure = tx.erasures.get(member.id)
     if erasure is None or erasure.done_at or erasure.due_at != prompt.deadline:
         return None
     why = (
-        speech.text(
-            "You have not been here for {time}.", time=write_period(tx.community.keep[Kept.PEOPLE], speech)
+        l10n.text(
+            "You have not been here for {time}.", time=write_period(tx.community.keep[Kept.PEOPLE], l10n)
         )
         if erasure.asked_by is None
-        else speech.text("{person} asked for it.", person=tx.people.member(erasure.asked_by).name)
+        else l10n.text("{person} asked for it.", person=tx.people.member(erasure.asked_by).name)
     )
     buttons = (
-        speech.button("Keep me", "keep", style=Style.PRIMARY),
-        speech.button("What is kept", "my data"),
+        l10n.button("Keep me", "keep", style=Style.PRIMARY),
+        l10n.button("What is kept", "my data"),
     )
-    headline = speech.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
+    headline = l10n.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
     offered = () if _is_shut_out(tx, member) else buttons
-    return speech.card(speech.words("You will be forgotten here"), headline, why, *offered)
+    return l10n.card(l10n.words("You will be forgotten here"), headline, why, *offered)
 
 
 def _is_shut_out(tx: Transaction, member: Member) -> bool:

@@ -8,7 +8,7 @@ from bot.domain.people.people import Member, Unreachable
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Strong, Text
 
@@ -34,21 +34,21 @@ Lost = Sequence[tuple[Member, Unreachable]]
 """People who cannot be reached, and why."""
 
 
-def list_remedies(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Element]:
+def list_remedies(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Element]:
     in_trouble = select_troubled(lost)
     for member, why in in_trouble[:MOST]:
-        yield _render_line(tx, member, why, speech)
-        if remedy := _suggest_remedy(tx, member, why, speech):
-            has_left = speech.button("{person} has left", "left", f"#{member.id}", person=member.name)
+        yield _render_line(tx, member, why, l10n)
+        if remedy := _suggest_remedy(tx, member, why, l10n):
+            has_left = l10n.button("{person} has left", "left", f"#{member.id}", person=member.name)
             may_have_left = why is Unreachable.CLOSED and list_secretary_ids(tx) != [member.id]
             yield Actions((remedy, has_left) if may_have_left else (remedy,))
-    yield from speech.count_more(len(in_trouble) - MOST)
+    yield from l10n.count_more(len(in_trouble) - MOST)
 
 
-def name_unreached(tx: Transaction, lost: Lost, speech: Speech) -> list[Text]:
+def name_unreached(tx: Transaction, lost: Lost, l10n: Localizer) -> list[Text]:
     return [
-        *(_render_line(tx, member, why, speech) for member, why in select_troubled(lost)[:MOST]),
-        *_count_rest(tx, lost, speech),
+        *(_render_line(tx, member, why, l10n) for member, why in select_troubled(lost)[:MOST]),
+        *_count_rest(tx, lost, l10n),
     ]
 
 
@@ -60,31 +60,31 @@ def select_awaited(lost: Lost) -> list[Member]:
     return [member for member, why in lost if why in AWAITED]
 
 
-def _count_rest(tx: Transaction, lost: Lost, speech: Speech) -> Iterator[Text]:
-    yield from speech.count_more(len(select_troubled(lost)) - MOST)
+def _count_rest(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Text]:
+    yield from l10n.count_more(len(select_troubled(lost)) - MOST)
     if absent := select_awaited(lost):
-        names = speech.join_some([describe_member(tx, member) for member in absent[:MOST]], len(absent))
-        yield speech.text("Not here yet: {names}.", names=names)
+        names = l10n.join_some([describe_member(tx, member) for member in absent[:MOST]], len(absent))
+        yield l10n.text("Not here yet: {names}.", names=names)
 
 
-def _render_line(tx: Transaction, member: Member, why: Unreachable, speech: Speech) -> Text:
-    return speech.text(WHY[why], person=Strong(describe_member(tx, member)))
+def _render_line(tx: Transaction, member: Member, why: Unreachable, l10n: Localizer) -> Text:
+    return l10n.text(WHY[why], person=Strong(describe_member(tx, member)))
 
 
-def _suggest_remedy(tx: Transaction, member: Member, why: Unreachable, speech: Speech) -> Button | None:
+def _suggest_remedy(tx: Transaction, member: Member, why: Unreachable, l10n: Localizer) -> Button | None:
     """A button that helps. Somebody with a closed account has probably left; others get a new code."""
     if member.organisation_id is None or why is Unreachable.STOPPED:
         return None
     if tx.community.is_of_people:
-        return speech.button("Invite {name}", "invite", f"#{member.id}", name=member.name)
+        return l10n.button("Invite {name}", "invite", f"#{member.id}", name=member.name)
     organisation = tx.organisations.get(member.organisation_id).name
     if why is Unreachable.CLOSED and list_mandates_held(tx, member.id):
-        return speech.button("Replace {name}", "delegate", organisation, name=member.name)
-    return speech.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
+        return l10n.button("Replace {name}", "delegate", organisation, name=member.name)
+    return l10n.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 
 
-def invite_next(tx: Transaction, lost: Lost, speech: Speech) -> Button:
+def invite_next(tx: Transaction, lost: Lost, l10n: Localizer) -> Button:
     """Invites the first of these people who has not come yet; otherwise it asks for a name."""
     coming = (member for member, why in lost if why in (*AWAITED, Unreachable.ADDRESSLESS))
-    buttons = (_suggest_remedy(tx, member, Unreachable.NEW, speech) for member in coming)
-    return next(filter(None, buttons), speech.button("Invite a person", "invite"))
+    buttons = (_suggest_remedy(tx, member, Unreachable.NEW, l10n) for member in coming)
+    return next(filter(None, buttons), l10n.button("Invite a person", "invite"))

@@ -93,11 +93,11 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
     until = _read_last_day(ctx, words, since) if since else read_instant(words, ctx.now, zone)
     ctx.exact["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
     ctx.propose(
-        ctx.speech.words("Note that you are away?"),
-        ctx.speech.text("From {since} until {until}.", since=since, until=until)
+        ctx.l10n.words("Note that you are away?"),
+        ctx.l10n.text("From {since} until {until}.", since=since, until=until)
         if since
-        else ctx.speech.text("From now until {at}.", at=until),
-        yes=ctx.speech.words("Save my absence"),
+        else ctx.l10n.text("From now until {at}.", at=until),
+        yes=ctx.l10n.words("Save my absence"),
     )
     if since:
         before = _find_plan(ctx)
@@ -120,7 +120,7 @@ def _find_plan(ctx: Context) -> Absence | None:
 
 def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
     """A length counts from the first day, and a weekday is the one after it: “from Monday until Friday”."""
-    zone, known = ctx.member.zone, ctx.speech.vocabulary
+    zone, known = ctx.member.zone, ctx.l10n.vocabulary
     until = put_off(words, since, ctx.now, zone)
     later = find_dates(ctx.words.get("until", ""), since, zone, known) if until <= since else ()
     if later and (meant := read_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
@@ -141,11 +141,11 @@ def _read_first_day(ctx: Context) -> datetime | None:
 def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) -> Reply:
     return ctx.done(
         "Away",
-        ctx.speech.text(
+        ctx.l10n.text(
             "You will be away from {since} until {until}.", since=absence.since, until=absence.until
         ),
         ctx.muted("This replaces your absence from {since}.", since=before.since) if before else None,
-        *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.speech)),
+        *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.l10n)),
         ctx.button("I will not be away", "away", "back"),
         _offer_form(ctx),
     )
@@ -161,24 +161,24 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
 )
 def end_absence(ctx: Context) -> Reply:
     if ctx.member.find_absence_end(ctx.now):
-        ctx.propose(ctx.speech.words("Are you back?"), yes=ctx.speech.words("I am back"))
+        ctx.propose(ctx.l10n.words("Are you back?"), yes=ctx.l10n.words("I am back"))
         _change(ctx, None)
     elif planned := _find_plan(ctx):
         return _drop_plan(ctx, planned)
     return ctx.done(
         "Welcome back",
-        ctx.speech.text("Reminders come to you again, and your votes count as before."),
+        ctx.l10n.text("Reminders come to you again, and your votes count as before."),
         ctx.button("See votes", "votes"),
     )
 
 
 def _drop_plan(ctx: Context, planned: Absence) -> Reply:
-    days = ctx.speech.text("From {since} until {until}.", since=planned.since, until=planned.until)
+    days = ctx.l10n.text("From {since} until {until}.", since=planned.since, until=planned.until)
     ctx.propose(
-        ctx.speech.words("Cancel your planned absence?"), days, yes=ctx.speech.words("I will not be away")
+        ctx.l10n.words("Cancel your planned absence?"), days, yes=ctx.l10n.words("I will not be away")
     )
     ctx.tx.absences.drop_planned(ctx.member.id)
-    return ctx.show(ctx.speech.words("Your planned absence is cancelled"), days, _offer_form(ctx))
+    return ctx.show(ctx.l10n.words("Your planned absence is cancelled"), days, _offer_form(ctx))
 
 
 def _change(ctx: Context, until: datetime | None) -> None:
@@ -190,8 +190,8 @@ def _show_absence(ctx: Context, until: datetime) -> Reply:
     has_partners = bool(list_mandate_partners(ctx.tx, ctx.member.id))
     return ctx.done(
         "Away",
-        ctx.speech.text("You are away until {at}.", at=until),
-        *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.speech)),
+        ctx.l10n.text("You are away until {at}.", at=until),
+        *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.l10n)),
         ctx.muted("You can still vote. The last vote counts."),
         ctx.muted("I have told those who share a mandate with you.") if has_partners else None,
         ctx.button("I am back", "away", "back", style=Style.PRIMARY),

@@ -60,21 +60,21 @@ def _will_write(ctx: Context) -> bool:
 def add_people(ctx: Context) -> Reply:
     """Shows the form, or stores its answer. `draft` is the vote whose preview has led here."""
     channel = _find_channel(ctx) or _watch_this_channel(ctx)
-    name = name_channel(channel.name, ctx.speech)
+    name = name_channel(channel.name, ctx.l10n)
     again = ctx.button("Show the names", ADD_PEOPLE, *_list_args(ctx, channel).values(), form=True)
     if channel.is_unreadable:
         ctx.tx.rosters.hasten(channel.id)
-        title = ctx.speech.words("I cannot see who is in {channel}", channel=name)
-        return ctx.show(title, ctx.speech.text("Check that I have been added to it."), again)
+        title = ctx.l10n.words("I cannot see who is in {channel}", channel=name)
+        return ctx.show(title, ctx.l10n.text("Check that I have been added to it."), again)
     if SHOWN in ctx.request.args.fields:
         return _confirm_adding(ctx, channel, _store_choice(ctx, channel))
     if people := list_undecided(ctx.tx, channel):
         return Reply(_build_form(ctx, channel, people))
     if channel.is_loading:
-        title = ctx.speech.words("I am looking up the people in {channel}", channel=name)
-        wait = ctx.speech.text("A large channel takes a few minutes.")
+        title = ctx.l10n.words("I am looking up the people in {channel}", channel=name)
+        wait = ctx.l10n.text("A large channel takes a few minutes.")
         return ctx.show(title, wait, again, _offer_draft(ctx))
-    title = ctx.speech.words("There is nobody to add in {channel}", channel=name)
+    title = ctx.l10n.words("There is nobody to add in {channel}", channel=name)
     return ctx.show(title, _offer_draft(ctx) or ctx.button("People", "people"))
 
 
@@ -124,28 +124,28 @@ def _list_args(ctx: Context, channel: ClubChannel) -> dict[str, str]:
 
 
 def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPerson]) -> Form:
-    speech = ctx.speech
+    l10n = ctx.l10n
     shown = people[:MOST_IN_FORM]
     total = count_voting_members(ctx.tx) + len(shown)
-    size = speech.count(
+    size = l10n.count(
         "With everybody below, {count} member can vote.",
         "With everybody below, {count} members can vote.",
         total,
     )
-    intro = [speech.paragraph(*join_sentences(size, _say_quorum(ctx, total)))]
+    intro = [l10n.paragraph(*join_sentences(size, _say_quorum(ctx, total)))]
     if channel.is_loading:
-        intro.append(render_undecided(channel, len(people), speech))
+        intro.append(render_undecided(channel, len(people), l10n))
     elif len(people) > len(shown):
         intro.append(
-            speech.text(
+            l10n.text(
                 "These are the first {shown} of {total}. The others come next.",
                 shown=len(shown),
                 total=len(people),
             )
         )
     hidden = {**_list_args(ctx, channel), SHOWN: ",".join(person.code for person in shown)}
-    title = speech.words("Add as members")
-    inputs = (build_people_input(channel, shown, speech),)
+    title = l10n.words("Add as members")
+    inputs = (build_people_input(channel, shown, l10n),)
     return Form(title, ADD_PEOPLE, inputs, title, ctx.language, tuple(hidden.items()), tuple(intro))
 
 
@@ -156,7 +156,7 @@ def _say_quorum(ctx: Context, members: int) -> Spans:
     rules = vote.rule if vote else usual
     if rules is None or rules.roll is not Roll.EVERYBODY:
         return ()
-    return ctx.speech.phrase(describe_quorum(rules.quorum, members))
+    return ctx.l10n.phrase(describe_quorum(rules.quorum, members))
 
 
 def _store_choice(ctx: Context, channel: ClubChannel) -> int:
@@ -190,32 +190,32 @@ def _connect_listed(ctx: Context, channel: ClubChannel) -> None:
 
 def _introduce(ctx: Context, channel: ClubChannel, person: ChannelPerson) -> None:
     theirs = replace(ctx.request, identity=person.key, conversation=channel.key, hints=person.hints)
-    introduce_person(ctx.tx, theirs, ctx.speeches)
+    introduce_person(ctx.tx, theirs, ctx.localizers)
     ctx.tx.channel_people.drop_profile(person.key)
 
 
 def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
     """The new number of members and their quorum, in the draft's preview if there is one."""
-    speech = ctx.speech
-    news = speech.words("I have added nobody")
+    l10n = ctx.l10n
+    news = l10n.words("I have added nobody")
     if added:
-        news = speech.count_words("I have added {count} member", "I have added {count} members", added)
+        news = l10n.count_words("I have added {count} member", "I have added {count} members", added)
     total = count_voting_members(ctx.tx)
     quorum = _say_quorum(ctx, total)
     notes = _warn_about_open_votes(ctx) if added else ()
     if vote := _find_draft(ctx):
-        receipt = speech.paragraph(*join_sentences((news, "."), quorum))
+        receipt = l10n.paragraph(*join_sentences((news, "."), quorum))
         return preview_draft(ctx, vote, read_profile(ctx.tx, vote), news=(receipt, *notes))
-    size = speech.count("{count} member can vote.", "{count} members can vote.", total)
-    body = (speech.paragraph(*join_sentences(size, quorum)), *notes)
+    size = l10n.count("{count} member can vote.", "{count} members can vote.", total)
+    body = (l10n.paragraph(*join_sentences(size, quorum)), *notes)
     remaining = len(list_undecided(ctx.tx, channel))
     if not remaining and not channel.is_loading:
         return ctx.show(news, *body, ctx.button("People", "people"))
     more = ctx.button("Add the others", ADD_PEOPLE, str(channel.id), style=Style.PRIMARY, form=True)
-    return ctx.show(news, *body, render_undecided(channel, remaining, speech), more).as_step()
+    return ctx.show(news, *body, render_undecided(channel, remaining, l10n), more).as_step()
 
 
 def _warn_about_open_votes(ctx: Context) -> tuple[Text, ...]:
     if not ctx.tx.votes.open_in(ctx.tx.groups.plenary.id):
         return ()
-    return (ctx.speech.text("New members cannot take part in votes that are already open.", Style.NOTICE),)
+    return (ctx.l10n.text("New members cannot take part in votes that are already open.", Style.NOTICE),)

@@ -51,7 +51,7 @@ def keep_person(ctx: Context) -> Reply:
     ctx.tx.organisations.lock(expect(person.organisation_id))  # people press twice
     if has_way_in(ctx.tx, person.id):
         return _end_question(ctx, person)
-    ctx.propose(ctx.speech.words("Invite {person}?", person=person.name), yes=ctx.speech.words("Invite"))
+    ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Invite"))
     if ctx.text("mail"):
         person = _replace_address(ctx, person, check_address(ctx.text("mail")))
     organisation = ctx.tx.organisations.get(expect(person.organisation_id))
@@ -62,8 +62,8 @@ def _end_question(ctx: Context, person: Member) -> Reply:
     if ctx.text("mail"):
         refusal = Refusal("{person} has another way in, and needs no invitation.", person=person.name)
         raise refusal.offer("No, stays", "keep-member", f"#{person.id}")
-    news = ctx.speech.words("{person} stays", person=person.name)
-    ctx.propose(news, yes=ctx.speech.words("No, stays"))
+    news = ctx.l10n.words("{person} stays", person=person.name)
+    ctx.propose(news, yes=ctx.l10n.words("No, stays"))
     ctx.tx.accounts.give_up_closed(person.id)
     return ctx.show(news, ctx.button("My to-do list", "home"))
 

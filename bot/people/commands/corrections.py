@@ -62,10 +62,10 @@ def correct_entry(ctx: Context) -> Reply:
     is_moved = "mail" in changes and move_mail(ctx.tx, person)
     for other in ctx.tx.people.find_by_address(person.mail) if "mail" in changes else ():
         if other.id != person.id:  # neither of them would get a link to sign in
-            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, person, other, ctx.speech))
+            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, person, other, ctx.l10n))
     return ctx.done(
         "The register",
-        cards.render_entry(ctx.tx, person, ctx.speech),
+        cards.render_entry(ctx.tx, person, ctx.l10n),
         ctx.muted("Mail and links to sign in now go to {address}.", address=person.mail)
         if is_moved
         else None,
@@ -98,13 +98,13 @@ def merge_entries(ctx: Context) -> Reply:
     if obstacle := find_merging_obstacle(ctx.tx, first, other):
         raise obstacle
     ctx.confirm(
-        ctx.speech.words("Is this one person?"),
-        *cards.compare_entries(ctx.tx, first, other, ctx.speech),
-        yes=ctx.speech.words("Same person"),
+        ctx.l10n.words("Is this one person?"),
+        *cards.compare_entries(ctx.tx, first, other, ctx.l10n),
+        yes=ctx.l10n.words("Same person"),
         erases=True,
     )
     kept = join_members(ctx.tx, first, other, ctx.member.id)
     return ctx.done(
         "One person now",
-        ctx.speech.text("{person} has one entry, with every mandate and vote.", person=Strong(kept.name)),
+        ctx.l10n.text("{person} has one entry, with every mandate and vote.", person=Strong(kept.name)),
     )

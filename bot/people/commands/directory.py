@@ -55,11 +55,9 @@ def list_people(ctx: Context) -> Reply:
     if words and len(hits) == 1 and not hits[0][1]:
         return _show_organisation(ctx, hits[0][0].organisation)
     return ctx.show(
-        ctx.speech.words("People: {words}", words=words)
-        if words
-        else cards.count_entries(ctx.tx, ctx.speech),
+        ctx.l10n.words("People: {words}", words=words) if words else cards.count_entries(ctx.tx, ctx.l10n),
         *_list_hits(ctx, hits),
-        ctx.speech.paragraph(Link(ctx.speech.words("See all on one page"), f"{ctx.url}/people")),
+        ctx.l10n.paragraph(Link(ctx.l10n.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         ctx.button("Add an organisation", "add organisation", form=True)
         if is_secretary and has_organisations(ctx.tx)
@@ -71,15 +69,15 @@ def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iter
     most, is_secretary = MOST_LINES_IN_CHAT if ctx.in_chat else MOST_LINES, ctx.is_allowed(Action.ADMINISTER)
     for entry, matching in hits[:most]:
         if matching:
-            yield ctx.speech.paragraph(Strong(entry.organisation.name))
-            yield from cards.render_people(ctx.tx, matching, ctx.speech, with_address=is_secretary)
+            yield ctx.l10n.paragraph(Strong(entry.organisation.name))
+            yield from cards.render_people(ctx.tx, matching, ctx.l10n, with_address=is_secretary)
         else:
-            yield cards.render_line(entry, ctx.speech)
-    yield from ctx.speech.count_more(len(hits) - most)
+            yield cards.render_line(entry, ctx.l10n)
+    yield from ctx.l10n.count_more(len(hits) - most)
     if ctx.in_chat and 0 < len(hits) <= MOST_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
-        yield Actions(buttons, ctx.speech.words("See an organisation"))
+        yield Actions(buttons, ctx.l10n.words("See an organisation"))
 
 
 def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
@@ -87,8 +85,8 @@ def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     return ctx.show(
         organisation.name,
-        *cards.render_entry(ctx.tx, entry, ctx.speech, with_address=is_secretary),
-        *(cards.build_upkeep_buttons(organisation, ctx.speech) if is_secretary else ()),
+        *cards.render_entry(ctx.tx, entry, ctx.l10n, with_address=is_secretary),
+        *(cards.build_upkeep_buttons(organisation, ctx.l10n) if is_secretary else ()),
         ctx.button("People", "people", style=Style.MUTED),
     )
 
@@ -120,8 +118,8 @@ def add_organisation(ctx: Context) -> Reply:
     load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
     added = expect(ctx.tx.organisations.find_by_name(name))
     return ctx.show(
-        ctx.speech.words("{organisation} is added", organisation=name),
-        ctx.speech.paragraph(describe_class(ctx.tx, added, ctx.speech)),
+        ctx.l10n.words("{organisation} is added", organisation=name),
+        ctx.l10n.paragraph(describe_class(ctx.tx, added, ctx.l10n)),
         ctx.button("Invite a person", "invite", name, style=Style.PRIMARY),
         ctx.button("People", "people"),
     )
@@ -178,8 +176,8 @@ def rename(ctx: Context) -> Reply:
         ctx.log("organisation-classed", Key.ORGANISATION.of(organisation.id), kind=kind.slug)
     return ctx.show(
         name,
-        ctx.speech.paragraph(
-            " · ".join(cards.list_facts(ctx.tx, organisations.get(organisation.id), ctx.speech))
+        ctx.l10n.paragraph(
+            " · ".join(cards.list_facts(ctx.tx, organisations.get(organisation.id), ctx.l10n))
         ),
         ctx.muted("Open votes, old results and the signed record stay as they are."),
         ctx.button("People", "people", name),
@@ -201,10 +199,10 @@ def end_membership(ctx: Context) -> Reply:
     """Shows what ends, and ends it after a confirmation."""
     organisation = expect(ctx.organisation())
     _confirm_ending(ctx, organisation)
-    end_organisation(ctx.tx, organisation, ctx.speeches, ctx.member.id)
+    end_organisation(ctx.tx, organisation, ctx.localizers, ctx.member.id)
     return ctx.show(
-        ctx.speech.words("{organisation} is no longer a member", organisation=organisation.name),
-        ctx.speech.text("I have told its people. Old results keep its name."),
+        ctx.l10n.words("{organisation} is no longer a member", organisation=organisation.name),
+        ctx.l10n.text("I have told its people. Old results keep its name."),
         ctx.button("People", "people") if ctx.tx.people.member(ctx.member.id).is_in_community else None,
     )
 
@@ -214,15 +212,15 @@ def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
     unit = find_voting_unit(ctx.tx, organisation.id)
     numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
     ctx.confirm(
-        ctx.speech.words("End the membership of {organisation}?", organisation=organisation.name),
-        ctx.speech.text("Its people lose their roles, seats and groups at once. You cannot undo this."),
-        *cards.render_people(ctx.tx, entry.people, ctx.speech, with_address=False),
+        ctx.l10n.words("End the membership of {organisation}?", organisation=organisation.name),
+        ctx.l10n.text("Its people lose their roles, seats and groups at once. You cannot undo this."),
+        *cards.render_people(ctx.tx, entry.people, ctx.l10n, with_address=False),
         ctx.muted(
             "It stays a voter in these open votes, and what it has voted counts: {numbers}.", numbers=numbers
         )
         if numbers and organisation.parent_id is None
         else None,
         ctx.button("People", "people", organisation.name),
-        yes=ctx.speech.words("Yes, end it"),
+        yes=ctx.l10n.words("Yes, end it"),
         erases=True,
     )

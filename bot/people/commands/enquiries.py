@@ -50,11 +50,11 @@ def contact(ctx: Context) -> Reply:
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
         tell(ctx.tx, Key.ENQUIRY.of(enquiry.id), ENQUIRY, enquiry.id, secretaries)
-        title = ctx.speech.words("Send this to the secretariat?")
-        ctx.propose(title, ctx.speech.paragraph(text), yes=ctx.speech.words("Send the message"))
+        title = ctx.l10n.words("Send this to the secretariat?")
+        ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send the message"))
     return ctx.show(
-        ctx.speech.words("I have passed this on to the secretariat"),
-        ctx.speech.paragraph(text),
+        ctx.l10n.words("I have passed this on to the secretariat"),
+        ctx.l10n.paragraph(text),
         ctx.muted("I will bring you the reply."),
     )
 
@@ -91,9 +91,9 @@ def reply(ctx: Context) -> Reply:
     with name_parameter("text"):
         text = check_text(ctx.text("text"))
     writer = ctx.tx.people.member(enquiry.member_id)
-    title = ctx.speech.words("Send this to {person}?", person=writer.name)
-    ctx.propose(title, ctx.speech.paragraph(text), yes=ctx.speech.words("Send the reply"))
+    title = ctx.l10n.words("Send this to {person}?", person=writer.name)
+    ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send the reply"))
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
     tell(ctx.tx, Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer.id])
-    title = ctx.speech.words("{person} gets your reply", person=writer.name)
-    return ctx.show(title, ctx.speech.paragraph(text))
+    title = ctx.l10n.words("{person} gets your reply", person=writer.name)
+    return ctx.show(title, ctx.l10n.paragraph(text))

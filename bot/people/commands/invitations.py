@@ -50,9 +50,9 @@ def invite(ctx: Context) -> Reply:
     if not name:
         raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
     ctx.propose(
-        ctx.speech.words("Invite {person}?", person=name),
-        ctx.speech.paragraph(" · ".join(filter(None, (organisation.name, mail)))),
-        yes=ctx.speech.words("Invite"),
+        ctx.l10n.words("Invite {person}?", person=name),
+        ctx.l10n.paragraph(" · ".join(filter(None, (organisation.name, mail)))),
+        yes=ctx.l10n.words("Invite"),
     )
     ctx.tx.organisations.lock(organisation.id)  # people press twice
     known = _find_known(ctx, organisation, name, mail)
@@ -86,9 +86,9 @@ def issue_invitation(
     return ctx.done(
         "Invitation",
         *(_mail_invitation(ctx, listed.id, mail) if listed and mail and ctx.mails else ()),
-        ctx.speech.text("Give this code to {name}, privately: {code}", name=Strong(name), code=Code(code)),
-        ctx.speech.text("The earlier code no longer works.") if is_again else None,
-        ctx.speech.text(
+        ctx.l10n.text("Give this code to {name}, privately: {code}", name=Strong(name), code=Code(code)),
+        ctx.l10n.text("The earlier code no longer works.") if is_again else None,
+        ctx.l10n.text(
             "They send it to me in Slack or Teams, or enter it in a browser at {url}.",
             url=ctx.page("/sign-in"),
         ),
@@ -99,7 +99,7 @@ def issue_invitation(
             "It works once, within 7 days, and adds them to {organisation}.", organisation=organisation.name
         ),
         _offer_other_address(ctx, listed),
-        invite_next(ctx.tx, list_next_unreached(ctx.tx, listed.id if listed else 0), ctx.speech),
+        invite_next(ctx.tx, list_next_unreached(ctx.tx, listed.id if listed else 0), ctx.l10n),
     )
 
 
@@ -118,7 +118,7 @@ def _mail_invitation(ctx: Context, member_id: int, address: str) -> list[Element
     if not member.mail:
         ctx.tx.people.correct(member.id, mail=address)
     send_invitation(ctx.tx, member.id, ctx.member.id)
-    return [ctx.speech.text("I am mailing the invitation to {address}.", address=member.mail or address)]
+    return [ctx.l10n.text("I am mailing the invitation to {address}.", address=member.mail or address)]
 
 
 def _is_same_person(first: Mapping[str, Any], second: Mapping[str, Any]) -> bool:

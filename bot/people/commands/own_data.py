@@ -35,15 +35,15 @@ SOMEBODY = replace(PERSON, optional=True)
     example="my data",
 )
 def show_own_data(ctx: Context) -> Reply:
-    label = ctx.speech.words("Everything, to read and to keep")
+    label = ctx.l10n.words("Everything, to read and to keep")
     on_web = ctx.identity.key.platform is Platform.WEB
     return ctx.done(
         "What is kept about you",
-        cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.speech),
-        ctx.speech.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
-        cards.render_exports(ctx.tx, ctx.member, ctx.speech),
+        cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.l10n),
+        ctx.l10n.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
+        cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
         *(() if on_web else (ctx.button("See everything", "web", "my-data", style=Style.PRIMARY),)),
-        *offer_forgetting(ctx.tx, ctx.member, ctx.speech),
+        *offer_forgetting(ctx.tx, ctx.member, ctx.l10n),
     )
 
 
@@ -57,7 +57,7 @@ def show_own_data(ctx: Context) -> Reply:
 def show_exports(ctx: Context) -> Reply:
     return ctx.done(
         "Who has exported",
-        cards.render_exports(ctx.tx, ctx.member, ctx.speech),
+        cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
         ctx.button("What is kept", "my data"),
     )
 
@@ -91,10 +91,10 @@ def forget(ctx: Context) -> Reply:
     due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
         "The erasure is planned",
-        ctx.speech.text(
+        ctx.l10n.text(
             "Name, accounts and addresses of {person} are erased {at}.", person=Strong(person.name), at=due
         ),
-        ctx.speech.text("Until then you can change your mind."),
+        ctx.l10n.text("Until then you can change your mind."),
         ctx.button("Keep them", "keep", f"#{person.id}"),
     )
 
@@ -107,14 +107,14 @@ def _find_person(ctx: Context) -> Member:
 
 
 def _confirm_erasure(ctx: Context, person: Member) -> None:
-    ends = leaving.list_endings(ctx.tx, person, ctx.speech) if person.organisation_id is not None else ()
+    ends = leaving.list_endings(ctx.tx, person, ctx.l10n) if person.organisation_id is not None else ()
     ctx.confirm(
-        ctx.speech.words("Erase the data of {person}?", person=person.name),
-        cards.render_consequences(ctx.speech),
-        ctx.speech.fields(ends) if ends else None,
+        ctx.l10n.words("Erase the data of {person}?", person=person.name),
+        cards.render_consequences(ctx.l10n),
+        ctx.l10n.fields(ends) if ends else None,
         ctx.muted("This happens {at}. Until then you can undo it.", at=ctx.now + COOLING),
         ctx.button("What is kept", "my data"),
-        yes=ctx.speech.words("Yes, erase it"),
+        yes=ctx.l10n.words("Yes, erase it"),
         erases=True,
     )
 

@@ -49,8 +49,8 @@ def invite_person(ctx: Context) -> Reply:
     )
     if not name:
         raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
-    address = ctx.speech.paragraph(mail) if mail else None
-    ctx.propose(ctx.speech.words("Invite {person}?", person=name), address, yes=ctx.speech.words("Invite"))
+    address = ctx.l10n.paragraph(mail) if mail else None
+    ctx.propose(ctx.l10n.words("Invite {person}?", person=name), address, yes=ctx.l10n.words("Invite"))
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)  # people press twice
     known = chosen or _find_known(ctx, name, mail)
     member = enrol(ctx.tx, known or _add_person(ctx, name, mail))
@@ -93,8 +93,8 @@ def list_members(ctx: Context) -> Reply:
     holders = {seat.holder_id for seat in ctx.tx.seats.all()}  # first, because a long list is cut
     people.sort(key=lambda member: (member.id not in holders, fold_text(member.name)))
     return ctx.show(
-        ctx.speech.words("People: {words}", words=words) if words else count_people(len(people), ctx.speech),
-        *render_people(ctx.tx, people, ctx.speech, with_address=is_secretary),
+        ctx.l10n.words("People: {words}", words=words) if words else count_people(len(people), ctx.l10n),
+        *render_people(ctx.tx, people, ctx.l10n, with_address=is_secretary),
         ctx.button("Invite a person", "invite") if is_secretary else None,
-        offer_adding(ctx.tx, ctx.request, ctx.speech) if is_secretary and not words else None,
+        offer_adding(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not words else None,
     )

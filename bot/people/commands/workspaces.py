@@ -46,11 +46,11 @@ def show_workspace(ctx: Context) -> Reply:
     people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
     names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
     return ctx.show(
-        name_workspace(tenant, tenant.platform, ctx.speech),
-        ctx.speech.text("Nobody has written to me from there yet.")
+        name_workspace(tenant, tenant.platform, ctx.l10n),
+        ctx.l10n.text("Nobody has written to me from there yet.")
         if not people
-        else ctx.speech.text(
-            "From there, I have heard from {names}.", names=ctx.speech.join_some(names, len(accounts))
+        else ctx.l10n.text(
+            "From there, I have heard from {names}.", names=ctx.l10n.join_some(names, len(accounts))
         ),
         ctx.button("Admit", "admit", tenant.key, style=Style.PRIMARY) if tenant.admitted_at is None else None,
     )
@@ -73,7 +73,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             Takes.WORD,
             "Workspace or tenant",
             options=lambda ctx: [
-                (t.key, name_workspace(t, t.platform, ctx.speech)) for t in ctx.tx.tenants.list_waiting()
+                (t.key, name_workspace(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_waiting()
             ],
         ),
         replace(ORGANISATION, label=marked("Its organisation"), optional=True, after="of"),
@@ -88,7 +88,7 @@ def admit(ctx: Context) -> Reply:
     tenants = [t for t in ctx.tx.tenants.all() if wanted.casefold() in (t.key.casefold(), t.name.casefold())]
     if not tenants:
         waiting = ctx.tx.tenants.list_waiting()
-        names = ", ".join(name_workspace(t, t.platform, ctx.speech) for t in waiting) or "—"
+        names = ", ".join(name_workspace(t, t.platform, ctx.l10n) for t in waiting) or "—"
         raise Refusal(
             "No workspace or tenant “{tenant}” has written to me.",
             tenant=wanted,
@@ -99,8 +99,8 @@ def admit(ctx: Context) -> Reply:
         admit_workspace(ctx.tx, (tenant.platform, tenant.key), owner.id if owner else None, ctx.member.id)
     return ctx.done(
         "Admitted",
-        ctx.speech.text(
+        ctx.l10n.text(
             "{tenant} can now take part.",
-            tenant=Strong(name_workspace(tenants[0], tenants[0].platform, ctx.speech)),
+            tenant=Strong(name_workspace(tenants[0], tenants[0].platform, ctx.l10n)),
         ),
     )

@@ -9,7 +9,7 @@ from bot.domain.prompts.desk import Need
 from bot.facts.organisations import has_organisations
 from bot.facts.tasks import Task
 from bot.groups.cards.joining import list_open_groups
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 
 
@@ -17,28 +17,28 @@ def lacks_groups(tx: Transaction) -> bool:
     return not list_open_groups(tx, ())
 
 
-def list_first_tasks(tx: Transaction, speech: Speech) -> Iterator[Task]:
-    if task := find_people_task(tx, speech):
+def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    if task := find_people_task(tx, l10n):
         yield task
     if lacks_groups(tx) and tx.meetings.last() is None:  # after a meeting, it is their choice to have none
-        create = speech.button("Create a group", "new group", form=True)
-        yield Task(Need.GROUP, speech.words("There is no group yet"), buttons=(create,))
+        create = l10n.button("Create a group", "new group", form=True)
+        yield Task(Need.GROUP, l10n.words("There is no group yet"), buttons=(create,))
     if tx.meetings.next() is None:
-        plan = speech.button("Plan a meeting", "plan-meeting", form=True)
-        yield Task(Need.CALENDAR, speech.words("No meeting is planned"), buttons=(plan,))
+        plan = l10n.button("Plan a meeting", "plan-meeting", form=True)
+        yield Task(Need.CALENDAR, l10n.words("No meeting is planned"), buttons=(plan,))
 
 
-def find_people_task(tx: Transaction, speech: Speech) -> Task | None:
+def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
     """How to bring in the first members. The people of a workspace are there already."""
-    load = speech.button("Load a list", "load")
+    load = l10n.button("Load a list", "load")
     if has_organisations(tx) and not tx.organisations.all():
-        add = speech.button("Add an organisation", "add organisation", form=True)
-        about = speech.say("A list can also name their people.")
-        return Task(Need.PEOPLE, speech.words("Bring in the organisations"), about, buttons=(load, add))
+        add = l10n.button("Add an organisation", "add organisation", form=True)
+        about = l10n.say("A list can also name their people.")
+        return Task(Need.PEOPLE, l10n.words("Bring in the organisations"), about, buttons=(load, add))
     if _has_workspace(tx) or _has_members(tx):
         return None
-    invite = speech.button("Invite a person", "invite")
-    return Task(Need.PEOPLE, speech.words("Bring in the people"), buttons=(load, invite))
+    invite = l10n.button("Invite a person", "invite")
+    return Task(Need.PEOPLE, l10n.words("Bring in the people"), buttons=(load, invite))
 
 
 def _has_workspace(tx: Transaction) -> bool:

@@ -19,14 +19,14 @@ from bot.facts.votes import GROUP_NOTICE
 from bot.groups.cards.update_lists import render_news_of
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.minutes.cards.actions import name_action
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Style, plain
 from bot.votes.cards import questions, votes
 from bot.votes.cards.results import say_in_short
 
 T = TypeVar("T")
-Describe = Callable[[Transaction, T, Speech], Spans]
+Describe = Callable[[Transaction, T, Localizer], Spans]
 
 MOST = 5
 """Most lines under a heading."""
@@ -36,53 +36,53 @@ BELOW_LISTS = 5000
 """The room for updates in a message that also has these lines."""
 
 
-def render_news(tx: Transaction, member: Member, at: datetime, speech: Speech) -> Card:
+def render_news(tx: Transaction, member: Member, at: datetime, l10n: Localizer) -> Card:
     new = collect_news(tx, member, at)
-    body = render_news_lists(tx, new, speech) or [speech.text("Nothing new.")]
-    return speech.card(
-        speech.words(": ").join(filter(None, (speech.words("What is new"), _count_news(new, speech)))),
-        speech.text("Since {at}.", Style.MUTED, at=at),
+    body = render_news_lists(tx, new, l10n) or [l10n.text("Nothing new.")]
+    return l10n.card(
+        l10n.words(": ").join(filter(None, (l10n.words("What is new"), _count_news(new, l10n)))),
+        l10n.text("Since {at}.", Style.MUTED, at=at),
         *body,
-        speech.button("See votes", "votes"),
-        speech.button("Read updates", "updates"),
-        speech.button("Decisions", "decisions"),
+        l10n.button("See votes", "votes"),
+        l10n.button("Read updates", "updates"),
+        l10n.button("Decisions", "decisions"),
     )
 
 
-def _count_news(new: News, speech: Speech) -> str:
+def _count_news(new: News, l10n: Localizer) -> str:
     """“2 votes, 5 updates”."""
     votes = len({vote.id for vote in (*new.opened, *new.closed)})
     decisions = len(new.decisions)
     actions = len(new.actions)
     updates = len(new.updates)
     figures = (
-        (votes, speech.count_words("{count} vote", "{count} votes", votes)),
-        (decisions, speech.count_words("{count} decision", "{count} decisions", decisions)),
-        (actions, speech.count_words("{count} action", "{count} actions", actions)),
-        (updates, speech.count_words("{count} update", "{count} updates", updates)),
+        (votes, l10n.count_words("{count} vote", "{count} votes", votes)),
+        (decisions, l10n.count_words("{count} decision", "{count} decisions", decisions)),
+        (actions, l10n.count_words("{count} action", "{count} actions", actions)),
+        (updates, l10n.count_words("{count} update", "{count} updates", updates)),
     )
     return ", ".join(words for count, words in figures if count)
 
 
-def render_news_lists(tx: Transaction, new: News, speech: Speech) -> list[Element]:
+def render_news_lists(tx: Transaction, new: News, l10n: Localizer) -> list[Element]:
     def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
-        return add_heading(heading, _render_lines(tx, entries, describe, speech))
+        return add_heading(heading, _render_lines(tx, entries, describe, l10n))
 
     def add_heading(heading: str, lines: Sequence[Element]) -> list[Element]:
-        return [speech.paragraph(heading, style=Style.HEADING), *lines] if lines else []
+        return [l10n.paragraph(heading, style=Style.HEADING), *lines] if lines else []
 
-    updates = render_news_of(tx, new.updates, speech, BELOW_LISTS)
+    updates = render_news_of(tx, new.updates, l10n, BELOW_LISTS)
     return [
-        *render(speech.words("New date for the meeting"), new.moves, _describe_move),
-        *render(speech.words("Votes opened"), new.opened, _describe_opened),
-        *render(speech.words("Votes closed"), new.closed, _describe_closed),
-        *render(speech.words("Decisions of the room"), new.decisions, _describe_decision),
-        *render(speech.words("Actions given or done"), new.actions, _describe_action),
-        *add_heading(speech.words("Updates"), updates),
+        *render(l10n.words("New date for the meeting"), new.moves, _describe_move),
+        *render(l10n.words("Votes opened"), new.opened, _describe_opened),
+        *render(l10n.words("Votes closed"), new.closed, _describe_closed),
+        *render(l10n.words("Decisions of the room"), new.decisions, _describe_decision),
+        *render(l10n.words("Actions given or done"), new.actions, _describe_action),
+        *add_heading(l10n.words("Updates"), updates),
     ]
 
 
-def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, room: int) -> Card | None:
+def render_week(tx: Transaction, week: Week, reader: Member, l10n: Localizer, room: int) -> Card | None:
     """What others have done in a group; None if nothing."""
     updates = [update for update in week.updates if update.member_id != reader.id]
     outputs = [output for output in week.outputs if output.latest.member_id != reader.id]
@@ -90,31 +90,31 @@ def render_week(tx: Transaction, week: Week, reader: Member, speech: Speech, roo
     closed = [vote for vote in week.closed if not is_mailed and not _has_result(tx, vote, reader)]
     if not (updates or outputs or closed):
         return None
-    title = speech.words("{group} this week", group=week.group)
+    title = l10n.words("{group} this week", group=week.group)
     if updates:
-        title += speech.words(": ") + speech.count_words("{count} update", "{count} updates", len(updates))
-    return speech.card(
+        title += l10n.words(": ") + l10n.count_words("{count} update", "{count} updates", len(updates))
+    return l10n.card(
         title,
-        *_render_lines(tx, outputs, _describe_output, speech),
-        *_render_lines(tx, closed, _describe_closed, speech),
-        *render_news_of(tx, updates, speech, room, week.group),
-        speech.button("Show the group", "show", week.group.slug),
-        speech.button("Fewer messages", "fewer"),
+        *_render_lines(tx, outputs, _describe_output, l10n),
+        *_render_lines(tx, closed, _describe_closed, l10n),
+        *render_news_of(tx, updates, l10n, room, week.group),
+        l10n.button("Show the group", "show", week.group.slug),
+        l10n.button("Fewer messages", "fewer"),
     )
 
 
 def _render_lines(
-    tx: Transaction, entries: Sequence[T], describe: Describe[T], speech: Speech
+    tx: Transaction, entries: Sequence[T], describe: Describe[T], l10n: Localizer
 ) -> list[Element]:
-    body: list[Element] = [speech.paragraph(*describe(tx, entry, speech)) for entry in entries[:MOST]]
+    body: list[Element] = [l10n.paragraph(*describe(tx, entry, l10n)) for entry in entries[:MOST]]
     if len(entries) > MOST:
-        body.append(speech.count_text("{count} more.", "{count} more.", len(entries) - MOST, Style.MUTED))
+        body.append(l10n.count_text("{count} more.", "{count} more.", len(entries) - MOST, Style.MUTED))
     return body
 
 
-def _describe_move(tx: Transaction, move: Move, speech: Speech) -> Spans:
-    title = speech.title(read_meeting(tx, move.meeting_id))
-    return describe_moved(title, move.was, move.becomes, speech).spans
+def _describe_move(tx: Transaction, move: Move, l10n: Localizer) -> Spans:
+    title = l10n.title(read_meeting(tx, move.meeting_id))
+    return describe_moved(title, move.was, move.becomes, l10n).spans
 
 
 def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
@@ -124,40 +124,40 @@ def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
     return reader.id in tx.messages.list_readers([GROUP_NOTICE], vote.id)
 
 
-def _describe_opened(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    return (*_name_vote(vote, speech), " — ", *votes.say_closing(tx, vote, speech))
+def _describe_opened(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    return (*_name_vote(vote, l10n), " — ", *votes.say_closing(tx, vote, l10n))
 
 
-def _describe_closed(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
-    outcome = say_in_short(tx, vote, speech)
+def _describe_closed(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    outcome = say_in_short(tx, vote, l10n)
     if vote.rule.straw:
-        return (_shorten(questions.name_question(vote.rule, speech), speech), " — ", *outcome)
-    return (*_name_vote(vote, speech), " — ", *outcome)
+        return (_shorten(questions.name_question(vote.rule, l10n), l10n), " — ", *outcome)
+    return (*_name_vote(vote, l10n), " — ", *outcome)
 
 
-def _name_vote(vote: Vote, speech: Speech) -> Spans:
-    return (_shorten(plain(questions.say_numbered_question(vote, speech)), speech),)
+def _name_vote(vote: Vote, l10n: Localizer) -> Spans:
+    return (_shorten(plain(questions.say_numbered_question(vote, l10n)), l10n),)
 
 
-def _describe_decision(_: Transaction, decision: Entry, speech: Speech) -> Spans:
+def _describe_decision(_: Transaction, decision: Entry, l10n: Localizer) -> Spans:
     markdown = decision.text if decision.is_markdown(decision.version) else quote_plain(decision.text)
-    return (f"{decision.reference} ", speech.prose(markdown).excerpt(LONGEST))
+    return (f"{decision.reference} ", l10n.prose(markdown).excerpt(LONGEST))
 
 
-def _describe_action(tx: Transaction, action: ActionPoint, speech: Speech) -> Spans:
+def _describe_action(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     name = tx.people.member(action.member_id).name
     words = (
-        speech.say("{owner}, done {at}", owner=name, at=action.done_at)
+        l10n.say("{owner}, done {at}", owner=name, at=action.done_at)
         if action.done_at
-        else speech.say("{owner}, until {at}", owner=name, at=action.due_at)
+        else l10n.say("{owner}, until {at}", owner=name, at=action.due_at)
     )
-    return (*name_action(action, speech, _shorten(action.text, speech)), " — ", *words)
+    return (*name_action(action, l10n, _shorten(action.text, l10n)), " — ", *words)
 
 
-def _describe_output(_: Transaction, output: Output, speech: Speech) -> Spans:
+def _describe_output(_: Transaction, output: Output, l10n: Localizer) -> Spans:
     address = output.latest.url
-    return speech.say("Published: {title}", title=Link(output.title, address) if address else output.title)
+    return l10n.say("Published: {title}", title=Link(output.title, address) if address else output.title)
 
 
-def _shorten(words: str, speech: Speech) -> str:
-    return speech.prose(quote_plain(words)).excerpt(LONGEST)
+def _shorten(words: str, l10n: Localizer) -> str:
+    return l10n.prose(quote_plain(words)).excerpt(LONGEST)

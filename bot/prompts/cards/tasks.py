@@ -25,7 +25,7 @@ from bot.facts.to_do import has_owner
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, closed_accounts, unreachable, workspaces
 from bot.people.unreachable import list_unreached
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.prompts.cards.first_tasks import list_first_tasks
@@ -38,26 +38,26 @@ MOST_CLAIMS = 5
 MOST_VOTES = 50
 
 
-def list_tasks(tx: Transaction, speech: Speech, *, mails: bool) -> list[Task]:
+def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
     """The tasks for which it is time, the most urgent first. Home, Secretariat and Meeting all show these."""
     voting = facts.list_open_votes(tx)
     parts: list[Callable[[], Iterable[Task]]] = [
-        lambda: list_first_tasks(tx, speech),
-        lambda: _list_short_votes(tx, voting, speech),
-        lambda: _list_waiting(tx, speech),
-        lambda: _list_closed_accounts(tx, speech, mails=mails),
-        lambda: _list_cuts(tx, speech),
-        lambda: _list_expiring_secrets(tx, speech),
-        lambda: _list_unreached(tx, voting, speech, mails=mails),
-        lambda: _list_challenges(tx, speech),
-        lambda: _list_results(tx, speech),
-        lambda: _list_late_actions(tx, speech),
-        lambda: _list_ownerless_actions(tx, speech),
-        lambda: _list_tool_needs(tx, speech),
-        lambda: _list_missing_leads(tx, speech),
-        lambda: _list_outdated_mandates(tx, speech),
+        lambda: list_first_tasks(tx, l10n),
+        lambda: _list_short_votes(tx, voting, l10n),
+        lambda: _list_waiting(tx, l10n),
+        lambda: _list_closed_accounts(tx, l10n, mails=mails),
+        lambda: _list_cuts(tx, l10n),
+        lambda: _list_expiring_secrets(tx, l10n),
+        lambda: _list_unreached(tx, voting, l10n, mails=mails),
+        lambda: _list_challenges(tx, l10n),
+        lambda: _list_results(tx, l10n),
+        lambda: _list_late_actions(tx, l10n),
+        lambda: _list_ownerless_actions(tx, l10n),
+        lambda: _list_tool_needs(tx, l10n),
+        lambda: _list_missing_leads(tx, l10n),
+        lambda: _list_outdated_mandates(tx, l10n),
     ]
-    parts += (partial(list_meeting_tasks, tx, meeting, speech) for meeting in _list_meetings(tx))
+    parts += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))
     tasks = [task for part in parts for task in render_part(lambda part=part: [*part()], [])]  # type: ignore[misc]
     return sorted(tasks, key=lambda task: rank_need(task.need, task.until, tx.now))
 
@@ -78,83 +78,81 @@ def _group_by_meeting(votes: Iterable[Vote]) -> dict[int | None, list[Vote]]:
     return grouped
 
 
-def _name_votes(votes: Iterable[Vote], speech: Speech) -> Spans:
-    return join_names([plain(say_numbered_question(vote, speech)) for vote in votes], speech, 2)
+def _name_votes(votes: Iterable[Vote], l10n: Localizer) -> Spans:
+    return join_names([plain(say_numbered_question(vote, l10n)) for vote in votes], l10n, 2)
 
 
-def _list_short_votes(tx: Transaction, voting: Sequence[Vote], speech: Speech) -> Iterator[Task]:
+def _list_short_votes(tx: Transaction, voting: Sequence[Vote], l10n: Localizer) -> Iterator[Task]:
     """Open votes that close soon with too few ballots."""
     soon = [vote for vote in voting if vote.closes_at <= tx.now + CLOSING_SOON]
     short = [vote for vote in soon if facts.count_missing_ballots(tx, vote)]
-    remind = speech.button("Remind them", "nudge", "for", "vote")
+    remind = l10n.button("Remind them", "nudge", "for", "vote")
     for meeting_id, votes in _group_by_meeting(short).items():
-        line = speech.count_words(
+        line = l10n.count_words(
             "{count} vote closes soon with too few votes",
             "{count} votes close soon with too few votes",
             len(votes),
         )
-        names = _name_votes(votes, speech)
+        names = _name_votes(votes, l10n)
         yield Task(Need.VOTES, line, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
 
 
-def _list_waiting(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """People and workspaces that only the secretariat can admit."""
     waiting = tx.claims.list_open()
     if waiting:
-        line = speech.count_words(
+        line = l10n.count_words(
             "{count} person waits to be let in", "{count} people wait to be let in", len(waiting)
         )
         entries = tuple(
-            part for claim in waiting[:MOST_CLAIMS] for part in claims.render_claim(tx, claim, speech)
+            part for claim in waiting[:MOST_CLAIMS] for part in claims.render_claim(tx, claim, l10n)
         )
-        everybody = speech.button("People to confirm", "claims")
+        everybody = l10n.button("People to confirm", "claims")
         buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
         yield Task(Need.ADMISSION, line, buttons=buttons, more=entries)
     for tenant in tx.tenants.list_waiting():
-        name = workspaces.name_workspace(tenant, tenant.platform, speech)
-        admit = speech.button("Admit {tenant}", "admit", tenant.key, tenant=name)
-        who = speech.button("Who is this?", "workspace", tenant.key)
-        asks = speech.words("{tenant} asks to take part", tenant=name)
+        name = workspaces.name_workspace(tenant, tenant.platform, l10n)
+        admit = l10n.button("Admit {tenant}", "admit", tenant.key, tenant=name)
+        who = l10n.button("Who is this?", "workspace", tenant.key)
+        asks = l10n.words("{tenant} asks to take part", tenant=name)
         yield Task(Need.ADMISSION, asks, buttons=(admit, who))
 
 
-def _list_closed_accounts(tx: Transaction, speech: Speech, *, mails: bool) -> Iterator[Task]:
+def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
     if people := list_in_question(tx):
-        line = speech.count_words("{count} person may have left", "{count} people may have left", len(people))
+        line = l10n.count_words("{count} person may have left", "{count} people may have left", len(people))
         shown = people[: unreachable.MOST]
-        entries = [
-            part for one in shown for part in closed_accounts.render_entry(tx, one, speech, mails=mails)
-        ]
-        yield Task(Need.CLOSED, line, more=(*entries, *speech.count_more(len(people) - len(shown))))
+        entries = [part for one in shown for part in closed_accounts.render_entry(tx, one, l10n, mails=mails)]
+        yield Task(Need.CLOSED, line, more=(*entries, *l10n.count_more(len(people) - len(shown))))
 
 
-def _list_cuts(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Cut connections. The reason of one is shown for all."""
     cut = dict(tx.senders.list_broken())
     if mail := cut.pop(BY_MAIL, None):
-        more = workspaces.explain_repair(BY_MAIL, mail, speech)
-        yield Task(Need.UNREACHED, speech.words("My mail does not go out"), more=more)
+        more = workspaces.explain_repair(BY_MAIL, mail, l10n)
+        yield Task(Need.UNREACHED, l10n.words("My mail does not go out"), more=more)
     if cut:
-        line = speech.count_words("{count} workspace is cut off", "{count} workspaces are cut off", len(cut))
+        line = l10n.count_words("{count} workspace is cut off", "{count} workspaces are cut off", len(cut))
         titles = [
-            workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], speech) for workspace in cut
+            workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], l10n) for workspace in cut
         ]
-        names = join_names(titles, speech)
-        more = workspaces.explain_repair(*next(iter(cut.items())), speech)
+        names = join_names(titles, l10n)
+        more = workspaces.explain_repair(*next(iter(cut.items())), l10n)
         yield Task(Need.UNREACHED, line, names, more=more)
 
 
-def _list_expiring_secrets(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_expiring_secrets(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for secret in list_expiring_secrets(tx):
         yield Task(
             Need.UNREACHED,
-            workspaces.describe_expiry(tx, secret, speech),
-            more=(workspaces.explain_renewal(speech),),
+            workspaces.describe_expiry(tx, secret, l10n),
+            more=(workspaces.explain_renewal(l10n),),
         )
 
 
 def _list_unreached(
-    tx: Transaction, voting: Sequence[Vote], speech: Speech, *, mails: bool
+    tx: Transaction, voting: Sequence[Vote], l10n: Localizer, *, mails: bool
 ) -> Iterator[Task]:
     """People who act for others and cannot be reached, or have not come yet."""
     # In a club the question whether somebody has left says it all. An organisation also needs a new voter.
@@ -164,117 +162,113 @@ def _list_unreached(
     ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
     until = min((at for at in ends if at > tx.now), default=None)
     if troubled := unreachable.select_troubled(lost):
-        line = speech.count_words(
+        line = l10n.count_words(
             "{count} person with a role cannot be reached",
             "{count} people with a role cannot be reached",
             len(troubled),
         )
-        remedies = tuple(unreachable.list_remedies(tx, lost, speech))
+        remedies = tuple(unreachable.list_remedies(tx, lost, l10n))
         yield Task(Need.UNREACHED, line, until=until, more=remedies)
     are_needed = any(at - NEAR <= tx.now for at in ends)
     uninvited = [(member, why) for member, why in lost if why is not Unreachable.INVITED]
     if absent := unreachable.select_awaited(lost if are_needed else uninvited):
-        yield _build_inviting_task(tx, absent, speech, mails=mails)
+        yield _build_inviting_task(tx, absent, l10n, mails=mails)
 
 
-def _build_inviting_task(tx: Transaction, absent: Sequence[Member], speech: Speech, *, mails: bool) -> Task:
-    line = speech.count_words(
+def _build_inviting_task(tx: Transaction, absent: Sequence[Member], l10n: Localizer, *, mails: bool) -> Task:
+    line = l10n.count_words(
         "{count} person with a vote or role is not here yet",
         "{count} people with a vote or role are not here yet",
         len(absent),
     )
-    names = join_names([describe_member(tx, member) for member in absent], speech)
+    names = join_names([describe_member(tx, member) for member in absent], l10n)
     if mails:
-        return Task(Need.ABSENT, line, names, buttons=(speech.button("Invite them all", "invitations"),))
-    alone = speech.say(
-        "I cannot invite everybody at once: no mail server is set up. The operator can add one."
-    )
-    invite = speech.button("Invite a person", "invite")
+        return Task(Need.ABSENT, line, names, buttons=(l10n.button("Invite them all", "invitations"),))
+    alone = l10n.say("I cannot invite everybody at once: no mail server is set up. The operator can add one.")
+    invite = l10n.button("Invite a person", "invite")
     return Task(Need.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
 
 
-def _list_challenges(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Challenged results. They hold up the minutes, so the secretariat sees who has to decide."""
     for vote in list_challenged(tx):
-        line = speech.words("The result of vote {number} is challenged", number=vote.id)
+        line = l10n.words("The result of vote {number} is challenged", number=vote.id)
         if judges := list_judges(tx, vote):
-            about = speech.say("{person} decides on it.", person=judges[0].name)
-            button = speech.button("See result", "result", str(vote.id))
+            about = l10n.say("{person} decides on it.", person=judges[0].name)
+            button = l10n.button("See result", "result", str(vote.id))
         else:
-            about = speech.say("Only a chair who has not proposed the vote can decide on it.")
-            button = speech.button("Name a chair", "office", form=True)
+            about = l10n.say("Only a chair who has not proposed the vote can decide on it.")
+            button = l10n.button("Name a chair", "office", form=True)
         yield Task(Need.RESULTS, line, about, buttons=(button,), meeting_id=vote.meeting_id)
 
 
-def _list_results(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Results that can no longer be challenged, and that Plenary does not make final itself."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
     ready = [vote for vote in reversed(closed) if waits_for_certifier(tx, vote)]
     for meeting_id, votes in _group_by_meeting(ready).items():
-        line = speech.count_words("{count} result to make final", "{count} results to make final", len(votes))
-        certify = speech.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
-        yield Task(Need.RESULTS, line, _name_votes(votes, speech), buttons=(certify,), meeting_id=meeting_id)
+        line = l10n.count_words("{count} result to make final", "{count} results to make final", len(votes))
+        certify = l10n.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
+        yield Task(Need.RESULTS, line, _name_votes(votes, l10n), buttons=(certify,), meeting_id=meeting_id)
 
 
-def _list_tool_needs(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
-        line = speech.words("{host} no longer gets news", host=webhook.host)
-        trouble = tools.explain_trouble(webhook, speech)
-        yield Task(Need.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, speech),))
+        line = l10n.words("{host} no longer gets news", host=webhook.host)
+        trouble = tools.explain_trouble(webhook, l10n)
+        yield Task(Need.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
     tokens = tx.tokens.list_since(tx.now - SHOWN)
-    see = speech.button("See tools", "tools")
+    see = l10n.button("See tools", "tools")
     if ending := [token for token in tokens if token.needs_successor(tx.now)]:
-        line = speech.count_words("{count} token ends soon", "{count} tokens end soon", len(ending))
-        names = join_names([token.name for token in ending], speech)
+        line = l10n.count_words("{count} token ends soon", "{count} tokens end soon", len(ending))
+        names = join_names([token.name for token in ending], l10n)
         yield Task(Need.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
     if orphaned := [token.name for token in tokens if tools.has_left(tx, token)]:
-        line = speech.words("The person who created a token has left the secretariat")
-        yield Task(Need.TOOLS, line, join_names(orphaned, speech), buttons=(see,))
+        line = l10n.words("The person who created a token has left the secretariat")
+        yield Task(Need.TOOLS, line, join_names(orphaned, l10n), buttons=(see,))
 
 
-def _list_missing_leads(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_missing_leads(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """One task for all groups without a lead, because a community can begin with many."""
     groups = [group for group in tx.groups.all() if Role.LEAD in list_vacant_roles(tx, group)]
     if not groups:
         return
     sizes = tx.memberships.count_people([group.id for group in groups])
     first, *others = sorted(groups, key=lambda group: -sizes.get(group.id, 0))
-    names = plain(join_names([group.name_in(speech.language) for group in others], speech)) if others else ""
-    about = speech.say("Also without a lead: {groups}", groups=names) if others else ()
-    name = speech.button("Name a lead", "role", first.slug, "as", Role.LEAD.value, form=True)
-    yield Task(Need.ROLES, speech.words("Who leads {group}?", group=first), about, buttons=(name,))
+    names = plain(join_names([group.name_in(l10n.language) for group in others], l10n)) if others else ""
+    about = l10n.say("Also without a lead: {groups}", groups=names) if others else ()
+    name = l10n.button("Name a lead", "role", first.slug, "as", Role.LEAD.value, form=True)
+    yield Task(Need.ROLES, l10n.words("Who leads {group}?", group=first), about, buttons=(name,))
 
 
-def _list_outdated_mandates(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """The button extends them to the end of a year that leaves time to ask for their renewal."""
     if groups := list_outdated_groups(tx):
-        line = speech.count_words(
+        line = l10n.count_words(
             "{count} mandate had ended before it was loaded",
             "{count} mandates had ended before they were loaded",
             len(groups),
         )
-        names = join_names([group.name_in(speech.language) for group in groups], speech)
+        names = join_names([group.name_in(l10n.language) for group in groups], l10n)
         year = (tx.now + EXPIRES_SOON).year
-        extend = speech.button(
+        extend = l10n.button(
             "Extend to the end of {year}", "prolong", "until", f"{year}-12-31", year=str(year)
         )
-        about = (*names, ". ", *speech.say("The groups can work as usual."))
+        about = (*names, ". ", *l10n.say("The groups can work as usual."))
         yield Task(Need.ROLES, line, about, buttons=(extend,))
 
 
-def _list_late_actions(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_late_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     late = [action for action in tx.actions.list_open() if action.is_overdue(tx.now)]
     if late:
-        line = speech.count_words("{count} action is late", "{count} actions are late", len(late))
-        texts = join_names([action.text for action in late], speech, 2)
-        yield Task(Need.ACTIONS, line, texts, buttons=(speech.button("Actions", "actions"),))
+        line = l10n.count_words("{count} action is late", "{count} actions are late", len(late))
+        texts = join_names([action.text for action in late], l10n, 2)
+        yield Task(Need.ACTIONS, line, texts, buttons=(l10n.button("Actions", "actions"),))
 
 
-def _list_ownerless_actions(tx: Transaction, speech: Speech) -> Iterator[Task]:
+def _list_ownerless_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     if actions := [action for action in tx.actions.list_open() if not has_owner(tx, action)]:
-        line = speech.count_words(
-            "{count} action has no owner", "{count} actions have no owner", len(actions)
-        )
-        texts = join_names([action.text for action in actions], speech, 2)
-        give = speech.button("Give it to somebody", "reassign", str(actions[0].id), form=True)
+        line = l10n.count_words("{count} action has no owner", "{count} actions have no owner", len(actions))
+        texts = join_names([action.text for action in actions], l10n, 2)
+        give = l10n.button("Give it to somebody", "reassign", str(actions[0].id), form=True)
         yield Task(Need.ACTIONS, line, texts, buttons=(give,))

@@ -48,20 +48,20 @@ def invitations(ctx: Context) -> Reply:
         progress = _find_progress(ctx)
     look = (ctx.button("Look again", "invitations"),) if progress.on_the_way or progress.sent else ()
     cut = ctx.tx.senders.list_broken().get(BY_MAIL)
-    trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.speech) if cut and progress.on_the_way else ()
+    trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.l10n) if cut and progress.on_the_way else ()
     return ctx.done(
-        "Invite them all", *mail_cards.render_progress(ctx.tx, progress, ctx.speech), *trouble, *look
+        "Invite them all", *mail_cards.render_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
     )
 
 
 def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
-    title = ctx.speech.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
+    title = ctx.l10n.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
     until, first = ctx.now + INVITATION, progress.ready[0]
-    invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.speech)
+    invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.l10n)
     messages = [previews.Message(invitation, tuple(member.id for member in progress.ready))]
     ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
-    notes = mail_cards.render_progress(ctx.tx, progress, ctx.speech)
-    previews.confirm_sending(ctx, plain(title), ctx.speech.words("Send invitations"), messages, ways, notes)
+    notes = mail_cards.render_progress(ctx.tx, progress, ctx.l10n)
+    previews.confirm_sending(ctx, plain(title), ctx.l10n.words("Send invitations"), messages, ways, notes)
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:

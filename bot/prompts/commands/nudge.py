@@ -84,7 +84,7 @@ def _calculate_nudge(ctx: Context) -> Nudge:
         reminder for reminder in list_reminders(ctx.tx, only, vote_id) if reminder.member_id != ctx.member.id
     ]
     if not prompts:
-        why = ctx.speech.text("Everybody is done, or was reminded in the last 24 hours.")
+        why = ctx.l10n.text("Everybody is done, or was reminded in the last 24 hours.")
         return Nudge(ctx.done("Nobody to remind", why, ctx.button("See what is missing", "desk")))
     arriving = previews.select_arriving(ctx, prompts)
     reached = {
@@ -93,13 +93,13 @@ def _calculate_nudge(ctx: Context) -> Nudge:
     others = {expect(prompt.member_id) for prompt in prompts} - reached.keys()
     lost = select_unreached(ctx.tx, ctx.tx.people.list_by_ids(others))
     if not reached:
-        return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.speech)))
+        return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.l10n)))
     if not ctx.is_sure:
         _confirm_reminders(ctx, [prompt for prompt in arriving if prompt.member_id in reached], reached, lost)
     chosen = previews.list_chosen(ctx, reached)
     # People whose connection is cut get their reminders once it works again.
     reminded = {*chosen, *(member.id for member, why in lost if why in CUT_OFF)}
-    card = reminders.render_sent(ctx.tx, [reached[reader] for reader in chosen], lost, ctx.speech)
+    card = reminders.render_sent(ctx.tx, [reached[reader] for reader in chosen], lost, ctx.l10n)
     return Nudge(Reply(card), [prompt for prompt in arriving if prompt.member_id in reminded], len(chosen))
 
 
@@ -111,9 +111,9 @@ def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, Arri
 def _confirm_reminders(
     ctx: Context, prompts: list[Prompt], reached: Mapping[int, Arrival], lost: Lost
 ) -> None:
-    title = ctx.speech.count("Remind {count} person?", "Remind {count} people?", len(reached))
+    title = ctx.l10n.count("Remind {count} person?", "Remind {count} people?", len(reached))
     messages = previews.preview_messages(ctx, prompts)
     listed = reached.items() if len(reached) <= previews.MOST_TICKS else ()
     ways = {reader: previews.describe_way(ctx, ctx.tx.people.member(reader), c) for reader, c in listed}
-    notes = reminders.render_lost(ctx.tx, lost, ctx.speech)
-    previews.confirm_sending(ctx, plain(title), ctx.speech.words("Send reminders"), messages, ways, notes)
+    notes = reminders.render_lost(ctx.tx, lost, ctx.l10n)
+    previews.confirm_sending(ctx, plain(title), ctx.l10n.words("Send reminders"), messages, ways, notes)

@@ -49,7 +49,7 @@ _Row = tuple[datetime, str, int]
 )
 def show_reminders(ctx: Context) -> Reply:
     """A secretary sees everybody's."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     reader = None if is_secretary else ctx.member.id
     for horizon in _HORIZONS:
@@ -59,11 +59,9 @@ def show_reminders(ctx: Context) -> Reply:
     rows = sorted([*rows, *_list_requests(ctx, reader)])
     buttons = (ctx.button("Fewer messages", "unsubscribe"), ctx.button("Settings", "settings"))
     if not rows:
-        return ctx.show(speech.words("No reminders are planned"), *buttons)
+        return ctx.show(l10n.words("No reminders are planned"), *buttons)
     return ctx.show(
-        speech.words("The next reminders for everybody")
-        if is_secretary
-        else speech.words("Your next reminders"),
+        l10n.words("The next reminders for everybody") if is_secretary else l10n.words("Your next reminders"),
         *_render_days(ctx, rows[:_MOST], has_counts=is_secretary),
         ctx.muted("More follow after these.") if len(rows) > _MOST else None,
         ctx.muted("I leave out what is no longer needed by then."),
@@ -73,13 +71,13 @@ def show_reminders(ctx: Context) -> Reply:
 
 def _render_days(ctx: Context, rows: Sequence[_Row], *, has_counts: bool) -> Iterator[Text]:
     """One line per day, because the reminders of a day usually come in one message."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     for day, of_day in groupby(rows, key=lambda row: to_local(row[0], ctx.member.zone).date()):
         names = (
-            f"{name} ({count_audience(people, 0, speech)})" if has_counts else name
+            f"{name} ({count_audience(people, 0, l10n)})" if has_counts else name
             for _, name, people in of_day
         )
-        yield speech.paragraph(Strong(speech.weekday(day)), speech.words(": "), " · ".join(names))
+        yield l10n.paragraph(Strong(l10n.weekday(day)), l10n.words(": "), " · ".join(names))
 
 
 def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Iterator[_Row]:
@@ -95,9 +93,9 @@ def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Ite
 def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
     kind = REMINDERS[one.about]
     if label := _NAMES.get(one.about, kind.label):
-        return ctx.speech.words(label)
+        return ctx.l10n.words(label)
     prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.unit, one.member.id)
-    return kind.name_topic(ctx.tx, prompt, ctx.speech)
+    return kind.name_topic(ctx.tx, prompt, ctx.l10n)
 
 
 def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:
@@ -107,4 +105,4 @@ def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:
         if reader in (None, prompt.member_id):
             times.setdefault(prompt.subject_id, []).append(prompt.due_at)
     for group_id, due in times.items():
-        yield min(due), ctx.speech.words("Any news for {group}?", group=ctx.tx.groups.get(group_id)), len(due)
+        yield min(due), ctx.l10n.words("Any news for {group}?", group=ctx.tx.groups.get(group_id)), len(due)

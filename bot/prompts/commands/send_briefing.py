@@ -48,20 +48,20 @@ def brief(ctx: Context) -> Reply:
         channels = len(tx.conversations.followers(tx.groups.plenary.id))
         briefed = list_recipients(tx, list_briefed(tx, meeting))
         readers = {ctx.member.id, *list_reached(tx, BRIEFING, briefed, meeting.id, mails=ctx.mails)}
-        audience = count_audience(len(readers), channels, ctx.speech)
-        message = previews.Message(render_briefing(tx, meeting, ctx.speech), ())
+        audience = count_audience(len(readers), channels, ctx.l10n)
+        message = previews.Message(render_briefing(tx, meeting, ctx.l10n), ())
         intro = (
             ctx.muted("Nothing is sent yet."),
-            ctx.speech.text("It goes {audience}.", audience=audience),
+            ctx.l10n.text("It goes {audience}.", audience=audience),
             *previews.describe_messages(ctx, [message]),
         )
-        ctx.confirm(ctx.speech.words("Send the briefing?"), *intro, yes=ctx.speech.words("Send the briefing"))
+        ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send the briefing"))
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
         key = join_key(BRIEFING_AGAIN.name, meeting.id, write_stamp(ctx.now))
         tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)
         replan_prompts(tx)  # writes to the outbox cause no planning
     return ctx.done(
         "Briefing",
-        ctx.speech.text("The briefing is on its way."),
+        ctx.l10n.text("The briefing is on its way."),
         ctx.muted("Everybody gets it in their daytime. I send it at most once in 10 minutes."),
     )

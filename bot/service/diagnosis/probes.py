@@ -11,7 +11,7 @@ from bot.domain.people.mail import is_address
 from bot.domain.people.people import Member, Platform
 from bot.facts.addresses import build_mail_address, find_private_address
 from bot.home.cards.trial import render_trial
-from bot.phrases import Speech, Speeches
+from bot.phrases import Localizer, Localizers
 from bot.ports import Address, Transaction
 from bot.ports.messenger import Envelope
 from bot.prompts.mail_envelopes import say_replies_unread
@@ -33,13 +33,13 @@ class Trial:
         return self.address.conversation.platform
 
 
-def prepare_trials(tx: Transaction, secretary: Member, speeches: Speeches, url: str) -> list[Trial]:
+def prepare_trials(tx: Transaction, secretary: Member, localizers: Localizers, url: str) -> list[Trial]:
     """A message for each of the secretary's chats, and a mail if they have an address."""
-    speech = speeches(secretary.language).fit(tx.community)
+    l10n = localizers(secretary.language).fit(tx.community)
     trials = []
-    for address in (*_list_chats(tx, secretary), *_list_mailboxes(tx, secretary, speech)):
+    for address in (*_list_chats(tx, secretary), *_list_mailboxes(tx, secretary, l10n)):
         code = secrets.token_hex(4)
-        trials.append(Trial(address, render_trial(code, speech, url), code))
+        trials.append(Trial(address, render_trial(code, l10n, url), code))
     return trials
 
 
@@ -52,10 +52,10 @@ def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
             yield address
 
 
-def _list_mailboxes(tx: Transaction, member: Member, speech: Speech) -> Iterator[Address]:
+def _list_mailboxes(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[Address]:
     to = tx.mailboxes.get(member.id).address or member.mail
     if is_address(to):
-        why = speech.text("You run the secretariat, and somebody is testing Plenary.")
-        reasons = (why, say_replies_unread(speech))
-        envelope = Envelope(choose_name(tx.community.names, speech.language), reasons, is_private=True)
+        why = l10n.text("You run the secretariat, and somebody is testing Plenary.")
+        reasons = (why, say_replies_unread(l10n))
+        envelope = Envelope(choose_name(tx.community.names, l10n.language), reasons, is_private=True)
         yield replace(build_mail_address(to, member), envelope=envelope)

@@ -66,7 +66,7 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
     if not (shown and ctx.proposals) or shown in map(hash_proposal, ctx.proposals):
         return None
     proposal = max(reversed(ctx.proposals), key=lambda one: one.is_warning)
-    notice = ctx.speech.text("Something has changed since I asked.", Style.NOTICE)
+    notice = ctx.l10n.text("Something has changed since I asked.", Style.NOTICE)
     return replace(proposal, body=(notice, *proposal.body))
 
 
@@ -85,8 +85,8 @@ def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
 
 
 def _propose_values(ctx: Context) -> Proposal:
-    title = ctx.speech.words("{act}?", act=name_form(ctx.command, ctx.speech))
-    return Proposal(title, tuple(describe_values(ctx, ctx.values)), name_act(ctx.command, ctx.speech))
+    title = ctx.l10n.words("{act}?", act=name_form(ctx.command, ctx.l10n))
+    return Proposal(title, tuple(describe_values(ctx, ctx.values)), name_act(ctx.command, ctx.l10n))
 
 
 def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
@@ -108,24 +108,24 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     style = Style.DANGER if proposal.erases else Style.PRIMARY
     yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
     edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None
-    return Reply(ctx.speech.card(proposal.title, *body, yes, edit, *others), is_question=True)
+    return Reply(ctx.l10n.card(proposal.title, *body, yes, edit, *others), is_question=True)
 
 
 def _describe_places(ctx: Context) -> Iterator[Element]:
     """Repeats each time that was typed for another time zone: “You wrote Fri, 15:00 (Nairobi time)”."""
     if ctx.command.name in SHOWS_OWN_TIME_ZONES:
         return
-    speech = ctx.speech
+    l10n = ctx.l10n
     own = ctx.member.zone
     times = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
     for param in times:
         words = split_period(ctx.words.get(param.name, "")).start
-        for meant in find_dates(words, ctx.now, own, speech.vocabulary, speech.zones_of)[:1]:
+        for meant in find_dates(words, ctx.now, own, l10n.vocabulary, l10n.zones_of)[:1]:
             local, _, zone = meant.rpartition(" ")
             if ":" in local and zone != own:
                 at = datetime.fromisoformat(local)
-                time = f"{speech.weekday(at.date())}, {speech.hour(at, zone)}"
-                yield speech.text("You wrote {time}.", Style.MUTED, time=time)
+                time = f"{l10n.weekday(at.date())}, {l10n.hour(at, zone)}"
+                yield l10n.text("You wrote {time}.", Style.MUTED, time=time)
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
@@ -133,7 +133,7 @@ def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
     if proposal.is_warning and messages:
         yield from name_readers(ctx, messages)
     elif count := len({reader for message in messages for reader in message.readers}) + proposal.later:
-        yield ctx.speech.count_text(
+        yield ctx.l10n.count_text(
             "{count} person gets a message.", "{count} people get a message.", count, Style.MUTED
         )
 
@@ -175,7 +175,7 @@ def _build_question_form(
 ) -> Form:
     long = [param for param in ctx.command.params if len(values.get(param.name, "")) > LONGEST_CARRIED]
     texts = [
-        Paragraph(p.name, ctx.speech.words(p.label), values[p.name], limit=p.limit, shaped=p.shaped)
+        Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.shaped)
         for p in long
     ]
     inputs = (*proposal.inputs, *texts)

@@ -59,20 +59,20 @@ def _show_both_versions(ctx: Context, saved: Saved, mine: Mapping[str, str], com
     form = open_form(replace(ctx, request=replace(ctx.request, args=args)), mine)
     versions = (_cut_version(ctx, element) for element in theirs)
     intro = (_say_who_saved(ctx, saved), *versions, ctx.muted("Your text is kept below."))
-    submit = ctx.speech.words("Replace it with mine")
+    submit = ctx.l10n.words("Replace it with mine")
     keep = offer_other_version(ctx)
     return Reply(replace(form, intro=intro, submit=submit, others=(keep,)), refused=True)
 
 
 def _cut_version(ctx: Context, element: Element) -> Element:
     if isinstance(element, Text) and len(text := plain(element.spans)) > LONGEST_VERSION:
-        element = ctx.speech.prose(quote_plain(text))
+        element = ctx.l10n.prose(quote_plain(text))
     return element.cut(characters=LONGEST_VERSION) if isinstance(element, Prose) else element
 
 
 def _say_who_saved(ctx: Context, saved: Saved) -> Text:
     if saved.by and saved.at:
-        return ctx.speech.text(
+        return ctx.l10n.text(
             "{person} saved it {at}, after you opened it.", Style.NOTICE, person=saved.by, at=saved.at
         )
-    return ctx.speech.text("Somebody has changed this since you opened it.", Style.NOTICE)
+    return ctx.l10n.text("Somebody has changed this since you opened it.", Style.NOTICE)

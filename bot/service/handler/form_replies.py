@@ -25,8 +25,8 @@ LONGEST_QUOTE = 90
 def show_form(ctx: Context, words: Mapping[str, str], leftover: str) -> Reply:
     intro = describe_vote(ctx, words)
     if leftover:
-        excerpt = ctx.speech.excerpt(leftover, LONGEST_QUOTE)
-        notice = ctx.speech.text("I do not understand “{words}” here.", Style.NOTICE, words=excerpt)
+        excerpt = ctx.l10n.excerpt(leftover, LONGEST_QUOTE)
+        notice = ctx.l10n.text("I do not understand “{words}” here.", Style.NOTICE, words=excerpt)
         intro = (notice, *intro)
     return complete_reply(ctx, Reply(_open_form(ctx, words, intro), refused=bool(leftover)))
 
@@ -41,7 +41,7 @@ def complete_reply(ctx: Context, reply: Reply) -> Reply:
             reply = replace(reply, opens=(ctx.command.name, *Args.from_names(words | only_opens).to_button()))
     said = ctx.request.args.named.get(SAID)
     if said and isinstance(reply.view, Form):
-        quoted = ctx.speech.paragraph(replace_mentions(ctx, said), style=Style.MUTED)
+        quoted = ctx.l10n.paragraph(replace_mentions(ctx, said), style=Style.MUTED)
         reply = replace(reply, view=replace(reply.view, intro=(quoted, *reply.view.intro)))
     return note_left_out(ctx, reply)
 
@@ -64,14 +64,14 @@ def show_refused_form(ctx: Context, refusal: Refusal) -> Reply | None:
     form = _rebuild_form(ctx)
     if form is None:
         return None
-    speech = ctx.speech
-    remedy = speech.phrase(refusal.remedy) if refusal.remedy else ()
+    l10n = ctx.l10n
+    remedy = l10n.phrase(refusal.remedy) if refusal.remedy else ()
     choices = join_facts(*((label,) for label in refusal.choices))
-    reason = join_sentences(speech.phrase(refusal.phrase), remedy, choices)
-    offers = tuple(button for button in list_offers(refusal, speech) if button.command != form.command)
+    reason = join_sentences(l10n.phrase(refusal.phrase), remedy, choices)
+    offers = tuple(button for button in list_offers(refusal, l10n) if button.command != form.command)
     form = replace(
         form,
-        intro=(speech.paragraph(*reason, style=Style.NOTICE), *form.intro),
+        intro=(l10n.paragraph(*reason, style=Style.NOTICE), *form.intro),
         folded=tuple(name for name in form.folded if name != refusal.about),
         others=(*form.others, *offers),
     )
@@ -107,7 +107,7 @@ def ask_to_shorten(ctx: Context, words: Mapping[str, str], too_long: Refusal) ->
     if not (ctx.in_chat and fields) or len(words[too_long.about]) > LONGEST_SHAPE:
         raise too_long
     require_any_right(ctx)
-    notice = ctx.speech.paragraph(*ctx.speech.phrase(too_long.phrase), style=Style.NOTICE)
+    notice = ctx.l10n.paragraph(*ctx.l10n.phrase(too_long.phrase), style=Style.NOTICE)
     form = _open_form(ctx, words, (notice,))
     asked_for = {field.name for field in form.inputs}
     return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in asked_for)))

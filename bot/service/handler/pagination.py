@@ -62,7 +62,7 @@ def show_in_parts(ctx: Context, reply: Reply) -> Reply:
     if place and (read >= len(parts) or place != _write_place(parts[:read])):
         read = 0
         notes.append(
-            ctx.speech.text("This has changed while you were reading, so I begin again.", Style.NOTICE)
+            ctx.l10n.text("This has changed while you were reading, so I begin again.", Style.NOTICE)
         )
     if len(parts) <= 1:
         return replace(reply, view=replace(card, body=(*notes, *card.body)))

@@ -78,9 +78,9 @@ def answer_excess(ctx: Context, excess: Excess) -> Reply:
     else:
         refusal = build_length_refusal(excess.length, text.limit if text else LONGEST_VALUE)
     refusal.about = excess.name
-    reply = answer_refusal(refusal, ctx.speech)
+    reply = answer_refusal(refusal, ctx.l10n)
     # `present` quotes a line or a form, but not these values.
-    return quote_texts(reply, list_texts(excess.command, ctx.request.args.named), ctx.speech)
+    return quote_texts(reply, list_texts(excess.command, ctx.request.args.named), ctx.l10n)
 
 
 def cut_excess(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:

@@ -11,7 +11,7 @@ from bot.domain.typed_words import split_texts
 from bot.domain.votes import stamps
 from bot.meetings.course import lead_on
 from bot.meetings.room_questions import carries_question
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.reading.readings import Reading, read_as_press
 from bot.requests import Reply
 from bot.views import Button, Element
@@ -64,9 +64,9 @@ def explain_missing_access(ctx: Context, suggestions: Reply) -> Reading | None:
     return read_as_press(contact)
 
 
-def may_be_ballot(line: str, reply: Reply, speech: Speech) -> bool:
+def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:
     """Whether a line that was not understood may contain a voter's choice."""
-    is_about_vote = not speech.vocabulary.words("vote").isdisjoint(split_texts(line))
+    is_about_vote = not l10n.vocabulary.words("vote").isdisjoint(split_texts(line))
     return is_about_vote or any(button.command == "vote" for button in reply.view.buttons)
 
 
@@ -75,8 +75,8 @@ def describe_vote(ctx: Context, words: Mapping[str, str]) -> tuple[Element, ...]
     vote = ctx.tx.votes.get(stamps.parse_vote_number(words.get("vote", "")))
     if vote is None or not may_see(ctx.tx, ctx.actor, vote):
         return ()
-    question = ctx.speech.paragraph(*say_question(vote.rule, ctx.speech))
-    return (question, *render_ballot_options(ctx.tx, vote, ctx.speech))
+    question = ctx.l10n.paragraph(*say_question(vote.rule, ctx.l10n))
+    return (question, *render_ballot_options(ctx.tx, vote, ctx.l10n))
 
 
 def require_vote_to_pick(ctx: Context, words: Mapping[str, str]) -> None:

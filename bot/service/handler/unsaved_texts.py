@@ -14,7 +14,7 @@ from bot.domain.prose import quote_plain
 from bot.domain.spelling import replace_ids
 from bot.domain.text_limits import cut_line, cut_text
 from bot.domain.titled_links import spell_out_links
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Reply, Request
 from bot.service.handler.special_cases import SECRET_PARAMS, may_be_ballot
 from bot.views import Card, Prose, Text
@@ -34,41 +34,41 @@ def quote_values(ctx: Context, reply: Reply) -> Reply:
     if is_only_looking or (request.is_guess and reply.refused):  # see `quote_request`
         return reply
     if ctx.needs_form and reply.refused and isinstance(reply.view, Card):
-        reply = quote_texts(reply, _list_form_texts(ctx), ctx.speech)
+        reply = quote_texts(reply, _list_form_texts(ctx), ctx.l10n)
     if request.args.line or (request.args.named and request.clicked_at is None):
-        return quote_texts(reply, _list_typed_texts(ctx), ctx.speech)
+        return quote_texts(reply, _list_typed_texts(ctx), ctx.l10n)
     if reply.refused and SURE in request.args.by_name:  # the button of a question carries its texts
-        return quote_texts(reply, list_texts(command, request.args.by_name), ctx.speech)
+        return quote_texts(reply, list_texts(command, request.args.by_name), ctx.l10n)
     if request.form or not (ctx.in_chat or reply.refused):  # a page shows its refused form again
-        return quote_texts(reply, list_texts(command, request.args.fields), ctx.speech)
+        return quote_texts(reply, list_texts(command, request.args.fields), ctx.l10n)
     return reply
 
 
-def quote_request(reply: Reply, request: Request, command: Command | None, speech: Speech) -> Reply:
+def quote_request(reply: Reply, request: Request, command: Command | None, l10n: Localizer) -> Reply:
     """The answer with a whole line or form, because no command has said which of its words are a text."""
     if request.form:
-        return quote_texts(reply, list_texts(command, request.args.by_name), speech)
-    line = _find_line(request, reply, command, speech)
-    return quote_texts(reply, [_write_plain(line)], speech) if line else reply
+        return quote_texts(reply, list_texts(command, request.args.by_name), l10n)
+    line = _find_line(request, reply, command, l10n)
+    return quote_texts(reply, [_write_plain(line)], l10n) if line else reply
 
 
-def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None, speech: Speech) -> Reply:
+def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None, l10n: Localizer) -> Reply:
     """Adds the sender's line or form as plain text, for `build_fallback`."""
     if reply.is_saved:
         return reply
     texts = [*_select_texts(command, request.args.by_name).values()]
-    if line := _find_line(request, reply, command, speech):
+    if line := _find_line(request, reply, command, l10n):
         texts.append(line)
     return replace(reply, unsaved_texts=tuple(map(_make_readable, texts)))
 
 
-def _find_line(request: Request, reply: Reply, command: Command | None, speech: Speech) -> str:
+def _find_line(request: Request, reply: Reply, command: Command | None, l10n: Localizer) -> str:
     """The typed line; "" if it is too short to be worth showing, or may contain a secret."""
     line = cut_line(request.args.line)
     takes_text = command is not None and any(map(_is_free, command.params))
     has_text = takes_text and (_count_words(line) > _SHORTEST_TEXT or "://" in line)
     is_sentence = len(line.split()) >= _SHORTEST_SENTENCE
-    if not (has_text or is_sentence) or _may_have_secret(line, reply, command, speech):
+    if not (has_text or is_sentence) or _may_have_secret(line, reply, command, l10n):
         return ""
     return line
 
@@ -96,9 +96,9 @@ def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[st
     return texts
 
 
-def quote_texts(reply: Reply, texts: Iterable[str], speech: Speech) -> Reply:
+def quote_texts(reply: Reply, texts: Iterable[str], l10n: Localizer) -> Reply:
     """The reply with each of these Markdown texts that it lacks, if only their writer reads it."""
-    quotes = [speech.prose(_SECRET.sub("…", text)) for text in texts]
+    quotes = [l10n.prose(_SECRET.sub("…", text)) for text in texts]
     if not quotes or reply.public or reply.posted:
         return reply
     view = reply.view
@@ -106,7 +106,7 @@ def quote_texts(reply: Reply, texts: Iterable[str], speech: Speech) -> Reply:
     lost = [quote for quote in quotes if not kept.issuperset(_list_words(quote.lines))]
     if not lost:
         return reply
-    notes: tuple[Text | Prose, ...] = (speech.text("You wrote:"), *lost)
+    notes: tuple[Text | Prose, ...] = (l10n.text("You wrote:"), *lost)
     if isinstance(view, Card):
         return replace(reply, view=view.add_notes(*notes))
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
@@ -138,11 +138,11 @@ def _list_form_texts(ctx: Context) -> Iterator[str]:
         yield _write_plain(cut_text(ctx.unplaced))
 
 
-def _may_have_secret(line: str, reply: Reply, command: Command | None, speech: Speech) -> bool:
+def _may_have_secret(line: str, reply: Reply, command: Command | None, l10n: Localizer) -> bool:
     """Whether a line may have a ballot's choice or a code."""
     if command:
         return _is_ballot(command) or any(param.name in SECRET_PARAMS for param in command.params)
-    return may_be_ballot(line, reply, speech)
+    return may_be_ballot(line, reply, l10n)
 
 
 def _is_free(param: Param) -> bool:

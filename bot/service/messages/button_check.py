@@ -16,7 +16,7 @@ from bot.commands.preconditions import predict_refusal
 from bot.commands.registry import Registry
 from bot.commands.values import measure_names
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
-from bot.phrases import Speeches, fit_speeches
+from bot.phrases import Localizers, fit_localizers
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.requests import Args, ConversationKey, Request
@@ -35,7 +35,7 @@ _PRIVATE_CHAT = ConversationKey(Platform.WEB, "", "", personal=True)
 class ButtonCheck:
     registry: Registry
     seals: Seals
-    speeches: Speeches
+    localizers: Localizers
 
     def find_refused(self, tx: Transaction, reader: Member, buttons: Iterable[Button]) -> set[Button]:
         actor = Asker(tx, reader, admitted=True)
@@ -60,7 +60,7 @@ class ButtonCheck:
     def _build_context(
         self, tx: Transaction, reader: Member, actor: Asker, command: Command, args: Args
     ) -> Context:
-        speeches = fit_speeches(self.speeches, tx.community)
+        localizers = fit_localizers(self.localizers, tx.community)
         return Context(
             tx=tx,
             seals=self.seals,
@@ -70,8 +70,8 @@ class ButtonCheck:
             identity=Identity(0, _ANY_ACCOUNT, reader.id),
             member=reader,
             actor=actor,
-            speech=speeches(reader.language),
-            speeches=speeches,
+            l10n=localizers(reader.language),
+            localizers=localizers,
             commands=self.registry.fit(tx.community),
             url="",
         )

@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.people.cards.code_mails import add_invitation
 from bot.people.code_mails import issue_link, make_link
 from bot.people.prompts import MAIL_INVITATION
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import PromptState
 from bot.prompts.kinds import KINDS
@@ -50,14 +50,14 @@ class FreshInvitation:
 
 
 def write_invitation(
-    tx: Transaction, prompts: Sequence[Prompt], member: Member, speech: Speech, url: str
+    tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer, url: str
 ) -> FreshInvitation:
     """The mail for these prompts. It changes nothing, so it can be written on a snapshot."""
     code, link = make_link(url)
     prompts = sorted(prompts, key=lambda p: (not KINDS[p.kind].comes_first, not KINDS[p.kind].is_question))
-    cards = [expect(KINDS[p.kind].for_invited)(tx, p, member, speech, f"{link}&to=") for p in prompts]
+    cards = [expect(KINDS[p.kind].for_invited)(tx, p, member, l10n, f"{link}&to=") for p in prompts]
     until = tx.now + INVITATION
-    card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], until, speech)
+    card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], until, l10n)
     key = join_key(MAIL_INVITATION.name, member.id, tx.now)
     prompt = Prompt(key, MAIL_INVITATION.name, member.id, tx.now, until, "", member.id)
     return FreshInvitation(member, code, card, prompt)

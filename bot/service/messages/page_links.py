@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Actions, Button, Card, Element, Fields, Link, Span, Spans, Style, Table, Text, View
 
 PAGE_COMMANDS = frozenset({"add-to-calendar", "calendar", "export", "web"})
@@ -33,24 +33,24 @@ def find_in_chat(page: str, label: str = "", style: Style = Style.NORMAL) -> But
     return None
 
 
-def remove_page_links(view: View, url: str, speech: Speech) -> View:
+def remove_page_links(view: View, url: str, l10n: Localizer) -> View:
     """The view without links to the pages at `url`."""
     if isinstance(view, Card):
-        return remove_from_card(view, url, speech)
-    pages = _Pages(url, speech, is_form=True)
+        return remove_from_card(view, url, l10n)
+    pages = _Pages(url, l10n, is_form=True)
     others = tuple(pages.change_buttons(view.others))
     return replace(view, intro=pages.change_body(view.intro), others=others, has_pages=False)
 
 
-def remove_from_card(card: Card, url: str, speech: Speech) -> Card:
-    pages = _Pages(url, speech)
+def remove_from_card(card: Card, url: str, l10n: Localizer) -> Card:
+    pages = _Pages(url, l10n)
     return replace(card, body=pages.change_body(card.body), brief=pages.change_body(card.brief))
 
 
 @dataclass(frozen=True, slots=True)
 class _Pages:
     url: str
-    speech: Speech
+    l10n: Localizer
     is_form: bool = False
     """A link in a form becomes no button, because a press would discard what its writer has typed."""
 
@@ -86,7 +86,7 @@ class _Pages:
                 yield replace(element, rows=tuple(tuple(map(self._change_spans, row)) for row in rows))
             case Actions(buttons=buttons):
                 if any(button.page == "my-data" for button in buttons):
-                    yield self.speech.text("To show you all of it, I need a public URL.", Style.MUTED)
+                    yield self.l10n.text("To show you all of it, I need a public URL.", Style.MUTED)
                 if left := tuple(self.change_buttons(buttons)):
                     yield replace(element, buttons=left)
             case _:

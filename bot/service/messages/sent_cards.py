@@ -10,7 +10,7 @@ from bot.domain.community import choose_name
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.outgoing import Message, Shown
 from bot.prompts import kinds
@@ -40,7 +40,7 @@ def render_message(
     tx: Transaction,
     message: Message,
     reader: Member,
-    speech: Speech,
+    l10n: Localizer,
     url: str,
     *,
     mails: bool,
@@ -51,9 +51,9 @@ def render_message(
     settled: list[Card] = []
     shown: dict[Prompt, Shown] = {}
     for prompt in message.prompts:
-        card, is_current = render_part(tx, prompt, reader, speech, url, mails=mails)
+        card, is_current = render_part(tx, prompt, reader, l10n, url, mails=mails)
         if card is None:
-            shown[prompt] = Shown(digest_card(_render_over(tx, [prompt], reader, speech)))
+            shown[prompt] = Shown(digest_card(_render_over(tx, [prompt], reader, l10n)))
             continue
         card = card.drop_buttons(find_refused(tx, reader, card.buttons))
         shown[prompt] = describe_part(prompt, card)
@@ -62,16 +62,16 @@ def render_message(
         else:
             settled.append(card)
     if current or settled:
-        return kinds.join_cards(current, speech, settled), shown
-    return _render_over(tx, message.prompts, reader, speech), shown
+        return kinds.join_cards(current, l10n, settled), shown
+    return _render_over(tx, message.prompts, reader, l10n), shown
 
 
 def render_part(
-    tx: Transaction, prompt: Prompt, reader: Member, speech: Speech, url: str, *, mails: bool
+    tx: Transaction, prompt: Prompt, reader: Member, l10n: Localizer, url: str, *, mails: bool
 ) -> tuple[Card | None, bool]:
     """What a sent prompt shows now, if anything, and whether it would still be sent."""
-    current = kinds.render_prompt(tx, prompt, reader, speech, url, mails=mails)
-    card = current or kinds.render_afterwards(tx, prompt, reader, speech, url)
+    current = kinds.render_prompt(tx, prompt, reader, l10n, url, mails=mails)
+    card = current or kinds.render_afterwards(tx, prompt, reader, l10n, url)
     if kinds.KINDS[prompt.kind].is_moment and kinds.may_read(tx, prompt, reader):
         card = _keep_words(tx.drawings.get_words(prompt), card)
     return card, current is not None
@@ -91,11 +91,11 @@ def _write_words(card: Card) -> str:
     return json.dumps(to_json(Card(card.title, body, card.language)), ensure_ascii=False)
 
 
-def _render_over(tx: Transaction, prompts: Sequence[Prompt], reader: Member, speech: Speech) -> Card:
+def _render_over(tx: Transaction, prompts: Sequence[Prompt], reader: Member, l10n: Localizer) -> Card:
     """A message that has nothing left to say shows only its topic."""
     if not reader.is_in_community and not any(kinds.may_read(tx, one, reader) for one in prompts):
-        community = choose_name(tx.community.names, speech.language)
-        title = speech.words("You are no longer in {community}", community=community)
-        return speech.card(title, speech.text("This message was only for members."))
-    topics = dict.fromkeys(kinds.name_topic(tx, prompt, reader, speech) for prompt in prompts)
-    return speech.card("; ".join(topics), speech.text("Nothing is needed from you any more."))
+        community = choose_name(tx.community.names, l10n.language)
+        title = l10n.words("You are no longer in {community}", community=community)
+        return l10n.card(title, l10n.text("This message was only for members."))
+    topics = dict.fromkeys(kinds.name_topic(tx, prompt, reader, l10n) for prompt in prompts)
+    return l10n.card("; ".join(topics), l10n.text("Nothing is needed from you any more."))

@@ -14,7 +14,7 @@ from bot.domain.profiles import Secrecy
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.votes import list_open_votes
 from bot.home.listed_commands import is_in_use
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.reading.readings import Reading, Understood
 from bot.requests import PROPOSE, Args, Reply
 from bot.service.parser.message import Message
@@ -24,7 +24,7 @@ POSTING = ("update", "preview-update")
 """The commands that post a text as an update."""
 
 
-def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], speeches: Speeches) -> Reply:
+def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], localizers: Localizers) -> Reply:
     """Adds those of the buttons that the reply does not have yet."""
     card = reply.view
     if isinstance(card, Form):
@@ -35,7 +35,7 @@ def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], speeches: S
     if reply.is_question and isinstance(row := card.body[-1], Actions) and not row.menu:
         body = (*card.body[:-1], Actions((*row.buttons, *new)))
     else:
-        question = speeches(card.language).text("Did you mean something else?", Style.MUTED)
+        question = localizers(card.language).text("Did you mean something else?", Style.MUTED)
         body = (*card.body, question, Actions(new))
     return replace(reply, view=replace(card, body=body))
 
@@ -47,7 +47,7 @@ def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood
     if ctx.request.unasked or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
-        return add_alternatives(meaning, guess.offer_as_news(), ctx.speeches)
+        return add_alternatives(meaning, guess.offer_as_news(), ctx.localizers)
     command = ctx.commands.get(meaning.command)
     if command is None:
         return replace(meaning, others=(*meaning.others, *guess.offer_as_news()))
@@ -98,7 +98,7 @@ def offer_request(reading: Reading, ctx: Context) -> Button:
     command = ctx.commands[reading.command]
     if not command.answers_questions:
         return offer_form(reading, ctx)
-    return Button(name_form(command, ctx.speech), command.name, reading.args.to_button())
+    return Button(name_form(command, ctx.l10n), command.name, reading.args.to_button())
 
 
 def offer_form(reading: Reading, ctx: Context) -> Button:
@@ -110,5 +110,5 @@ def offer_form(reading: Reading, ctx: Context) -> Button:
 
 def _label_command(command: Command, ctx: Context) -> str:
     """The label of its submit button, or its form's title if that label is one word such as “Preview”."""
-    label = name_act(command, ctx.speech)
-    return label if " " in label else name_form(command, ctx.speech)
+    label = name_act(command, ctx.l10n)
+    return label if " " in label else name_form(command, ctx.l10n)

@@ -40,11 +40,11 @@ def find_replied_card(ctx: Context) -> Card | None:
     if message is None:
         return None
     cards = (
-        (prompt, render_prompt(ctx.tx, prompt, ctx.member, ctx.speech, ctx.url, mails=ctx.mails))
+        (prompt, render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, mails=ctx.mails))
         for prompt in message.prompts
     )
     open_cards = [(prompt, card) for prompt, card in cards if card]
-    return join_cards(open_cards, ctx.speech) if open_cards else ctx.speech.card("")
+    return join_cards(open_cards, ctx.l10n) if open_cards else ctx.l10n.card("")
 
 
 class LastQuestions:

@@ -87,5 +87,5 @@ def read_whole_update(pair: Pair, line: Line) -> Reading:
     if route is None:
         return Reading("update", whole)
     command = line.ctx.commands[route.command]
-    label = name_form(command, line.ctx.speech)
+    label = name_form(command, line.ctx.l10n)
     return Reading("update", whole, others=(Button(label, command.name),))

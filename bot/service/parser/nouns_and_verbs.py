@@ -184,11 +184,11 @@ def _explain_rest(pair: Pair, line: Line) -> Understood | None:
         return read_new_thing(line.ctx.commands["poll"], split_command(line.text)[1], line)
     if (pair.noun == "vote" and asks) or not line.is_addressed:
         return None
-    speech = line.ctx.speech
-    words = speech.excerpt(pair.rest.source, _LONGEST_QUOTE)
-    notice = speech.text("I do not understand “{words}” here.", Style.NOTICE, words=words)
+    l10n = line.ctx.l10n
+    words = l10n.excerpt(pair.rest.source, _LONGEST_QUOTE)
+    notice = l10n.text("I do not understand “{words}” here.", Style.NOTICE, words=words)
     card = render_noun_help(line.ctx, pair.noun)
-    return Reply(speech.card(card.title, notice, *card.body), refused=True)
+    return Reply(l10n.card(card.title, notice, *card.body), refused=True)
 
 
 def _read_as_help(topic: str) -> Reading:

@@ -129,7 +129,5 @@ def _cut(words: Args, start: int) -> Args:
 @cache
 def _collect_words(context: str, keys: Iterable[str], registry: Registry) -> Mapping[str, str]:
     """The key for each of its words in any language."""
-    speeches = registry.speeches
-    return {
-        fold_text(word): key for key in keys for speech in speeches for word in speech.names(context, key)
-    }
+    localizers = registry.localizers
+    return {fold_text(word): key for key in keys for l10n in localizers for word in l10n.names(context, key)}

@@ -116,10 +116,10 @@ def _read_yes_or_no(line: Line, word: str) -> Understood | None:
     if question.no and question.proposed:
         erasing = replace(question.proposed, style=Style.DANGER)
         return Reply(
-            ctx.speech.card(ctx.speech.words("Press the button if you are sure"), erasing), is_question=True
+            ctx.l10n.card(ctx.l10n.words("Press the button if you are sure"), erasing), is_question=True
         )
     if question.no:
-        return Reply(ctx.speech.card(ctx.speech.words("Send the form if you are sure")), refused=True)
+        return Reply(ctx.l10n.card(ctx.l10n.words("Send the form if you are sure")), refused=True)
     return _ask_which_question(line)
 
 
@@ -134,7 +134,7 @@ def _ask_which_question(line: Line) -> Understood | None:
     others = [card for card in _list_questions(ctx) if not find_question(Reply(card)).vote]
     answers = [question.proposed] if question.proposed else _list_answers(question)
     if answers and not any(answers[0].args == button.args for card in others for button in card.buttons):
-        others.insert(0, ctx.speech.card(ctx.speech.words("My last question"), *answers))
+        others.insert(0, ctx.l10n.card(ctx.l10n.words("My last question"), *answers))
     if not others:
         return remind_to_press(ctx, vote) if question.no and (vote := find_asked_vote(ctx)) else None
     votes = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
@@ -154,15 +154,15 @@ def _join_questions(ctx: Context, cards: Sequence[Card]) -> Card:
     for card in cards:
         buttons = tuple(button for button in card.buttons if button.command != NEVER_MIND.command)
         texts = [part for part in card.body if isinstance(part, Text)][:1]
-        body += [ctx.speech.paragraph(Strong(card.title)), *texts, Actions(buttons)]
-    return ctx.speech.card(ctx.speech.words("Which question do you mean?"), *body)
+        body += [ctx.l10n.paragraph(Strong(card.title)), *texts, Actions(buttons)]
+    return ctx.l10n.card(ctx.l10n.words("Which question do you mean?"), *body)
 
 
 def _list_questions(ctx: Context) -> list[Card]:
     """The question that the words reply to, or all that Plenary has sent and that are still open."""
     if replied := find_replied_card(ctx):
         return [replied] if replied.buttons else []
-    return list_open_questions(ctx.tx, ctx.member, ctx.speech, ctx.url)
+    return list_open_questions(ctx.tx, ctx.member, ctx.l10n, ctx.url)
 
 
 def _read_label(line: Line) -> Reading | None:

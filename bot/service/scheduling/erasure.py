@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from functools import partial
 
 from bot.people import erasure
-from bot.phrases import Speeches
+from bot.phrases import Localizers
 from bot.ports import Store
 from bot.ports.people import Mention
 
 
-async def erase_due_people(store: Store, speeches: Speeches) -> None:
+async def erase_due_people(store: Store, localizers: Localizers) -> None:
     """Removes each name from other people's texts first, because nobody knows it after the erasure."""
     for member_id in await store.read(erasure.list_due):
         if await store.run(partial(erasure.spare_if_needed, member_id=member_id)):
@@ -26,6 +26,6 @@ async def erase_due_people(store: Store, speeches: Speeches) -> None:
                 break
             before = mentions
             await store.run(
-                partial(erasure.remove_name, member_id=member_id, mentions=mentions, speeches=speeches)
+                partial(erasure.remove_name, member_id=member_id, mentions=mentions, localizers=localizers)
             )
-        await store.run(partial(erasure.erase_member, member_id=member_id, speeches=speeches))
+        await store.run(partial(erasure.erase_member, member_id=member_id, localizers=localizers))

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bot.domain.instants import to_local
 from bot.domain.tools.tokens import SHOWN, Token, TokenScope
 from bot.domain.tools.webhooks import Trouble, Webhook
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Person, Strong, Style
 
@@ -29,71 +29,71 @@ _WHY = {
 }
 
 
-def list_tools(tx: Transaction, speech: Speech) -> Iterator[Element]:
+def list_tools(tx: Transaction, l10n: Localizer) -> Iterator[Element]:
     for token in tx.tokens.list_since(tx.now - SHOWN):
-        yield from _render_token(tx, token, speech)
+        yield from _render_token(tx, token, l10n)
     for webhook in tx.webhooks.all():
-        yield from _render_webhook(webhook, speech)
+        yield from _render_webhook(webhook, l10n)
 
 
-def explain_trouble(webhook: Webhook, speech: Speech) -> str:
+def explain_trouble(webhook: Webhook, l10n: Localizer) -> str:
     if webhook.trouble.isdecimal():
-        return speech.words("It answers with error {status}.", status=webhook.trouble)
+        return l10n.words("It answers with error {status}.", status=webhook.trouble)
     trouble = Trouble(webhook.trouble)
-    return speech.words(_WHY[trouble])
+    return l10n.words(_WHY[trouble])
 
 
-def build_retry_button(webhook: Webhook, speech: Speech) -> Button:
-    return speech.button("Try again", "tools", "try", "webhook", str(webhook.id))
+def build_retry_button(webhook: Webhook, l10n: Localizer) -> Button:
+    return l10n.button("Try again", "tools", "try", "webhook", str(webhook.id))
 
 
 def has_left(tx: Transaction, token: Token) -> bool:
     return "secretary" not in tx.people.member(token.member_id).community_roles
 
 
-def _render_token(tx: Transaction, token: Token, speech: Speech) -> Iterator[Element]:
+def _render_token(tx: Transaction, token: Token, l10n: Localizer) -> Iterator[Element]:
     number = str(token.id)
-    yield speech.text("Token {number}: {name}", number=token.id, name=Strong(token.name))
+    yield l10n.text("Token {number}: {name}", number=token.id, name=Strong(token.name))
     ends = (
-        speech.say("Until {at}", at=token.ends_at)
+        l10n.say("Until {at}", at=token.ends_at)
         if token.ends_at > tx.now
-        else speech.say("Ended {at}", at=token.ends_at)
+        else l10n.say("Ended {at}", at=token.ends_at)
     )
     used = (
-        speech.say("Last used on {day}", day=to_local(token.used_at, tx.community.zone).date())
+        l10n.say("Last used on {day}", day=to_local(token.used_at, tx.community.zone).date())
         if token.used_at
-        else speech.say("Never used")
+        else l10n.say("Never used")
     )
-    facts = (speech.words(SEES[token.sees]), " · ", *ends, " · ", *used)
-    yield speech.paragraph(*facts, style=Style.MUTED)
-    buttons = [speech.button("End token {number}", "tools", "stop", "token", number, number=number)]
+    facts = (l10n.words(SEES[token.sees]), " · ", *ends, " · ", *used)
+    yield l10n.paragraph(*facts, style=Style.MUTED)
+    buttons = [l10n.button("End token {number}", "tools", "stop", "token", number, number=number)]
     if has_left(tx, token):
         maker = tx.people.member(token.member_id)
         person = Person(maker.name)
-        yield speech.text("{person} created it and has left the secretariat.", Style.NOTICE, person=person)
+        yield l10n.text("{person} created it and has left the secretariat.", Style.NOTICE, person=person)
         if not maker.is_in_community:
-            yield speech.text("It reads nothing until you keep it. That person may still know its secret.")
-        keep = speech.button("Keep token {number}", "tools", "keep", "token", number, number=number)
+            yield l10n.text("It reads nothing until you keep it. That person may still know its secret.")
+        keep = l10n.button("Keep token {number}", "tools", "keep", "token", number, number=number)
         buttons.insert(0, keep)
     yield Actions(tuple(buttons))
 
 
-def _render_webhook(webhook: Webhook, speech: Speech) -> Iterator[Element]:
+def _render_webhook(webhook: Webhook, l10n: Localizer) -> Iterator[Element]:
     number = str(webhook.id)
-    yield speech.text("Webhook {number}: {host}", number=webhook.id, host=Strong(webhook.host))
-    news = ", ".join(speech.name("news", kind.value) for kind in webhook.news)
+    yield l10n.text("Webhook {number}: {host}", number=webhook.id, host=Strong(webhook.host))
+    news = ", ".join(l10n.name("news", kind.value) for kind in webhook.news)
     at = webhook.heard_at
-    heard = speech.say("Last heard {at}", at=at) if at else speech.say("No news so far")
-    yield speech.paragraph(news, " · ", *heard, style=Style.MUTED)
-    end = speech.button("End webhook {number}", "tools", "stop", "webhook", number, number=number)
+    heard = l10n.say("Last heard {at}", at=at) if at else l10n.say("No news so far")
+    yield l10n.paragraph(news, " · ", *heard, style=Style.MUTED)
+    end = l10n.button("End webhook {number}", "tools", "stop", "webhook", number, number=number)
     if not webhook.trouble:
-        test = speech.words("Test webhook {number}", number=number)
+        test = l10n.words("Test webhook {number}", number=number)
         yield Actions((Button(test, "tools", ("try", "webhook", number)), end))
         return
     next_ = (
-        speech.say("I try again {at}.", at=webhook.next_at)
+        l10n.say("I try again {at}.", at=webhook.next_at)
         if webhook.next_at
-        else speech.say("I have stopped trying.")
+        else l10n.say("I have stopped trying.")
     )
-    yield speech.paragraph(explain_trouble(webhook, speech), " ", *next_, style=Style.NOTICE)
-    yield Actions((build_retry_button(webhook, speech), end))
+    yield l10n.paragraph(explain_trouble(webhook, l10n), " ", *next_, style=Style.NOTICE)
+    yield Actions((build_retry_button(webhook, l10n), end))

@@ -67,8 +67,8 @@ def tools(ctx: Context) -> Reply:
 
 
 def _show_tools(ctx: Context) -> Reply:
-    lines = tuple(cards.list_tools(ctx.tx, ctx.speech))
-    none = ctx.speech.text("No other tool reads data or gets news from here.")
+    lines = tuple(cards.list_tools(ctx.tx, ctx.l10n))
+    none = ctx.l10n.text("No other tool reads data or gets news from here.")
     return ctx.done(
         "Other tools",
         *(lines or (none,)),
@@ -86,14 +86,14 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
         ctx.log("token-kept", Key.TOKEN.of(token.id))
         return _show_tools(ctx)
     ctx.confirm(
-        ctx.speech.words("End token {number}?", number=token.id),
-        ctx.speech.text("{name} can then read nothing here. You cannot undo this.", name=Strong(token.name)),
-        yes=ctx.speech.words("End the token"),
+        ctx.l10n.words("End token {number}?", number=token.id),
+        ctx.l10n.text("{name} can then read nothing here. You cannot undo this.", name=Strong(token.name)),
+        yes=ctx.l10n.words("End the token"),
         erases=True,
     )
     ctx.tx.tokens.delete(token.id)
     ctx.log("token-ended", Key.TOKEN.of(token.id))
-    headline = ctx.speech.text("{name} reads nothing here any more.", name=Strong(token.name))
+    headline = ctx.l10n.text("{name} reads nothing here any more.", name=Strong(token.name))
     return ctx.done("Token ended", headline, ctx.button("See tools", "tools"))
 
 
@@ -104,24 +104,24 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
     host, see = Strong(webhook.host), ctx.button("See tools", "tools")
     if step is Step.STOP:
         ctx.confirm(
-            ctx.speech.words("End webhook {number}?", number=webhook.id),
-            ctx.speech.text("{host} then gets no more news. You cannot undo this.", host=host),
-            yes=ctx.speech.words("End the webhook"),
+            ctx.l10n.words("End webhook {number}?", number=webhook.id),
+            ctx.l10n.text("{host} then gets no more news. You cannot undo this.", host=host),
+            yes=ctx.l10n.words("End the webhook"),
             erases=True,
         )
         ctx.tx.webhooks.delete(webhook.id)
         ctx.log("webhook-ended", Key.WEBHOOK.of(webhook.id), host=webhook.host)
-        headline = ctx.speech.text("{host} gets no more news.", host=host)
+        headline = ctx.l10n.text("{host} gets no more news.", host=host)
         return ctx.done("Webhook ended", headline, see)
     if not ctx.tx.people.member(webhook.member_id).is_in_community:
         ctx.tx.webhooks.set_owner(webhook.id, ctx.member.id)
         ctx.log("webhook-kept", Key.WEBHOOK.of(webhook.id), host=webhook.host)
     ctx.tx.webhooks.wake(webhook.id)
     if webhook.trouble:
-        headline = ctx.speech.text("I send {host} all that waits.", host=host)
+        headline = ctx.l10n.text("I send {host} all that waits.", host=host)
         return ctx.done("Trying again", headline, see)
     ctx.log(TRIED, Key.WEBHOOK.of(webhook.id))
-    headline = ctx.speech.text("I send {host} a test. The list soon shows whether it arrived.", host=host)
+    headline = ctx.l10n.text("I send {host} a test. The list soon shows whether it arrived.", host=host)
     return ctx.done("Test on its way", headline, see)
 
 
@@ -146,7 +146,7 @@ PREFIX = "plenary_"
             "It can read",
             optional=True,
             after="as",
-            options=lambda ctx: [(scope.value, ctx.speech.words(SEES[scope])) for scope in TokenScope],
+            options=lambda ctx: [(scope.value, ctx.l10n.words(SEES[scope])) for scope in TokenScope],
         ),
         Param(
             "until",
@@ -169,11 +169,11 @@ def token(ctx: Context) -> Reply:
     ctx.log("token-made", Key.TOKEN.of(added.id), sees=sees.value)
     return ctx.done(
         "New token",
-        ctx.speech.text("Pass this on privately, for {name}:", name=Strong(name)),
-        ctx.speech.paragraph(Code(secret)),
-        ctx.speech.text("I show it only once.", Style.NOTICE),
-        ctx.speech.text("{sees}, until {at}.", sees=ctx.speech.words(SEES[sees]), at=ends_at),
-        ctx.speech.text("How to read here: {url}", Style.MUTED, url=ctx.page("/api/v1/openapi.json")),
+        ctx.l10n.text("Pass this on privately, for {name}:", name=Strong(name)),
+        ctx.l10n.paragraph(Code(secret)),
+        ctx.l10n.text("I show it only once.", Style.NOTICE),
+        ctx.l10n.text("{sees}, until {at}.", sees=ctx.l10n.words(SEES[sees]), at=ends_at),
+        ctx.l10n.text("How to read here: {url}", Style.MUTED, url=ctx.page("/api/v1/openapi.json")),
         ctx.button("See tools", "tools"),
     )
 
@@ -205,7 +205,7 @@ def _read_end(ctx: Context) -> datetime:
 
 def _list_news(ctx: Context) -> list[tuple[str, str]]:
     offered = (news for news in News if news is not News.ENDORSED or uses_mandates(ctx.tx))
-    return [(news.value, ctx.speech.name("news", news.value).capitalize()) for news in offered]
+    return [(news.value, ctx.l10n.name("news", news.value).capitalize()) for news in offered]
 
 
 @router.command(
@@ -235,9 +235,9 @@ def webhook(ctx: Context) -> Reply:
     ctx.log("webhook-made", Key.WEBHOOK.of(added.id), host=added.host)
     return ctx.done(
         "New webhook",
-        ctx.speech.text("I now send news to {host}, signed with this secret:", host=Strong(added.host)),
-        ctx.speech.paragraph(Code(secret)),
-        ctx.speech.text("I show it only once.", Style.NOTICE),
+        ctx.l10n.text("I now send news to {host}, signed with this secret:", host=Strong(added.host)),
+        ctx.l10n.paragraph(Code(secret)),
+        ctx.l10n.text("I show it only once.", Style.NOTICE),
         ctx.button("Send a test", "tools", "try", "webhook", str(added.id)),
         ctx.button("See tools", "tools"),
     )

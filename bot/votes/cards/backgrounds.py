@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.domain.backgrounds import About, Background, Paper
 from bot.domain.votes.votes import Vote, VoteState
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Link, Text
 
@@ -14,36 +14,36 @@ MOST_BRIEF = 3
 """Papers in a message that must fit a phone."""
 
 
-def render_background(background: Background, speech: Speech) -> list[Element]:
-    text = [speech.prose(background.text)] if background.text else []
-    return [*text, *render_papers(background.papers, speech)]
+def render_background(background: Background, l10n: Localizer) -> list[Element]:
+    text = [l10n.prose(background.text)] if background.text else []
+    return [*text, *render_papers(background.papers, l10n)]
 
 
-def render_papers(papers: Iterable[Paper], speech: Speech) -> list[Text]:
+def render_papers(papers: Iterable[Paper], l10n: Localizer) -> list[Text]:
     """A link for each paper. One with a title also shows its host."""
     return [
-        speech.paragraph(Link(paper.title, paper.url), f" ({paper.host})")
+        l10n.paragraph(Link(paper.title, paper.url), f" ({paper.host})")
         if paper.title
-        else speech.paragraph(Link(paper.url, paper.url))
+        else l10n.paragraph(Link(paper.url, paper.url))
         for paper in papers
     ]
 
 
-def render_whole(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
-    return render_background(tx.backgrounds.get(About.VOTE, vote.id), speech)
+def render_whole(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    return render_background(tx.backgrounds.get(About.VOTE, vote.id), l10n)
 
 
-def render_excerpt(tx: Transaction, vote: Vote, speech: Speech, url: str) -> list[Element]:
+def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
     """The beginning of a vote's background, and a link to the rest."""
     background = tx.backgrounds.get(About.VOTE, vote.id)
     if not background:
         return []
-    text, papers = speech.prose(background.text), background.papers
+    text, papers = l10n.prose(background.text), background.papers
     excerpt = text.cut(lines=3, characters=300)
     elements: list[Element] = [
         *([excerpt] if background.text else []),
-        *render_papers(papers[:MOST_BRIEF], speech),
+        *render_papers(papers[:MOST_BRIEF], l10n),
     ]
     if (excerpt != text or len(papers) > MOST_BRIEF) and vote.state is not VoteState.DRAFT:
-        elements.append(speech.paragraph(Link(speech.words("Read all"), f"{url}/votes/{vote.id}")))
+        elements.append(l10n.paragraph(Link(l10n.words("Read all"), f"{url}/votes/{vote.id}")))
     return elements

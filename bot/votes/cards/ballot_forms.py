@@ -16,7 +16,7 @@ from bot.domain.votes.remarks import RemarkKind, takes_reasons
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.votes import find_own_ballot
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.votes.cards import backgrounds, endorsements, remark_forms
@@ -43,194 +43,194 @@ class Filled:
 
 
 def build_ballot_form(
-    tx: Transaction, ballots: Sequence[tuple[Vote, Unit, Rank]], speech: Speech, url: str
+    tx: Transaction, ballots: Sequence[tuple[Vote, Unit, Rank]], l10n: Localizer, url: str
 ) -> views.Form:
     """A form for one ballot or several, each a vote with the member's unit and rank."""
     alone = len(ballots) == 1
-    title = name_vote(ballots[0][0], speech) if alone else speech.words("Your votes")
+    title = name_vote(ballots[0][0], l10n) if alone else l10n.words("Your votes")
     intro: list[views.Element] = []
     inputs: list[views.Input] = []
     for vote, unit, rank in ballots:
-        intro += _render_intro(vote, unit, speech) if alone else ()
-        intro += endorsements.render_subject(tx, vote, speech, url)
-        intro += backgrounds.render_excerpt(tx, vote, speech, url) if alone else ()
-        intro += render_withdrawn(tx, vote, speech)
+        intro += _render_intro(vote, unit, l10n) if alone else ()
+        intro += endorsements.render_subject(tx, vote, l10n, url)
+        intro += backgrounds.render_excerpt(tx, vote, l10n, url) if alone else ()
+        intro += render_withdrawn(tx, vote, l10n)
         current = _find_current_choice(tx, vote, unit, rank)
-        inputs += _build_inputs(mark_withdrawn(tx, vote, speech), unit, current, speech, alone=alone)
+        inputs += _build_inputs(mark_withdrawn(tx, vote, l10n), unit, current, l10n, alone=alone)
     if not alone:
-        intro.append(speech.text("You can leave some empty and vote on them later."))
+        intro.append(l10n.text("You can leave some empty and vote on them later."))
     return views.Form(
         title,
         "cast",
         tuple(inputs),
-        speech.words("Send my vote"),
-        speech.language,
+        l10n.words("Send my vote"),
+        l10n.language,
         args=((stamps.FIELD, " ".join(stamps.stamp_number(vote) for vote, _, _ in ballots)),),
         intro=tuple(intro),
-        instead=f"{speech.name('verb', 'vote')} {ballots[0][0].id}",
+        instead=f"{l10n.name('verb', 'vote')} {ballots[0][0].id}",
     )
 
 
-def name_look(form: views.Form, speech: Speech) -> str:
+def name_look(form: views.Form, l10n: Localizer) -> str:
     """The label of the button that shows a ranking in words; empty for forms without a ranking."""
     rankings = [field for field in form.inputs if isinstance(field, views.Ranking)]
     if form.command != "cast" or not rankings:
         return ""
     choices = [field for field in form.inputs if not isinstance(field, views.Line | views.Paragraph)]
-    return speech.words("Look at my ranking") if rankings == choices else speech.words("Look at my votes")
+    return l10n.words("Look at my ranking") if rankings == choices else l10n.words("Look at my votes")
 
 
 def build_confirmation_form(
-    ballots: Sequence[Filled], fields: Mapping[str, str], speech: Speech
+    ballots: Sequence[Filled], fields: Mapping[str, str], l10n: Localizer
 ) -> views.Form:
     """The choices of a form in words. Sending this form casts them."""
     alone = len(ballots) == 1
     intro: list[views.Element] = []
     for ballot in ballots:
         rule = ballot.vote.rule
-        question = say_question(rule, speech)
-        intro.append(speech.paragraph(*question, style=views.Style.NORMAL if alone else views.Style.HEADING))
-        intro.append(speech.paragraph(*say_voting_for(rule, ballot.unit, speech)))
-        intro.append(speech.fields(_describe_choice(rule, ballot.choice, speech)))
-        if shared := _name_shared_rank(rule, ballot.choice, speech):
+        question = say_question(rule, l10n)
+        intro.append(l10n.paragraph(*question, style=views.Style.NORMAL if alone else views.Style.HEADING))
+        intro.append(l10n.paragraph(*say_voting_for(rule, ballot.unit, l10n)))
+        intro.append(l10n.fields(_describe_choice(rule, ballot.choice, l10n)))
+        if shared := _name_shared_rank(rule, ballot.choice, l10n):
             intro.append(
-                speech.text(
+                l10n.text(
                     "{options} share a rank. From there on, your ranking does not count in this vote.",
                     views.Style.NOTICE,
                     options=shared,
                 )
             )
-        intro += render_reason(ballot.reason, speech)
+        intro += render_reason(ballot.reason, l10n)
     orders = alone and ballots[0].vote.rule.kind.ballot_form is BallotForm.ORDER
     return views.Form(
-        speech.words("Your ranking") if orders else speech.words("Your votes"),
+        l10n.words("Your ranking") if orders else l10n.words("Your votes"),
         "cast",
         (),
-        speech.words("Send my vote"),
-        speech.language,
+        l10n.words("Send my vote"),
+        l10n.language,
         args=tuple((name, value) for name, value in fields.items() if name != LOOK),
-        intro=(*intro, speech.text("You have not voted yet.", views.Style.NOTICE)),
+        intro=(*intro, l10n.text("You have not voted yet.", views.Style.NOTICE)),
     )
 
 
-def _describe_choice(rule: Rule, choice: str, speech: Speech) -> Iterator[tuple[str, views.Spans]]:
+def _describe_choice(rule: Rule, choice: str, l10n: Localizer) -> Iterator[tuple[str, views.Spans]]:
     """The choice as labels with options. A ranking has a line for each rank and names what has none."""
     if rule.kind.ballot_form is not BallotForm.ORDER or choice == ABSTAIN:
-        yield speech.words("Your vote"), (name_choice(rule, choice, speech),)
+        yield l10n.words("Your vote"), (name_choice(rule, choice, l10n),)
         return
     ranking = read_ranking(choice)
     for rank, place in enumerate(ranking.places, 1):
-        yield str(rank), (name_options(rule, place, speech),)
+        yield str(rank), (name_options(rule, place, l10n),)
     if ranking.no_opinion:
-        yield speech.words("No opinion"), (name_options(rule, sorted(ranking.no_opinion), speech),)
+        yield l10n.words("No opinion"), (name_options(rule, sorted(ranking.no_opinion), l10n),)
     ranked = {key for place in ranking.places for key in place} | ranking.no_opinion
     if unranked := [option.key for option in rule.options if option.key not in ranked]:
-        yield speech.words("No rank"), (name_options(rule, unranked, speech),)
+        yield l10n.words("No rank"), (name_options(rule, unranked, l10n),)
 
 
-def _name_shared_rank(rule: Rule, choice: str, speech: Speech) -> str:
+def _name_shared_rank(rule: Rule, choice: str, l10n: Localizer) -> str:
     """The first options that share a rank. In Scottish STV, a ranking counts only up to them."""
     if rule.kind is not Kind.STV_SCOTTISH:
         return ""
     return next(
-        (name_options(rule, place, speech) for place in read_ranking(choice).places if len(place) > 1), ""
+        (name_options(rule, place, l10n) for place in read_ranking(choice).places if len(place) > 1), ""
     )
 
 
-def build_veto_form(facts: CastingFacts, speech: Speech) -> views.Form:
+def build_veto_form(facts: CastingFacts, l10n: Localizer) -> views.Form:
     """Asks for the reason that a veto needs."""
     vote, rule = facts.vote, facts.vote.rule
     intro = (
-        speech.paragraph(*say_question(rule, speech)),
-        speech.paragraph(*say_voting_for(rule, expect(facts.unit), speech)),
-        speech.paragraph(_explain_veto(speech), style=views.Style.NOTICE),
-        speech.text("You have not voted yet."),
+        l10n.paragraph(*say_question(rule, l10n)),
+        l10n.paragraph(*say_voting_for(rule, expect(facts.unit), l10n)),
+        l10n.paragraph(_explain_veto(l10n), style=views.Style.NOTICE),
+        l10n.text("You have not voted yet."),
     )
-    reason = views.Paragraph(REASON, speech.words("Reason"))
+    reason = views.Paragraph(REASON, l10n.words("Reason"))
     args = (
         ("vote", str(vote.id)),
         ("choice", NO),
         (stamps.FIELD, stamps.stamp_number(vote)),
     )
     return views.Form(
-        name_vote(vote, speech), "vote", (reason,), speech.words("Send my vote"), speech.language, args, intro
+        name_vote(vote, l10n), "vote", (reason,), l10n.words("Send my vote"), l10n.language, args, intro
     )
 
 
-def _explain_veto(speech: Speech) -> str:
-    return speech.words("A vote against is a veto and needs its reason: everybody reads it after the close.")
+def _explain_veto(l10n: Localizer) -> str:
+    return l10n.words("A vote against is a veto and needs its reason: everybody reads it after the close.")
 
 
-def _render_intro(vote: Vote, unit: Unit, speech: Speech) -> list[views.Element]:
-    example = speech.write_command("vote", vote.id, speech.name("choice", ABSTAIN))
+def _render_intro(vote: Vote, unit: Unit, l10n: Localizer) -> list[views.Element]:
+    example = l10n.write_command("vote", vote.id, l10n.name("choice", ABSTAIN))
     return [
-        speech.paragraph(*say_question(vote.rule, speech)),
-        *(speech.paragraph(*words) for words in say_straw(vote.rule, speech)),
-        speech.paragraph(*say_voting_for(vote.rule, unit, speech)),
-        speech.text("To abstain, type {command}.", views.Style.MUTED, command=example),
+        l10n.paragraph(*say_question(vote.rule, l10n)),
+        *(l10n.paragraph(*words) for words in say_straw(vote.rule, l10n)),
+        l10n.paragraph(*say_voting_for(vote.rule, unit, l10n)),
+        l10n.text("To abstain, type {command}.", views.Style.MUTED, command=example),
     ]
 
 
-def _build_inputs(vote: Vote, unit: Unit, current: str, speech: Speech, *, alone: bool) -> list[views.Input]:
+def _build_inputs(vote: Vote, unit: Unit, current: str, l10n: Localizer, *, alone: bool) -> list[views.Input]:
     field, form = f"{BALLOT}{vote.id}", vote.rule.kind.ballot_form
-    label = speech.words("Your vote") if alone else views.plain(say_numbered_question(vote, speech))
+    label = l10n.words("Your vote") if alone else views.plain(say_numbered_question(vote, l10n))
     optional = not alone
-    options = tuple((o.key, name_with_letter(vote.rule, o.key, speech.language)) for o in vote.rule.options)
+    options = tuple((o.key, name_with_letter(vote.rule, o.key, l10n.language)) for o in vote.rule.options)
     match form:
         case BallotForm.ONE:
             choice_input: views.Input = views.Choice(
-                field, label, _add_abstention(vote, options, speech), current, "", optional
+                field, label, _add_abstention(vote, options, l10n), current, "", optional
             )
         case BallotForm.ANY:
-            hint = speech.words("Choose as many as you like.")
+            hint = l10n.words("Choose as many as you like.")
             choice_input = views.Several(
                 field, label, options, tuple(filter(None, current.split("="))), hint, optional
             )
         case _:
-            label = _ask_for_ranking(vote, unit, speech) if alone else label
-            choice_input = _build_ranking_input(vote, unit, field, label, current, speech, optional=optional)
+            label = _ask_for_ranking(vote, unit, l10n) if alone else label
+            choice_input = _build_ranking_input(vote, unit, field, label, current, l10n, optional=optional)
     inputs: list[views.Input] = [choice_input]
     if vote.rule.threshold.veto:
-        hint = _explain_veto(speech)
-        inputs.append(views.Line(f"{REASON}{vote.id}", speech.words("Reason"), "", hint, optional=True))
+        hint = _explain_veto(l10n)
+        inputs.append(views.Line(f"{REASON}{vote.id}", l10n.words("Reason"), "", hint, optional=True))
     elif alone and takes_reasons(vote.rule):
-        inputs.append(replace(remark_forms.build_reason_field(speech), name=f"{REASON}{vote.id}"))
+        inputs.append(replace(remark_forms.build_reason_field(l10n), name=f"{REASON}{vote.id}"))
     return inputs
 
 
-def render_reason(markdown: str, speech: Speech) -> tuple[views.Prose, ...]:
+def render_reason(markdown: str, l10n: Localizer) -> tuple[views.Prose, ...]:
     """The reason for a ballot after its label, if there is one."""
-    reason = speech.prose(markdown)
-    return (add_label(reason, RemarkKind.REASON, speech),) if reason.lines else ()
+    reason = l10n.prose(markdown)
+    return (add_label(reason, RemarkKind.REASON, l10n),) if reason.lines else ()
 
 
-def _ask_for_ranking(vote: Vote, unit: Unit, speech: Speech) -> str:
+def _ask_for_ranking(vote: Vote, unit: Unit, l10n: Localizer) -> str:
     if vote.rule.personal:
-        return speech.words("How do you rank them?")
-    return speech.words("How does {organisation} rank them?", organisation=unit.name)
+        return l10n.words("How do you rank them?")
+    return l10n.words("How does {organisation} rank them?", organisation=unit.name)
 
 
 def _add_abstention(
-    vote: Vote, options: tuple[tuple[str, str], ...], speech: Speech
+    vote: Vote, options: tuple[tuple[str, str], ...], l10n: Localizer
 ) -> tuple[tuple[str, str], ...]:
     """The options with an abstention; a motion has one already."""
     if vote.rule.kind is Kind.MOTION:
         return options
-    return (*options, (ABSTAIN, speech.name("choice", ABSTAIN).capitalize()))
+    return (*options, (ABSTAIN, l10n.name("choice", ABSTAIN).capitalize()))
 
 
 def _build_ranking_input(
-    vote: Vote, unit: Unit, name: str, label: str, current: str, speech: Speech, *, optional: bool
+    vote: Vote, unit: Unit, name: str, label: str, current: str, l10n: Localizer, *, optional: bool
 ) -> views.Ranking:
     ranking = read_ranking(current or ABSTAIN)
     ranked = ((key, str(at)) for at, place in enumerate(ranking.places, 1) for key in place)
     hint = (
-        speech.words(
+        l10n.words(
             "1 is your favourite. Give each option its own rank. If two share a rank, that rank and "
             "all later ones do not count."
         )
         if vote.rule.kind is Kind.STV_SCOTTISH
-        else speech.words(
+        else l10n.words(
             "1 is your favourite. Two options can share a rank. An option without a rank comes after all "
             "others."
         )
@@ -239,7 +239,7 @@ def _build_ranking_input(
         name,
         label,
         tuple(
-            (k, name_with_letter(vote.rule, k, speech.language)) for k in shuffle_options(vote.rule, unit.id)
+            (k, name_with_letter(vote.rule, k, l10n.language)) for k in shuffle_options(vote.rule, unit.id)
         ),
         (*ranked, *((key, views.NO_OPINION) for key in sorted(ranking.no_opinion))),
         hint,

@@ -12,7 +12,7 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.elections import list_withdrawn
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Spans, Style, Text, Typed, join_sentences
 from bot.votes.cards.rule_words import say_one_vote
@@ -26,8 +26,8 @@ def name_option(rule: Rule, key: str, language: str) -> str:
     return choose_name(rule.option(key).names, language)
 
 
-def name_options(rule: Rule, keys: Iterable[str], speech: Speech) -> str:
-    return ", ".join(name_option(rule, key, speech.language) for key in keys)
+def name_options(rule: Rule, keys: Iterable[str], l10n: Localizer) -> str:
+    return ", ".join(name_option(rule, key, l10n.language) for key in keys)
 
 
 def name_with_letter(rule: Rule, key: str, language: str) -> str:
@@ -36,17 +36,17 @@ def name_with_letter(rule: Rule, key: str, language: str) -> str:
     return label if rule.kind is Kind.MOTION else f"{key.upper()}. {label}"
 
 
-def render_options(vote: Vote, speech: Speech) -> list[Element]:
+def render_options(vote: Vote, l10n: Localizer) -> list[Element]:
     """The options with their letters. A motion has buttons instead."""
     if vote.rule.kind is Kind.MOTION or not vote.rule.options:
         return []
-    pairs = tuple((o.key.upper(), name_option(vote.rule, o.key, speech.language)) for o in vote.rule.options)
-    return [speech.fields(pairs)]
+    pairs = tuple((o.key.upper(), name_option(vote.rule, o.key, l10n.language)) for o in vote.rule.options)
+    return [l10n.fields(pairs)]
 
 
-def render_ballot_options(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def render_ballot_options(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """The options of an open vote with their letters, and who has withdrawn."""
-    return [*render_options(mark_withdrawn(tx, vote, speech), speech), *render_withdrawn(tx, vote, speech)]
+    return [*render_options(mark_withdrawn(tx, vote, l10n), l10n), *render_withdrawn(tx, vote, l10n)]
 
 
 def _has_option_buttons(rule: Rule) -> bool:
@@ -55,39 +55,37 @@ def _has_option_buttons(rule: Rule) -> bool:
     )
 
 
-def render_option_line(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
+def render_option_line(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
     """The options of a vote that takes a form, on one line. Other votes have a button for each option."""
     if _has_option_buttons(vote.rule):
-        return render_withdrawn(tx, vote, speech)
+        return render_withdrawn(tx, vote, l10n)
     if withdrawn := list_withdrawn(tx, vote):
-        standing = name_options(
-            vote.rule, (o.key for o in vote.rule.options if o.key not in withdrawn), speech
-        )
+        standing = name_options(vote.rule, (o.key for o in vote.rule.options if o.key not in withdrawn), l10n)
         names = (f"{standing}.",) if standing else ()
-        return [speech.paragraph(*join_sentences(names, say_withdrawn(tx, vote, speech)))]
-    labels = (name_option(vote.rule, option.key, speech.language) for option in vote.rule.options)
-    return [speech.paragraph(" · ".join(labels))] if vote.rule.options else []
+        return [l10n.paragraph(*join_sentences(names, say_withdrawn(tx, vote, l10n)))]
+    labels = (name_option(vote.rule, option.key, l10n.language) for option in vote.rule.options)
+    return [l10n.paragraph(" · ".join(labels))] if vote.rule.options else []
 
 
-def name_choice(rule: Rule, choice: str, speech: Speech) -> str:
+def name_choice(rule: Rule, choice: str, l10n: Localizer) -> str:
     """A choice in words: “Yes”, “Dakar, Nairobi”, “Dakar > Nairobi = Panama”."""
     if choice == ABSTAIN:
-        return speech.name("choice", ABSTAIN).capitalize()
+        return l10n.name("choice", ABSTAIN).capitalize()
     if rule.kind.ballot_form is BallotForm.ONE:
-        return name_option(rule, choice, speech.language)
+        return name_option(rule, choice, l10n.language)
     ranking = read_ranking(choice)
     joined = ", " if rule.kind.ballot_form is BallotForm.ANY else " = "
-    places = (joined.join(name_option(rule, k, speech.language) for k in place) for place in ranking.places)
+    places = (joined.join(name_option(rule, k, l10n.language) for k in place) for place in ranking.places)
     order = " > ".join(places)
     if not ranking.no_opinion:
         return order
-    without = name_options(rule, sorted(ranking.no_opinion), speech)
-    return speech.words("{order} (no opinion: {options})", order=order, options=without)
+    without = name_options(rule, sorted(ranking.no_opinion), l10n)
+    return l10n.words("{order} (no opinion: {options})", order=order, options=without)
 
 
-def _write_example_choice(rule: Rule, speech: Speech) -> str:
+def _write_example_choice(rule: Rule, l10n: Localizer) -> str:
     if rule.kind is Kind.MOTION:
-        return name_option(rule, rule.options[0].key, speech.language).lower()
+        return name_option(rule, rule.options[0].key, l10n.language).lower()
     letters = [option.key.upper() for option in rule.options[:3]]
     match rule.kind.ballot_form:
         case BallotForm.ORDER if not rule.is_choice_of_two:
@@ -98,52 +96,52 @@ def _write_example_choice(rule: Rule, speech: Speech) -> str:
             return letters[0]
 
 
-def build_ballot_buttons(tx: Transaction, vote: Vote, speech: Speech) -> Actions:
+def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Actions:
     """The buttons to vote. They contain the option's number, never the choice in words."""
     rule, number = vote.rule, stamp_number(vote)
     if rule.kind.ballot_form is BallotForm.NOTHING:
-        return Actions((build_object_button(vote, speech),))
+        return Actions((build_object_button(vote, l10n),))
     if _has_option_buttons(rule):
         buttons = tuple(
-            Button(choose_name(option.names, speech.language), "vote", (number, str(at)))
-            for at, option in enumerate(mark_withdrawn(tx, vote, speech).rule.options, 1)
+            Button(choose_name(option.names, l10n.language), "vote", (number, str(at)))
+            for at, option in enumerate(mark_withdrawn(tx, vote, l10n).rule.options, 1)
         )
         return Actions(
-            buttons if rule.kind is Kind.MOTION else (*buttons, _build_abstain_button(number, speech))
+            buttons if rule.kind is Kind.MOTION else (*buttons, _build_abstain_button(number, l10n))
         )
-    fill = Button(_name_fill_button(rule, speech), "fill", (number,), Style.PRIMARY, form=True)
-    return Actions((fill, _build_abstain_button(number, speech)))
+    fill = Button(_name_fill_button(rule, l10n), "fill", (number,), Style.PRIMARY, form=True)
+    return Actions((fill, _build_abstain_button(number, l10n)))
 
 
-def build_object_button(vote: Vote, speech: Speech) -> Button:
-    return speech.button("Object", "object", stamp_number(vote), style=Style.DANGER, form=True)
+def build_object_button(vote: Vote, l10n: Localizer) -> Button:
+    return l10n.button("Object", "object", stamp_number(vote), style=Style.DANGER, form=True)
 
 
-def _name_fill_button(rule: Rule, speech: Speech) -> str:
+def _name_fill_button(rule: Rule, l10n: Localizer) -> str:
     if rule.kind.ballot_form is BallotForm.ORDER:
-        return speech.words("Rank {count} options", count=len(rule.options))
-    return speech.words("Choose")
+        return l10n.words("Rank {count} options", count=len(rule.options))
+    return l10n.words("Choose")
 
 
-def _build_abstain_button(number: str, speech: Speech) -> Button:
-    return Button(speech.name("choice", ABSTAIN).capitalize(), "vote", (number, ABSTAIN))
+def _build_abstain_button(number: str, l10n: Localizer) -> Button:
+    return Button(l10n.name("choice", ABSTAIN).capitalize(), "vote", (number, ABSTAIN))
 
 
-def say_how_to_type(vote: Vote, speech: Speech) -> Spans:
+def say_how_to_type(vote: Vote, l10n: Localizer) -> Spans:
     rule = vote.rule
-    typing = speech.say("Or type {command}.", command=Typed(write_example_ballot(vote, speech)))
+    typing = l10n.say("Or type {command}.", command=Typed(write_example_ballot(vote, l10n)))
     if rule.kind.ballot_form is BallotForm.NOTHING:
         return typing
-    words = (*say_one_vote(rule, speech), " ", *typing)
+    words = (*say_one_vote(rule, l10n), " ", *typing)
     if not rule.threshold.veto:
         return words
     names = (("verb", "vote"), ("choice", NO), ("keyword", "because"))
-    verb, against, because = (speech.name(context, key) for context, key in names)
+    verb, against, because = (l10n.name(context, key) for context, key in names)
     command = f"{verb} {vote.id} {against} {because} …"
-    return (*words, " ", *speech.say("To vote against, type {command}.", command=Typed(command)))
+    return (*words, " ", *l10n.say("To vote against, type {command}.", command=Typed(command)))
 
 
-def write_example_ballot(vote: Vote, speech: Speech) -> str:
+def write_example_ballot(vote: Vote, l10n: Localizer) -> str:
     if vote.rule.kind.ballot_form is BallotForm.NOTHING:
-        return f"{speech.name('verb', 'object')} {vote.id} …"
-    return f"{speech.name('verb', 'vote')} {vote.id} {_write_example_choice(vote.rule, speech)}"
+        return f"{l10n.name('verb', 'object')} {vote.id} …"
+    return f"{l10n.name('verb', 'vote')} {vote.id} {_write_example_choice(vote.rule, l10n)}"

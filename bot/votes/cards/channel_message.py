@@ -10,7 +10,7 @@ from bot.domain.votes.endorsements import is_under_way
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_facts, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions, votes
@@ -25,76 +25,74 @@ from bot.votes.cards.results import (
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
 
 
-def render_notice(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
+def render_notice(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card:
     """A vote's message in a conversation: the question, later the result. Voters may see their own ballot."""
     if vote.rule.kind is Kind.CONSENSUS:
-        return _render_call(tx, vote, speech, url)
+        return _render_call(tx, vote, l10n, url)
     if vote.state not in (VoteState.OPEN, *COUNTED_STATES):
-        return votes.render_vote(tx, vote, speech, url)
-    title = questions.name_question(vote.rule, speech)
+        return votes.render_vote(tx, vote, l10n, url)
+    title = questions.name_question(vote.rule, l10n)
     if vote.state is not VoteState.OPEN:
-        return speech.card(title, *_render_counted(tx, vote, speech, url))
+        return l10n.card(title, *_render_counted(tx, vote, l10n, url))
     readers = tuple((key.platform.value, key.tenant, key.user) for key in tx.voters.list_accounts(vote))
     return Card(
         title,
-        tuple(_render_open(tx, vote, speech, url)),
-        speech.language,
+        tuple(_render_open(tx, vote, l10n, url)),
+        l10n.language,
         Own("own", (stamp_number(vote),), readers),
     )
 
 
-def _render_call(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
+def _render_call(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card:
     if vote.state is not VoteState.OPEN:
-        return questions.put_question_first(votes.render_vote(tx, vote, speech, url), vote, speech)
-    return speech.card(
-        questions.name_question(vote.rule, speech),
-        *questions.render_context(tx, vote, speech, url),
-        consensus.render_clock(facts.find_call(tx, vote), speech),
-        *render_outage(tx, vote, speech),
-        *consensus.render_objections(tx, vote, speech),
-        build_object_button(vote, speech),
-        questions.build_details_button(vote, speech),
+        return questions.put_question_first(votes.render_vote(tx, vote, l10n, url), vote, l10n)
+    return l10n.card(
+        questions.name_question(vote.rule, l10n),
+        *questions.render_context(tx, vote, l10n, url),
+        consensus.render_clock(facts.find_call(tx, vote), l10n),
+        *render_outage(tx, vote, l10n),
+        *consensus.render_objections(tx, vote, l10n),
+        build_object_button(vote, l10n),
+        questions.build_details_button(vote, l10n),
     )
 
 
-def _render_open(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
-    yield from questions.render_context(tx, vote, speech, url)
-    yield from render_option_line(tx, vote, speech)
-    who = questions.say_how_decided(tx, vote, speech)
-    turnout = votes.say_turnout(tx.ballots.turnout(vote.id), speech)
+def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iterator[Element]:
+    yield from questions.render_context(tx, vote, l10n, url)
+    yield from render_option_line(tx, vote, l10n)
+    who = questions.say_how_decided(tx, vote, l10n)
+    turnout = votes.say_turnout(tx.ballots.turnout(vote.id), l10n)
     until = (
-        speech.say("until {at}, or until all have", at=vote.closes_at)
+        l10n.say("until {at}, or until all have", at=vote.closes_at)
         if vote.rule.closes_when_all_voted
-        else speech.say("until {at}", at=vote.closes_at)
+        else l10n.say("until {at}", at=vote.closes_at)
     )
-    yield speech.paragraph(*join_facts(who, turnout, until))
-    yield Actions(
-        (*build_ballot_buttons(tx, vote, speech).buttons, questions.build_details_button(vote, speech))
-    )
-    yield from render_running_tally(tx, vote, speech)
+    yield l10n.paragraph(*join_facts(who, turnout, until))
+    yield Actions((*build_ballot_buttons(tx, vote, l10n).buttons, questions.build_details_button(vote, l10n)))
+    yield from render_running_tally(tx, vote, l10n)
     if not vote.rule.people or vote.rule.secrecy is Secrecy.OPEN:
-        small = join_sentences(say_one_vote(vote.rule, speech), say_short_secrecy(vote.rule, speech))
-        yield speech.paragraph(*small, style=Style.MUTED)
+        small = join_sentences(say_one_vote(vote.rule, l10n), say_short_secrecy(vote.rule, l10n))
+        yield l10n.paragraph(*small, style=Style.MUTED)
 
 
-def _render_counted(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Iterator[Element]:
-    yield from questions.render_link(choose_name(vote.rule.question, speech.language), speech)
-    yield from render_outcome_with_seats(tx, vote, speech)
-    yield from offer_call_after_vote(tx, vote, speech)
-    yield from endorsements.render_subject(tx, vote, speech, url)
-    yield Actions((questions.build_details_button(vote, speech),))
-    worth = [text.spans for text in endorsements.render_worth(tx, vote, speech)]
-    yield speech.paragraph(
-        *join_facts((tx.groups.get(vote.group_id).title_in(speech.language),), *worth), style=Style.MUTED
+def _render_counted(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iterator[Element]:
+    yield from questions.render_link(choose_name(vote.rule.question, l10n.language), l10n)
+    yield from render_outcome_with_seats(tx, vote, l10n)
+    yield from offer_call_after_vote(tx, vote, l10n)
+    yield from endorsements.render_subject(tx, vote, l10n, url)
+    yield Actions((questions.build_details_button(vote, l10n),))
+    worth = [text.spans for text in endorsements.render_worth(tx, vote, l10n)]
+    yield l10n.paragraph(
+        *join_facts((tx.groups.get(vote.group_id).title_in(l10n.language),), *worth), style=Style.MUTED
     )
 
 
-def render_announcement(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
+def render_announcement(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card:
     """The reply under the message of a vote that tells people in the thread how it ended."""
     if vote.rule.kind is Kind.CONSENSUS or vote.state not in COUNTED_STATES:
-        return render_result(tx, vote, speech, url)
-    question = speech.paragraph(questions.name_question(vote.rule, speech), style=Style.MUTED)
-    return speech.card(plain(say_outcome(tx, vote, speech)), question)
+        return render_result(tx, vote, l10n, url)
+    question = l10n.paragraph(questions.name_question(vote.rule, l10n), style=Style.MUTED)
+    return l10n.card(plain(say_outcome(tx, vote, l10n)), question)
 
 
 _ENDED = {
@@ -106,32 +104,32 @@ _ENDED = {
 }
 
 
-def render_result(tx: Transaction, vote: Vote, speech: Speech, url: str) -> Card:
+def render_result(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card:
     """The message that announces a result. On our own web pages, `url` is empty."""
-    card = votes.render_vote(tx, vote, speech, url)
+    card = votes.render_vote(tx, vote, l10n, url)
     secret = facts.find_disclosure(tx, vote) is Disclosure.NOTHING
     short = not secret and not vote.rule.straw and vote.result in _ENDED
-    title = _name_news(tx, vote, vote.result, speech) if vote.result and short else _name_result(vote, speech)
-    link = (speech.paragraph(Link(speech.words("Details"), f"{url}/votes/{vote.id}")),) if url else ()
+    title = _name_news(tx, vote, vote.result, l10n) if vote.result and short else _name_result(vote, l10n)
+    link = (l10n.paragraph(Link(l10n.words("Details"), f"{url}/votes/{vote.id}")),) if url else ()
     # In chats, the text already contains the three numbers of a motion; only web pages also show the chart.
     hides_chart = bool(url) and vote.rule.kind is Kind.MOTION
     body = (element for element in card.body if not (hides_chart and isinstance(element, Chart)))
-    return speech.card(title, *body, *link)
+    return l10n.card(title, *body, *link)
 
 
-def _name_news(tx: Transaction, vote: Vote, ended: Result, speech: Speech) -> str:
-    if settled := endorsements.name_endorsement(tx, vote, speech):
+def _name_news(tx: Transaction, vote: Vote, ended: Result, l10n: Localizer) -> str:
+    if settled := endorsements.name_endorsement(tx, vote, l10n):
         return settled
     if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
-        return speech.words("Passed, not final yet: vote {number}", number=vote.id)
-    return speech.words(_ENDED[ended], number=vote.id)
+        return l10n.words("Passed, not final yet: vote {number}", number=vote.id)
+    return l10n.words(_ENDED[ended], number=vote.id)
 
 
-def _name_result(vote: Vote, speech: Speech) -> str:
+def _name_result(vote: Vote, l10n: Localizer) -> str:
     if vote.result is Result.VOID:
-        return speech.words("{vote} has no result", vote=questions.name_vote(vote, speech))
+        return l10n.words("{vote} has no result", vote=questions.name_vote(vote, l10n))
     if vote.rule.kind is Kind.CONSENSUS:
-        return speech.words("Result of consensus call {number}", number=vote.id)
+        return l10n.words("Result of consensus call {number}", number=vote.id)
     if vote.rule.straw:
-        return speech.words("Result of straw poll {number}", number=vote.id)
-    return speech.words("Result of vote {number}", number=vote.id)
+        return l10n.words("Result of straw poll {number}", number=vote.id)
+    return l10n.words("Result of vote {number}", number=vote.id)

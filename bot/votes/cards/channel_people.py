@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from bot.domain.people.people import Platform
 from bot.facts.channel_people import can_add_from, find_channel_to_add, list_club_channels, list_undecided
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.rosters import ChannelPerson, ClubChannel
 from bot.requests import Request
@@ -16,21 +16,21 @@ from bot.views import Button, Several, Text
 ADD_PEOPLE = "enrol-channel"
 
 
-def name_channel(name: str, speech: Speech) -> str:
-    return name or speech.words("the channel")
+def name_channel(name: str, l10n: Localizer) -> str:
+    return name or l10n.words("the channel")
 
 
-def offer_adding(tx: Transaction, request: Request, speech: Speech) -> Button | None:
+def offer_adding(tx: Transaction, request: Request, l10n: Localizer) -> Button | None:
     """The button for the channel of the request, or for another one with people to add."""
     here = tx.conversations.get(request.conversation) if can_add_from(tx, request.conversation) else None
     if here:
         channel = next((one for one in list_club_channels(tx) if one.id == here.id), None)
         if channel is None or channel.is_loading or channel.is_unreadable or list_undecided(tx, channel):
             name = channel.name if channel else ""
-            return _build_button(here.id, name or _read_channel_name(request), speech)
+            return _build_button(here.id, name or _read_channel_name(request), l10n)
     if found := find_channel_to_add(tx):
         other, _ = found
-        return _build_button(other.id, other.name, speech)
+        return _build_button(other.id, other.name, l10n)
     return None
 
 
@@ -39,18 +39,18 @@ def _read_channel_name(request: Request) -> str:
     return f"#{name}" if name and request.conversation.platform is Platform.SLACK else name
 
 
-def _build_button(channel_id: int, name: str, speech: Speech) -> Button:
-    label = speech.words("Add the people in {channel}", channel=name_channel(name, speech))
+def _build_button(channel_id: int, name: str, l10n: Localizer) -> Button:
+    label = l10n.words("Add the people in {channel}", channel=name_channel(name, l10n))
     return Button(label, ADD_PEOPLE, (str(channel_id),), form=True)
 
 
-def render_undecided(channel: ClubChannel, count: int, speech: Speech) -> Text:
-    name = name_channel(channel.name, speech)
+def render_undecided(channel: ClubChannel, count: int, l10n: Localizer) -> Text:
+    name = name_channel(channel.name, l10n)
     if channel.is_loading:
-        return speech.text(
+        return l10n.text(
             "I am still looking up the people in {channel}. Only members can vote.", channel=name
         )
-    return speech.count_text(
+    return l10n.count_text(
         "{count} more person in {channel} is not a member yet, and cannot vote.",
         "{count} more people in {channel} are not members yet, and cannot vote.",
         count,
@@ -58,7 +58,7 @@ def render_undecided(channel: ClubChannel, count: int, speech: Speech) -> Text:
     )
 
 
-def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], speech: Speech) -> Several:
+def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], l10n: Localizer) -> Several:
     """Everybody is selected. People with the same name are shown with their mail address."""
     names = Counter(person.hints.name for person in people)
     options = []
@@ -68,9 +68,9 @@ def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], sp
         options.append((person.code, f"{name} ({person.hints.mail})" if needs_address else name))
     return Several(
         "people",
-        speech.words("People in {channel}", channel=name_channel(channel.name, speech)),
+        l10n.words("People in {channel}", channel=name_channel(channel.name, l10n)),
         tuple(options),
         tuple(person.code for person in people),
-        speech.words("Remove anybody who is not a member. They can still ask to join."),
+        l10n.words("Remove anybody who is not a member. They can still ask to join."),
         optional=True,
     )

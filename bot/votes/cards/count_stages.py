@@ -8,7 +8,7 @@ from fractions import Fraction
 from bot.domain.counting.count import Count, Pairs, SettledBy, Stage, Tie, TieOver, TransferReason
 from bot.domain.counting.figures import Contest
 from bot.domain.votes.rule import Rule
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Element, Spans, Style, Table, Text
 from bot.votes.cards.ballots import name_options, name_with_letter
 
@@ -16,33 +16,33 @@ ACROSS = 10
 """Maximum number of columns in a table: half of Slack's limit, and as many as fit on a phone."""
 
 
-def render_count(rule: Rule, contest: Contest, speech: Speech) -> list[Element]:
+def render_count(rule: Rule, contest: Contest, l10n: Localizer) -> list[Element]:
     """The whole count. Text comes before tables, because a message that is too long loses its end."""
     count = contest.count
-    elements: list[Element] = [*_render_quota(contest, speech)]
+    elements: list[Element] = [*_render_quota(contest, l10n)]
     if contest.kept:
-        kept = name_options(rule, contest.kept, speech)
-        elements.append(speech.text("Elected before the recount, and kept: {names}.", names=kept))
+        kept = name_options(rule, contest.kept, l10n)
+        elements.append(l10n.text("Elected before the recount, and kept: {names}.", names=kept))
     staged = len(count.stages) > 1
     if staged:
-        stages = (_describe_stage(rule, at, stage, speech) for at, stage in enumerate(count.stages, 1))
-        elements.append(speech.text("Every stage of the count", Style.HEADING))
-        elements.append(speech.paragraph("\n".join(stages)))
+        stages = (_describe_stage(rule, at, stage, l10n) for at, stage in enumerate(count.stages, 1))
+        elements.append(l10n.text("Every stage of the count", Style.HEADING))
+        elements.append(l10n.paragraph("\n".join(stages)))
     if count.ties:
-        elements.append(speech.paragraph("\n".join(_describe_tie(rule, tie, speech) for tie in count.ties)))
+        elements.append(l10n.paragraph("\n".join(_describe_tie(rule, tie, l10n) for tie in count.ties)))
     if count.lot:
-        elements.append(speech.text("Key of the lot (RFC 3797): {key}", Style.MUTED, key=count.lot))
+        elements.append(l10n.text("Key of the lot (RFC 3797): {key}", Style.MUTED, key=count.lot))
     if staged:
-        elements += _render_totals(rule, count, speech)
+        elements += _render_totals(rule, count, l10n)
     if count.pairs:
-        elements += _render_pairs(rule, count.ranking, count.pairs, speech)
+        elements += _render_pairs(rule, count.ranking, count.pairs, l10n)
     return elements
 
 
-def _render_quota(contest: Contest, speech: Speech) -> Iterator[Text]:
+def _render_quota(contest: Contest, l10n: Localizer) -> Iterator[Text]:
     count = contest.count
     if count.quota is not None and count.valid:
-        yield speech.count_text(
+        yield l10n.count_text(
             "Quota: {quota}, from {valid} ballots for {count} seat.",
             "Quota: {quota}, from {valid} ballots for {count} seats.",
             count.seats,
@@ -50,96 +50,96 @@ def _render_quota(contest: Contest, speech: Speech) -> Iterator[Text]:
             valid=count.valid,
         )
     if contest.unusable:
-        yield speech.text("Ballots without a usable ranking: {number}.", number=contest.unusable)
+        yield l10n.text("Ballots without a usable ranking: {number}.", number=contest.unusable)
 
 
-def _describe_stage(rule: Rule, number: int, stage: Stage, speech: Speech) -> str:
-    words = [speech.words("Stage {number}:", number=number), _describe_transfer(rule, stage, speech)]
+def _describe_stage(rule: Rule, number: int, stage: Stage, l10n: Localizer) -> str:
+    words = [l10n.words("Stage {number}:", number=number), _describe_transfer(rule, stage, l10n)]
     if stage.elected:
-        words.append(speech.words("Elected: {names}.", names=name_options(rule, stage.elected, speech)))
+        words.append(l10n.words("Elected: {names}.", names=name_options(rule, stage.elected, l10n)))
     return " ".join(words)
 
 
-def _describe_transfer(rule: Rule, stage: Stage, speech: Speech) -> str:
+def _describe_transfer(rule: Rule, stage: Stage, l10n: Localizer) -> str:
     transfer = stage.transfer
     if transfer is None:
-        return speech.words("first preferences.")
-    option, votes = name_options(rule, [transfer.candidate], speech), _write_votes(transfer.votes, speech)
+        return l10n.words("first preferences.")
+    option, votes = name_options(rule, [transfer.candidate], l10n), _write_votes(transfer.votes, l10n)
     if transfer.why is TransferReason.SURPLUS:
-        return speech.words("the surplus of {option}, {votes}, is transferred.", option=option, votes=votes)
-    return speech.words("{option} is excluded. Votes transferred: {votes}.", option=option, votes=votes)
+        return l10n.words("the surplus of {option}, {votes}, is transferred.", option=option, votes=votes)
+    return l10n.words("{option} is excluded. Votes transferred: {votes}.", option=option, votes=votes)
 
 
-def _describe_tie(rule: Rule, tie: Tie, speech: Speech) -> str:
-    tied = name_options(rule, tie.candidates, speech)
+def _describe_tie(rule: Rule, tie: Tie, l10n: Localizer) -> str:
+    tied = name_options(rule, tie.candidates, l10n)
     match tie.settled:
         case SettledBy.STAGE:
-            return speech.words(
+            return l10n.words(
                 "Tie at stage {stage} between {options}: settled by stage {by}, where they differed.",
                 stage=tie.stage,
                 options=tied,
                 by=tie.by_stage or 0,
             )
         case SettledBy.LOT if tie.over is TieOver.EXCLUSION:
-            return speech.words(
+            return l10n.words(
                 "Tie at stage {stage} between {options}: the lot excluded {chosen}.",
                 stage=tie.stage,
                 options=tied,
-                chosen=name_options(rule, tie.chosen, speech),
+                chosen=name_options(rule, tie.chosen, l10n),
             )
         case SettledBy.LOT:
-            return speech.words(
+            return l10n.words(
                 "Tie at stage {stage} between {options}: settled by lot, {chosen}.",
                 stage=tie.stage,
                 options=tied,
-                chosen=name_options(rule, tie.chosen, speech),
+                chosen=name_options(rule, tie.chosen, l10n),
             )
         case SettledBy.OPEN:
-            return speech.words("{options} are tied.", options=tied)
+            return l10n.words("{options} are tied.", options=tied)
 
 
-def _render_totals(rule: Rule, count: Count, speech: Speech) -> list[Table]:
-    header = (speech.words("Stage"), *map(str, range(1, len(count.stages) + 1)))
+def _render_totals(rule: Rule, count: Count, l10n: Localizer) -> list[Table]:
+    header = (l10n.words("Stage"), *map(str, range(1, len(count.stages) + 1)))
     rows = [
         (
-            name_with_letter(rule, key, speech.language),
-            *(_write_votes(s.totals[key], speech) for s in count.stages),
+            name_with_letter(rule, key, l10n.language),
+            *(_write_votes(s.totals[key], l10n) for s in count.stages),
         )
         for key in count.ranking
     ]
-    nobody = (_write_votes(stage.non_transferable, speech) for stage in count.stages)
-    return _split_table(header, [*rows, (speech.words("Not transferable"), *nobody)], speech)
+    nobody = (_write_votes(stage.non_transferable, l10n) for stage in count.stages)
+    return _split_table(header, [*rows, (l10n.words("Not transferable"), *nobody)], l10n)
 
 
-def _render_pairs(rule: Rule, ranking: tuple[str, ...], pairs: Pairs, speech: Speech) -> list[Table]:
+def _render_pairs(rule: Rule, ranking: tuple[str, ...], pairs: Pairs, l10n: Localizer) -> list[Table]:
     """How many ballots prefer the option of the row to that of the column."""
-    header = (speech.words("Preferred to"), *(key.upper() for key in ranking))
+    header = (l10n.words("Preferred to"), *(key.upper() for key in ranking))
     rows = (
         (
-            name_with_letter(rule, row, speech.language),
+            name_with_letter(rule, row, l10n.language),
             *("–" if row == other else str(pairs.wins[row, other]) for other in ranking),
         )
         for row in ranking
     )
-    return _split_table(header, rows, speech)
+    return _split_table(header, rows, l10n)
 
 
-def _split_table(header: tuple[str, ...], rows: Iterable[tuple[str, ...]], speech: Speech) -> list[Table]:
+def _split_table(header: tuple[str, ...], rows: Iterable[tuple[str, ...]], l10n: Localizer) -> list[Table]:
     """Splits a wide table into several; each begins with the first column."""
     cells: list[tuple[Spans, ...]] = [tuple((cell,) for cell in row) for row in rows]
     return [
         Table(
             (header[0], *header[at : at + ACROSS]),
             tuple((row[0], *row[at : at + ACROSS]) for row in cells),
-            speech.language,
+            l10n.language,
         )
         for at in range(1, len(header), ACROSS)
     ]
 
 
-def _write_votes(number: Fraction, speech: Speech) -> str:
+def _write_votes(number: Fraction, l10n: Localizer) -> str:
     """A number of votes, with five decimals unless it is a whole number."""
     if number.denominator == 1:
         return str(number.numerator)
     scaled = number.numerator * 100_000 // number.denominator
-    return f"{scaled // 100_000}{speech.name('number', '.')}{scaled % 100_000:05d}"
+    return f"{scaled // 100_000}{l10n.name('number', '.')}{scaled % 100_000:05d}"

@@ -10,7 +10,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import LONGEST_QUESTION
 from bot.domain.votes.quick_polls import OPEN_FOR
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Choice, Form, Input, Line, Paragraph, Several, Style, plain
 
 Pairs = Sequence[tuple[str, str]]
@@ -32,54 +32,54 @@ class Choices:
     """what can be endorsed; None if no rules endorse"""
 
 
-def build_vote_form(choices: Choices, values: Mapping[str, str], speech: Speech) -> Form:
+def build_vote_form(choices: Choices, values: Mapping[str, str], l10n: Localizer) -> Form:
     """The form of a vote. It leaves out what the rules do not have, unless that has a value already."""
-    short = [_build_question(values, speech)]
+    short = [_build_question(values, l10n)]
     if choices.has_options or values.get("options"):
-        short.append(_build_options(values, speech))
+        short.append(_build_options(values, l10n))
     if choices.deciders:
-        short.append(_build_group(speech.words("Who decides?"), choices.deciders, values))
+        short.append(_build_group(l10n.words("Who decides?"), choices.deciders, values))
     if choices.has_secrecy or values.get("secret"):
-        short.append(_build_box("secret", speech.words("Secret"), values))
+        short.append(_build_box("secret", l10n.words("Secret"), values))
     more = [
-        _build_closes(speech.words("If you leave this empty, the rules decide."), values, speech),
-        _build_choice("profile", speech.words("Rules"), choices.rules, values),
+        _build_closes(l10n.words("If you leave this empty, the rules decide."), values, l10n),
+        _build_choice("profile", l10n.words("Rules"), choices.rules, values),
     ]
     if choices.has_two_thirds or values.get("two_thirds"):
-        more.append(_build_box("two_thirds", speech.words("Needs two thirds"), values))
+        more.append(_build_box("two_thirds", l10n.words("Needs two thirds"), values))
     if choices.has_options or values.get("seats"):
-        more.append(Line("seats", speech.words("How many win"), values.get("seats", ""), optional=True))
+        more.append(Line("seats", l10n.words("How many win"), values.get("seats", ""), optional=True))
     if choices.subjects is not None or any(map(values.get, ENDORSING)):
-        more += _build_endorsement(choices.subjects or (), values, speech)
+        more += _build_endorsement(choices.subjects or (), values, l10n)
     return Form(
-        speech.words("Start a vote"),
+        l10n.words("Start a vote"),
         "motion",
         (*short, *more),
-        speech.words("Preview"),
-        speech.language,
+        l10n.words("Preview"),
+        l10n.language,
         folded=tuple(field.name for field in more if not values.get(field.name)),
     )
 
 
-def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], speech: Speech) -> Form:
+def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Localizer) -> Form:
     """Asks the people of a group at once, without a draft."""
-    asked = [(group.slug, group.title_in(speech.language)) for group in groups]
+    asked = [(group.slug, group.title_in(l10n.language)) for group in groups]
     return Form(
-        speech.words("Ask quickly"),
+        l10n.words("Ask quickly"),
         "askgroup",
         (
-            _build_group(speech.words("Who is asked"), asked, values),
-            _build_question(values, speech),
-            _build_options(values, speech),
-            _build_closes(plain(speech.say("Otherwise open for {time}.", time=OPEN_FOR)), values, speech),
-            _build_box("several", speech.words("Several answers allowed"), values),
-            Line("limit", speech.words("Most answers per person"), values.get("limit", ""), optional=True),
-            _build_box("anonymous", speech.words("Show no names"), values),
+            _build_group(l10n.words("Who is asked"), asked, values),
+            _build_question(values, l10n),
+            _build_options(values, l10n),
+            _build_closes(plain(l10n.say("Otherwise open for {time}.", time=OPEN_FOR)), values, l10n),
+            _build_box("several", l10n.words("Several answers allowed"), values),
+            Line("limit", l10n.words("Most answers per person"), values.get("limit", ""), optional=True),
+            _build_box("anonymous", l10n.words("Show no names"), values),
         ),
-        speech.words("Ask"),
-        speech.language,
+        l10n.words("Ask"),
+        l10n.language,
         intro=(
-            speech.text(
+            l10n.text(
                 "The group sees it at once. For a decision, ask the lead or the secretariat.", Style.MUTED
             ),
         ),
@@ -87,19 +87,19 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], speech: 
     )
 
 
-def _build_question(values: Mapping[str, str], speech: Speech) -> Input:
+def _build_question(values: Mapping[str, str], l10n: Localizer) -> Input:
     question = values.get("question", "")
     limit = max(LONGEST_QUESTION, len(question))  # a typed question comes whole, so that it can be shortened
-    return Paragraph("question", speech.words("Question"), question, limit=limit)
+    return Paragraph("question", l10n.words("Question"), question, limit=limit)
 
 
-def _build_options(values: Mapping[str, str], speech: Speech) -> Input:
-    hint = speech.words("One per line. Without any: Yes or No.")
-    return Paragraph("options", speech.words("Options"), values.get("options", ""), hint, optional=True)
+def _build_options(values: Mapping[str, str], l10n: Localizer) -> Input:
+    hint = l10n.words("One per line. Without any: Yes or No.")
+    return Paragraph("options", l10n.words("Options"), values.get("options", ""), hint, optional=True)
 
 
-def _build_closes(hint: str, values: Mapping[str, str], speech: Speech) -> Input:
-    return Line("closes", speech.words("Closes"), values.get("closes", ""), hint, True, "moment")
+def _build_closes(hint: str, values: Mapping[str, str], l10n: Localizer) -> Input:
+    return Line("closes", l10n.words("Closes"), values.get("closes", ""), hint, True, "moment")
 
 
 def _build_group(label: str, groups: Pairs, values: Mapping[str, str]) -> Input:
@@ -124,34 +124,34 @@ def _build_choice(name: str, label: str, options: Pairs, values: Mapping[str, st
     return Choice(name, label, tuple(options), known[0] if known else typed, optional=True)
 
 
-def _build_endorsement(subjects: Pairs, values: Mapping[str, str], speech: Speech) -> Sequence[Input]:
+def _build_endorsement(subjects: Pairs, values: Mapping[str, str], l10n: Localizer) -> Sequence[Input]:
     return (
-        _build_choice("on", speech.words("Endorsement of"), subjects, values),
-        Line("until", speech.words("Endorsed until"), values.get("until", ""), optional=True, holds="day"),
-        _build_box("withdrawing", speech.words("Withdraw the endorsement"), values),
+        _build_choice("on", l10n.words("Endorsement of"), subjects, values),
+        Line("until", l10n.words("Endorsed until"), values.get("until", ""), optional=True, holds="day"),
+        _build_box("withdrawing", l10n.words("Withdraw the endorsement"), values),
     )
 
 
-def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]], speech: Speech) -> Form:
+def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]], l10n: Localizer) -> Form:
     """Asks how to put a message to a vote. The message is the question, and the link leads back to it."""
     room = LONGEST_QUESTION - len(link) - 1
-    text = question if len(question) <= room else speech.excerpt(question, room - len(" …"))
-    options = "\n".join(speech.name("choice", key).capitalize() for key in (YES, NO))
+    text = question if len(question) <= room else l10n.excerpt(question, room - len(" …"))
+    options = "\n".join(l10n.name("choice", key).capitalize() for key in (YES, NO))
     return Form(
-        speech.words("Put to a vote"),
+        l10n.words("Put to a vote"),
         "putvote",
         (
-            Paragraph("question", speech.words("Question"), text, limit=max(room, len(text))),
-            Choice("asked", speech.words("Asked as"), tuple(ways), ways[0][0]),
+            Paragraph("question", l10n.words("Question"), text, limit=max(room, len(text))),
+            Choice("asked", l10n.words("Asked as"), tuple(ways), ways[0][0]),
             Paragraph(
                 "options",
-                speech.words("Options"),
+                l10n.words("Options"),
                 options,
-                speech.words("One per line, at least two"),
+                l10n.words("One per line, at least two"),
                 optional=True,
             ),
         ),
-        speech.words("Ask"),
-        speech.language,
+        l10n.words("Ask"),
+        l10n.language,
         (("link", link),) if link else (),
     )

@@ -13,7 +13,7 @@ from bot.domain.votes import history
 from bot.domain.votes.consensus import follows_outage
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
@@ -46,75 +46,75 @@ _STEPS = {
 }
 
 
-def render_state(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
-    words = _say_state(tx, vote, speech)
-    stands = (speech.paragraph(*words),) if words else ()
-    return (*stands, *render_reruns(tx, vote, speech))
+def render_state(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
+    words = _say_state(tx, vote, l10n)
+    stands = (l10n.paragraph(*words),) if words else ()
+    return (*stands, *render_reruns(tx, vote, l10n))
 
 
-def render_reruns(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Element, ...]:
-    origin, after = render_origin(tx, vote, speech), tx.vote_history.rerun_as(vote.id)
+def render_reruns(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
+    origin, after = render_origin(tx, vote, l10n), tx.vote_history.rerun_as(vote.id)
     if after is None or read_vote(tx, after).state is VoteState.DRAFT:
         return origin
-    return (*origin, speech.text("Run again as vote {number}.", Style.MUTED, number=after))
+    return (*origin, l10n.text("Run again as vote {number}.", Style.MUTED, number=after))
 
 
-def render_erasure(vote: Vote, speech: Speech) -> tuple[Text, ...]:
+def render_erasure(vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
     if not vote.has_erased_name:
         return ()
-    return (speech.text("A name was erased from this vote, so its code may have changed.", Style.MUTED),)
+    return (l10n.text("A name was erased from this vote, so its code may have changed.", Style.MUTED),)
 
 
-def render_origin(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ...]:
+def render_origin(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
     """The earlier vote or consensus call that a vote follows from."""
     before = tx.vote_history.rerun_of(vote.id)
     if before is None:
         return ()
     if read_vote(tx, before).result is Result.PUT_TO_VOTE:
-        return (speech.text("Somebody objected, so it was put to this vote.", Style.MUTED),)
-    return (speech.text("This is vote {number}, run again.", Style.MUTED, number=before),)
+        return (l10n.text("Somebody objected, so it was put to this vote.", Style.MUTED),)
+    return (l10n.text("This is vote {number}, run again.", Style.MUTED, number=before),)
 
 
-def _say_state(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def _say_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     steps = tx.vote_history.steps(vote.id)
     if vote.state is VoteState.VOID:
-        return _say_why_void(steps, speech)
+        return _say_why_void(steps, l10n)
     if vote.state is VoteState.CERTIFIED:
         at = max(step.at for step in steps if step.kind is history.StepKind.CERTIFIED)
-        return speech.say("Final since {at}.", at=at)
+        return l10n.say("Final since {at}.", at=at)
     decides_until, until = history.find_chair_deadline(vote), history.find_challenge_deadline(vote, steps)
     match history.determine_certificate(vote, steps, tx.now):
         case history.Certificate.NOT_NEEDED:
             return ()
         case history.Certificate.UNSETTLED if decides_until and history.awaits_chair(vote):
-            return speech.say(
+            return l10n.say(
                 "The chair decides until {at}. Without an answer, it is rejected.", at=decides_until
             )
         case history.Certificate.UNSETTLED if decides_until:
-            return _say_lot(tx, vote, decides_until, speech)
+            return _say_lot(tx, vote, decides_until, l10n)
         case history.Certificate.CHALLENGED:
-            return speech.say("The result is challenged. It is not final until that is decided.")
+            return l10n.say("The result is challenged. It is not final until that is decided.")
         case history.Certificate.CHALLENGEABLE if until:
-            return speech.say("The result can be challenged until {at}. Then it becomes final.", at=until)
+            return l10n.say("The result can be challenged until {at}. Then it becomes final.", at=until)
         case _:
-            return speech.say("The result is not final yet.")
+            return l10n.say("The result is not final yet.")
 
 
-def _say_why_void(steps: Sequence[history.Step], speech: Speech) -> Spans:
+def _say_why_void(steps: Sequence[history.Step], l10n: Localizer) -> Spans:
     ended = history.find_last_step(steps, history.VOIDING)
     if ended is None or ended.member_id is None:
         return ()
     if ended.kind is history.StepKind.UPHELD:
-        return speech.say("A challenge was accepted: {reason}", reason=ended.reason)
-    return speech.say("Reason: {reason}", reason=ended.reason)
+        return l10n.say("A challenge was accepted: {reason}", reason=ended.reason)
+    return l10n.say("Reason: {reason}", reason=ended.reason)
 
 
-def _say_lot(tx: Transaction, vote: Vote, until: datetime, speech: Speech) -> Spans:
+def _say_lot(tx: Transaction, vote: Vote, until: datetime, l10n: Localizer) -> Spans:
     """Who is tied. The number stays secret, and so does the count, which would reveal it."""
     counts = calculate_figures(tx, vote)
     tied = counts.drawn_options if isinstance(counts, Contest) else ()
-    names = ", ".join(sorted(name_option(vote.rule, key, speech.language) for key in tied))
-    return speech.say(
+    names = ", ".join(sorted(name_option(vote.rule, key, l10n.language) for key in tied))
+    return l10n.say(
         "A lot decides between {options}. The chair enters a number until {at}. It is combined "
         "with a number that was fixed when the vote opened.",
         options=names,
@@ -127,54 +127,52 @@ def find_lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
     return Code(hash_commitment(vote.code, lot.committed)[:16]) if lot else None
 
 
-def render_steps(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def render_steps(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """All steps, for those who may see who took them."""
     names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
-    steps = (_render_step(tx, vote, step, names, speech) for step in tx.vote_history.steps(vote.id))
-    return [speech.text("The life of this vote", Style.HEADING), *steps]
+    steps = (_render_step(tx, vote, step, names, l10n) for step in tx.vote_history.steps(vote.id))
+    return [l10n.text("The life of this vote", Style.HEADING), *steps]
 
 
 def _render_step(
-    tx: Transaction, vote: Vote, step: history.Step, names: dict[str, str], speech: Speech
+    tx: Transaction, vote: Vote, step: history.Step, names: dict[str, str], l10n: Localizer
 ) -> Text:
     who: Spans = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
     if step.member_id is None and step.kind in (history.StepKind.OPENED, history.StepKind.CERTIFIED):
-        who = speech.say("by Plenary")
+        who = l10n.say("by Plenary")
     if vote.rule.personal and who == (names.get(step.unit),):
         who = ()  # the step itself names them
-    what = speech.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
+    what = l10n.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
     if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
-        what = speech.words("counted, after an outage")
+        what = l10n.words("counted, after an outage")
     why = (step.reason,) if step.reason else ()
     if follows_outage(step):
-        why = (speech.words("after an outage"),)
-    return speech.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
+        why = (l10n.words("after an outage"),)
+    return l10n.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
 
 
-def render_suspended(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     return [
-        render_restored(tx, speech),
-        speech.text("You cannot vote until those who open such votes say if it goes on or is cancelled."),
-        *render_reruns(tx, vote, speech),
+        render_restored(tx, l10n),
+        l10n.text("You cannot vote until those who open such votes say if it goes on or is cancelled."),
+        *render_reruns(tx, vote, l10n),
     ]
 
 
-def render_restored(tx: Transaction, speech: Speech) -> Text:
+def render_restored(tx: Transaction, l10n: Localizer) -> Text:
     backed_up_at = expect(tx.epochs.current().backed_up_at)
-    return speech.text(
+    return l10n.text(
         "I was restored from a backup of {at}. Votes that arrived after that are missing.",
         Style.NOTICE,
         at=backed_up_at,
     )
 
 
-def render_vetoes(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
+def render_vetoes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
     if not vote.rule.threshold.veto:
         return []
     against = {b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO}
     return [
-        speech.text(
-            "Veto of {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason
-        )
+        l10n.text("Veto of {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason)
         for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), against).items()
     ]

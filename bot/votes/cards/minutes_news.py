@@ -15,7 +15,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import find_minutes_of
 from bot.facts.votes import read_vote
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Card, Spans, Style, join_sentences, plain
 from bot.votes.cards import remarks
@@ -38,34 +38,34 @@ _CHANGES = {
 }
 
 
-def say_corrections(corrections: Sequence[Correction], speech: Speech) -> Spans:
+def say_corrections(corrections: Sequence[Correction], l10n: Localizer) -> Spans:
     """“Item 2: the discussion. The list of participants.” It quotes nothing, because words may be struck."""
     sentences: list[Spans] = []
     for item, own in groupby(corrections, attrgetter("item")):
-        names = [speech.words(_CHANGES[correction.change]) for correction in own]
+        names = [l10n.words(_CHANGES[correction.change]) for correction in own]
         if item:
-            sentences.append(speech.say("Item {number}: {changes}.", number=item, changes=", ".join(names)))
+            sentences.append(l10n.say("Item {number}: {changes}.", number=item, changes=", ".join(names)))
         else:
             sentences += [(f"{name[0].upper()}{name[1:]}.",) for name in names]
     return join_sentences(*sentences)
 
 
-def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correction], speech: Speech) -> Card:
+def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correction], l10n: Localizer) -> Card:
     """Makes the corrections the news of a message, if there are any."""
     if not corrections:
         return card
-    title = speech.count(
+    title = l10n.count(
         "{month}’s minutes have {count} correction",
         "{month}’s minutes have {count} corrections",
         len(corrections),
-        month=speech.month(to_local(meeting.starts_at, meeting.zone)),
+        month=l10n.month(to_local(meeting.starts_at, meeting.zone)),
     )
-    names = speech.paragraph(*say_corrections(corrections, speech))
+    names = l10n.paragraph(*say_corrections(corrections, l10n))
     return replace(card, title=plain(title), body=(names, *card.body))
 
 
 def render_comment(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     remark = tx.remarks.get(prompt.subject_id)
     if remark is None or remark.vote_id is None or not remark.stands:
@@ -74,10 +74,10 @@ def render_comment(
     if minutes is None:
         return None
     meeting = read_meeting(tx, minutes.meeting_id)
-    return speech.card(
-        speech.words("{person} comments on the minutes", person=tx.people.member(remark.member_id).name),
-        remarks.render_text(remark, speech),
-        speech.paragraph(speech.title(meeting), style=Style.MUTED),
-        speech.button("Correct it", "edit-minutes", str(meeting.id)),
-        speech.button("Read the minutes", "web", f"notes/{meeting.id}"),
+    return l10n.card(
+        l10n.words("{person} comments on the minutes", person=tx.people.member(remark.member_id).name),
+        remarks.render_text(remark, l10n),
+        l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
+        l10n.button("Correct it", "edit-minutes", str(meeting.id)),
+        l10n.button("Read the minutes", "web", f"notes/{meeting.id}"),
     )

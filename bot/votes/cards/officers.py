@@ -18,7 +18,7 @@ from bot.domain.votes.history import (
 from bot.domain.votes.quorum import Past, list_usual_voters
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Style, Text
 from bot.votes.cards import history, votes
@@ -27,99 +27,99 @@ from bot.votes.cards.questions import name_question, render_news
 from bot.votes.officers import is_among, list_chairs, list_judges, list_lot_drawers, list_openers
 
 
-def render_tie(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_tie(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not awaits_chair(vote) or not is_among(member, list_chairs(tx, vote.group_id)):
         return None
     choices = (
-        Button(speech.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key)) for key in (YES, NO)
+        Button(l10n.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key)) for key in (YES, NO)
     )
-    title = speech.words("Tie: you decide, vote {number}", number=vote.id)
-    return render_with_state(tx, vote, speech, title, *choices)
+    title = l10n.words("Tie: you decide, vote {number}", number=vote.id)
+    return render_with_state(tx, vote, l10n, title, *choices)
 
 
-def render_lot(tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str) -> Card | None:
+def render_lot(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not awaits_lot(vote) or not is_among(member, list_lot_drawers(tx, vote)):
         return None
-    button = speech.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
-    title = speech.words("A lot decides: your number, vote {number}", number=vote.id)
-    return render_with_state(tx, vote, speech, title, button)
+    button = l10n.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
+    title = l10n.words("A lot decides: your number, vote {number}", number=vote.id)
+    return render_with_state(tx, vote, l10n, title, button)
 
 
 def render_no_result(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
         return None
-    title = speech.words("No result: vote {number}", number=vote.id)
-    buttons = [speech.button("See result", "result", str(vote.id))]
+    title = l10n.words("No result: vote {number}", number=vote.id)
+    buttons = [l10n.button("See result", "result", str(vote.id))]
     if prompt.unit == ASKED and is_among(member, list_openers(tx, vote)):
-        buttons.insert(0, speech.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
-    return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), *buttons)
+        buttons.insert(0, l10n.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
+    return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), *buttons)
 
 
 def render_certify(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or not facts.is_ready_to_certify(tx, vote):
         return None
-    button = speech.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
-    title = speech.words("Result to make final: vote {number}", number=vote.id)
-    return render_with_state(tx, vote, speech, title, _render_outcome(tx, vote, speech), button)
+    button = l10n.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
+    title = l10n.words("Result to make final: vote {number}", number=vote.id)
+    return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), button)
 
 
 def render_challenge(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     waiting = list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
     if vote is None or not waiting:
         return None
     ruling = (
-        speech.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
-        speech.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
+        l10n.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
+        l10n.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
     )
     is_asked = prompt.unit == ASKED and is_among(member, list_judges(tx, vote))
-    buttons = (*(ruling if is_asked else ()), speech.button("See result", "result", str(vote.id)))
-    title = speech.words("The result of vote {number} is challenged", number=vote.id)
-    reasons = [_render_challenge_reason(tx, vote, step, speech) for step in waiting]
-    return render_with_state(tx, vote, speech, title, *reasons, *buttons)
+    buttons = (*(ruling if is_asked else ()), l10n.button("See result", "result", str(vote.id)))
+    title = l10n.words("The result of vote {number} is challenged", number=vote.id)
+    reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in waiting]
+    return render_with_state(tx, vote, l10n, title, *reasons, *buttons)
 
 
-def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, speech: Speech) -> Text:
+def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, l10n: Localizer) -> Text:
     unit = tx.rolls.get_unit(vote.id, step.unit)
     name = unit.name if unit else step.unit
-    return speech.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
+    return l10n.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
 
 
 def render_suspended(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.SUSPENDED or not is_among(member, list_openers(tx, vote)):
         return None
     buttons = (
-        speech.button("Let it go on", "resume", str(vote.id)),
-        speech.button("Cancel a vote", "void", str(vote.id)),
+        l10n.button("Let it go on", "resume", str(vote.id)),
+        l10n.button("Cancel a vote", "void", str(vote.id)),
     )
-    hint = speech.text(
+    hint = l10n.text(
         "Let it go on if people have time until {at} to vote again. Otherwise cancel it and run it again.",
         at=vote.closes_at,
     )
-    title = speech.words("You decide whether vote {number} goes on", number=vote.id)
-    return render_with_state(tx, vote, speech, title, history.render_restored(tx, speech), hint, *buttons)
+    title = l10n.words("You decide whether vote {number} goes on", number=vote.id)
+    return render_with_state(tx, vote, l10n, title, history.render_restored(tx, l10n), hint, *buttons)
 
 
-def _render_outcome(tx: Transaction, vote: Vote, speech: Speech) -> Element:
+def _render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Element:
     """The result without its chart."""
-    return votes.render_outcome(tx, vote, speech)[0]
+    return votes.render_outcome(tx, vote, l10n)[0]
 
 
 def render_suggestion(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != member.id:
@@ -128,13 +128,13 @@ def render_suggestion(
     if drafted.member_id is None or not is_among(member, list_openers(tx, vote)):
         return None
     person = tx.people.member(drafted.member_id).name
-    return speech.card(
-        name_question(vote.rule, speech),
-        speech.text(
+    return l10n.card(
+        name_question(vote.rule, l10n),
+        l10n.text(
             "{person} suggests this vote for {group}.", person=person, group=tx.groups.get(vote.group_id)
         ),
-        speech.button("Prepare the vote", "drafts", str(vote.id), style=Style.PRIMARY),
-        speech.button("Discard", "discard", str(vote.id)),
+        l10n.button("Prepare the vote", "drafts", str(vote.id), style=Style.PRIMARY),
+        l10n.button("Discard", "discard", str(vote.id)),
     )
 
 
@@ -143,7 +143,7 @@ LOOKED_AT = 20
 
 
 def render_forecast(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Warns the opener that votes are missing. Only the secretariat may know who has not voted."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
@@ -151,29 +151,29 @@ def render_forecast(
         return None
     cast = tx.ballots.turnout(vote.id).cast
     likely = list_usual_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
-    usual = speech.count(
+    usual = l10n.count(
         "Of those missing, {count} usually votes.", "Of those missing, {count} usually vote.", len(likely)
     )
     body: list[Element] = [
-        speech.text(
+        l10n.text(
             "Vote {number} has {cast} of the {needed} votes it needs. Closes {at}.",
             needed=cast + missing,
             number=vote.id,
             cast=cast,
             at=vote.closes_at,
         ),
-        speech.paragraph(*usual) if likely else speech.text("Ask those who have not voted.", Style.NOTICE),
+        l10n.paragraph(*usual) if likely else l10n.text("Ask those who have not voted.", Style.NOTICE),
     ]
     if likely and "secretary" in member.community_roles:
         names = ", ".join(unit.name for unit in likely)
-        body.append(speech.text("Usually voting: {names}.", names=names))
+        body.append(l10n.text("Usually voting: {names}.", names=names))
     if 0 < len(likely) < missing:
-        body.append(speech.text("That is not enough. Contact the others too.", Style.NOTICE))
-    title = speech.words("Quorum at half-time: vote {number}", number=vote.id)
-    buttons = [speech.button("Details", "vote", str(vote.id))]
+        body.append(l10n.text("That is not enough. Contact the others too.", Style.NOTICE))
+    title = l10n.words("Quorum at half-time: vote {number}", number=vote.id)
+    buttons = [l10n.button("Details", "vote", str(vote.id))]
     if is_among(member, list_openers(tx, vote)):
-        buttons.append(speech.button("Extend the vote", "extend", str(vote.id)))
-    return render_news(vote, title, speech, *body, *buttons)
+        buttons.append(l10n.button("Extend the vote", "extend", str(vote.id)))
+    return render_news(vote, title, l10n, *body, *buttons)
 
 
 def _list_past_votes(tx: Transaction) -> list[Past]:
@@ -182,35 +182,35 @@ def _list_past_votes(tx: Transaction) -> list[Past]:
 
 
 def render_key_lost(
-    tx: Transaction, prompt: Prompt, _member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Tells the secretariat that a sealed vote is void, and whom to ask."""
     vote = tx.votes.get(prompt.subject_id)
     if vote is None:
         return None
-    title = speech.words("Vote {number} is cancelled", number=vote.id)
-    remedy = speech.text(
+    title = l10n.words("Vote {number} is cancelled", number=vote.id)
+    remedy = l10n.text(
         "Ask the operator where the key went: every server needs the same keys folder, and "
         "nothing may tidy it up. Then have the vote run again."
     )
-    return render_news(vote, title, speech, votes.render_lost_key(speech), remedy)
+    return render_news(vote, title, l10n, votes.render_lost_key(l10n), remedy)
 
 
 def render_not_opened(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
     if vote is None or vote.state is not VoteState.DRAFT or not is_among(member, list_openers(tx, vote)):
         return None
-    return speech.card(
-        speech.words("I could not open vote {number}", number=vote.id),
-        speech.paragraph(name_question(vote.rule, speech)),
-        speech.text("Open it yourself. If it still cannot open, I tell you why."),
-        speech.button("See the draft", *facts.find_draft_command(tx, vote), style=Style.PRIMARY),
+    return l10n.card(
+        l10n.words("I could not open vote {number}", number=vote.id),
+        l10n.paragraph(name_question(vote.rule, l10n)),
+        l10n.text("Open it yourself. If it still cannot open, I tell you why."),
+        l10n.button("See the draft", *facts.find_draft_command(tx, vote), style=Style.PRIMARY),
     )
 
 
-def offer_challenge(tx: Transaction, vote: Vote, member_id: int, speech: Speech) -> tuple[Actions, ...]:
+def offer_challenge(tx: Transaction, vote: Vote, member_id: int, l10n: Localizer) -> tuple[Actions, ...]:
     """The button for a delegate in a vote whose result can be challenged now."""
     if not (vote.rule.certified and vote.rule.challenge):
         return ()
@@ -218,4 +218,4 @@ def offer_challenge(tx: Transaction, vote: Vote, member_id: int, speech: Speech)
     acting = tx.voters.find_unit_of(vote, member_id) if until and tx.now < until else None
     if acting is None or acting[1] is not Rank.DELEGATE:
         return ()
-    return (Actions((speech.button("Challenge it", "challenge", str(vote.id), form=True),)),)
+    return (Actions((l10n.button("Challenge it", "challenge", str(vote.id), form=True),)),)

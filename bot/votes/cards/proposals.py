@@ -19,31 +19,31 @@ from bot.votes.cards.questions import name_question, say_question
 
 def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> Reply:
     """Asks whether to cast or change a ballot. A secret choice that is already cast is not repeated."""
-    speech = ctx.speech
+    l10n = ctx.l10n
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     ballot = find_counting_ballot(ctx.tx, vote, acting[0]) if acting else None
-    new = name_choice(vote.rule, choice, speech)
+    new = name_choice(vote.rule, choice, l10n)
     if ballot and vote.rule.secrecy is not Secrecy.OPEN:
-        title = speech.words("Change your vote to {new}?", new=new)
+        title = l10n.words("Change your vote to {new}?", new=new)
     elif ballot and ballot.choice != choice:
-        old = name_choice(vote.rule, ballot.choice, speech)
-        title = speech.words("Change your vote from {old} to {new}?", old=old, new=new)
+        old = name_choice(vote.rule, ballot.choice, l10n)
+        title = l10n.words("Change your vote from {old} to {new}?", old=old, new=new)
     elif acting and not vote.rule.personal:
-        title = speech.words("Vote {choice} for {organisation}?", choice=new, organisation=acting[0].name)
+        title = l10n.words("Vote {choice} for {organisation}?", choice=new, organisation=acting[0].name)
     else:
-        title = speech.words("Vote {choice}?", choice=new)
+        title = l10n.words("Vote {choice}?", choice=new)
     is_repeated = ctx.question.no is not None and ctx.question.vote == stamp_number(vote)
-    typed = f"{speech.name('verb', 'vote')} {vote.id} {new.lower()}"
+    typed = f"{l10n.name('verb', 'vote')} {vote.id} {new.lower()}"
     is_kept = bool(reason) and takes_reasons(vote.rule) and len(reason) <= LONGEST_ARGUMENT
     args = (stamp_number(vote), choice)
-    card = speech.card(
+    card = l10n.card(
         title,
-        speech.paragraph(*say_question(vote.rule, speech)),
-        speech.text("Reason: {reason}", reason=reason) if is_kept else None,
+        l10n.paragraph(*say_question(vote.rule, l10n)),
+        l10n.text("Reason: {reason}", reason=reason) if is_kept else None,
         _explain_pressing(ctx, typed) if is_repeated else None,
-        speech.button("Vote {choice}", "vote", *args, style=Style.PRIMARY, choice=new),
-        speech.button("Vote with reason", "vote", *args, "because", reason) if is_kept else None,
-        speech.button("Not a vote", "never mind"),
+        l10n.button("Vote {choice}", "vote", *args, style=Style.PRIMARY, choice=new),
+        l10n.button("Vote with reason", "vote", *args, "because", reason) if is_kept else None,
+        l10n.button("Not a vote", "never mind"),
     )
     return Reply(card, is_question=True)
 
@@ -52,22 +52,22 @@ def propose_ballots(ctx: Context, choices: Sequence[tuple[Vote, str]], reason: s
     """The same if the words are a choice in one or several votes."""
     if len(choices) == 1:
         return propose_ballot(ctx, *choices[0], reason)
-    speech = ctx.speech
+    l10n = ctx.l10n
     buttons = []
     for vote, choice in choices:
-        question = plain(say_question(vote.rule, speech))
-        label = f"{name_choice(vote.rule, choice, speech)}{speech.words(': ')}{question}"
+        question = plain(say_question(vote.rule, l10n))
+        label = f"{name_choice(vote.rule, choice, l10n)}{l10n.words(': ')}{question}"
         buttons.append(Button(label, "vote", (stamp_number(vote), choice)))
-    return Reply(speech.card(speech.words("In which vote?"), *buttons), refused=True)
+    return Reply(l10n.card(l10n.words("In which vote?"), *buttons), refused=True)
 
 
 def remind_to_press(ctx: Context, vote: Vote) -> Reply:
     """The answer to “ok” after a proposed ballot, whose choice is not stored."""
-    speech = ctx.speech
-    how = _explain_pressing(ctx, write_example_ballot(vote, speech))
-    card = speech.card(name_question(vote.rule, speech), how, build_ballot_buttons(ctx.tx, vote, speech))
+    l10n = ctx.l10n
+    how = _explain_pressing(ctx, write_example_ballot(vote, l10n))
+    card = l10n.card(name_question(vote.rule, l10n), how, build_ballot_buttons(ctx.tx, vote, l10n))
     return Reply(card, is_question=True)
 
 
 def _explain_pressing(ctx: Context, typed: str) -> Text:
-    return ctx.speech.text("Press the button, or type {command}.", command=Typed(typed))
+    return ctx.l10n.text("Press the button, or type {command}.", command=Typed(typed))

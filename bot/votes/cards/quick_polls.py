@@ -24,7 +24,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.groups import is_in_poll
 from bot.facts.people import mention
 from bot.facts.votes import find_shown_figures
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.votes.cards.questions import render_link
 from bot.votes.new_votes import list_askable_groups
@@ -33,89 +33,87 @@ MOST_BUTTONS = 5
 
 
 def render_poll(
-    tx: Transaction, poll: QuickPoll, speech: Speech, reader: int | None = None, *, has_counts: bool = True
+    tx: Transaction, poll: QuickPoll, l10n: Localizer, reader: int | None = None, *, has_counts: bool = True
 ) -> views.Card:
     """The question and the answers so far, or the result. A private card shows the `reader` their answer."""
     if poll.withdrawn_at:
-        return render_deleted(speech)
+        return render_deleted(l10n)
     people, counts = tx.quick_polls.count(poll) if has_counts else (0, ())
-    body: list[views.Element | views.Button] = [*render_link(poll.question, speech)]
+    body: list[views.Element | views.Button] = [*render_link(poll.question, l10n)]
     if poll.dates:
-        body.append(_render_dates(poll, speech))
+        body.append(_render_dates(poll, l10n))
     if poll.is_open(tx.now):
         if poll.dates and poll.several and not poll.limit:
-            body.append(speech.text("Choose every date that suits you."))
-        body += _render_buttons(tx, poll, reader, speech, is_charted=people > 0)
+            body.append(l10n.text("Choose every date that suits you."))
+        body += _render_buttons(tx, poll, reader, l10n, is_charted=people > 0)
         numbers = tx.quick_polls.get_answer(poll.id, reader) if reader else ()
         if own := [_list_labels(poll)[number - 1] for number in numbers]:
-            body.append(speech.text("Your answer: {answer}", answer=views.Strong(", ".join(own))))
+            body.append(l10n.text("Your answer: {answer}", answer=views.Strong(", ".join(own))))
     else:
-        body.append(_render_result(poll, counts, people, tx.now, speech))
+        body.append(_render_result(poll, counts, people, tx.now, l10n))
     if people:
-        body.append(views.Chart("", tuple(zip(_list_labels(poll), counts, strict=True)), speech.language))
+        body.append(views.Chart("", tuple(zip(_list_labels(poll), counts, strict=True)), l10n.language))
     if poll.is_open(tx.now):
-        body.append(_render_footer(tx, poll, people, speech))
+        body.append(_render_footer(tx, poll, people, l10n))
     else:
-        body.append(speech.paragraph(_name_secrecy(poll, speech), style=views.Style.MUTED))
+        body.append(l10n.paragraph(_name_secrecy(poll, l10n), style=views.Style.MUTED))
         if poll.dates and _may_plan(tx, poll, reader):
-            body += _offer_best(tx, poll, counts, speech)
-        body += _build_menu(tx, poll, reader, speech)
-    card = speech.card(split_link(poll.question)[0], *body)
+            body += _offer_best(tx, poll, counts, l10n)
+        body += _build_menu(tx, poll, reader, l10n)
+    card = l10n.card(split_link(poll.question)[0], *body)
     if not poll.dates:
         return card
-    return replace(
-        card, own=views.Own("answers", (str(poll.id), "own"), label=speech.words("In my time zone"))
-    )
+    return replace(card, own=views.Own("answers", (str(poll.id), "own"), label=l10n.words("In my time zone")))
 
 
-def render_deleted(speech: Speech) -> views.Card:
-    return speech.card(speech.words("This poll was deleted"))
+def render_deleted(l10n: Localizer) -> views.Card:
+    return l10n.card(l10n.words("This poll was deleted"))
 
 
-def render_wording(poll: QuickPoll, speech: Speech) -> views.Card:
+def render_wording(poll: QuickPoll, l10n: Localizer) -> views.Card:
     """The question and the options. It has no numbers, so that only a correction changes it."""
     if poll.withdrawn_at:
-        return render_deleted(speech)
-    show = speech.button("Show the poll", "answers", str(poll.id), "own")
-    return speech.card(
-        split_link(poll.question)[0], *render_link(poll.question, speech), render_options(poll, speech), show
+        return render_deleted(l10n)
+    show = l10n.button("Show the poll", "answers", str(poll.id), "own")
+    return l10n.card(
+        split_link(poll.question)[0], *render_link(poll.question, l10n), render_options(poll, l10n), show
     )
 
 
-def render_options(poll: QuickPoll, speech: Speech) -> views.Text:
+def render_options(poll: QuickPoll, l10n: Localizer) -> views.Text:
     dates = poll.instants
     options = (views.Moment(dates[n]) if n in dates else text for n, text in enumerate(poll.options, 1))
-    return speech.paragraph(*_join_spans(options, " · "))
+    return l10n.paragraph(*_join_spans(options, " · "))
 
 
-def render_private(tx: Transaction, poll: QuickPoll, speech: Speech, reader: int) -> views.Card:
+def render_private(tx: Transaction, poll: QuickPoll, l10n: Localizer, reader: int) -> views.Card:
     """A request for a date has no numbers before the close, or each answer would change everybody's copy."""
     is_request = poll.dates and poll.group_id is not None and reader != poll.asker_id
-    return render_poll(tx, poll, speech, reader, has_counts=not (is_request and poll.is_open(tx.now)))
+    return render_poll(tx, poll, l10n, reader, has_counts=not (is_request and poll.is_open(tx.now)))
 
 
 def render_request(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> views.Card | None:
     """The poll as a private message, until its reader has answered or it closes."""
     poll = tx.quick_polls.get(prompt.subject_id)
     if poll is None or not poll.is_open(tx.now) or tx.quick_polls.get_answer(poll.id, member.id):
         return None
-    return render_message(tx, prompt, member, speech, url)
+    return render_message(tx, prompt, member, l10n, url)
 
 
 def render_message(
-    tx: Transaction, prompt: Prompt, member: Member, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> views.Card | None:
     """The poll as a private message, which is in its reader's zone already."""
     poll = tx.quick_polls.get(prompt.subject_id)
     if poll is None or not is_in_poll(tx, poll, member):
         return None
-    return replace(render_private(tx, poll, speech, member.id), own=None)
+    return replace(render_private(tx, poll, l10n, member.id), own=None)
 
 
 def adapt_for_mail(
-    tx: Transaction, prompt: Prompt, member: Member, card: views.Card, speech: Speech, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, card: views.Card, l10n: Localizer, _url: str
 ) -> views.Card:
     """Each link names its date, because a mail has one reader and enough room."""
     poll = expect(tx.quick_polls.get(prompt.subject_id))
@@ -124,7 +122,7 @@ def adapt_for_mail(
         at = poll.instants.get(int(button.args[1])) if button.command == "answer" else None
         if at is None:
             return button
-        return replace(button, label=f"{button.label} · {speech.day_and_hour(at, member.zone)}")
+        return replace(button, label=f"{button.label} · {l10n.day_and_hour(at, member.zone)}")
 
     body = (
         replace(part, buttons=tuple(map(name_date, part.buttons)))
@@ -146,14 +144,14 @@ def _may_plan(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
 
 
 def _offer_best(
-    tx: Transaction, poll: QuickPoll, counts: Sequence[int], speech: Speech
+    tx: Transaction, poll: QuickPoll, counts: Sequence[int], l10n: Localizer
 ) -> list[views.Button]:
     winners = poll.list_winners(counts, tx.now)
     best = {_list_labels(poll)[number - 1]: at for number, at in poll.instants.items() if number in winners}
-    return _offer_call(tx, poll.group_id, best, speech)
+    return _offer_call(tx, poll.group_id, best, l10n)
 
 
-def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[views.Actions]:
+def offer_call_after_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> list[views.Actions]:
     """Offers to plan a call if the winner of a straw poll is a day with an hour."""
     figures = find_shown_figures(tx, vote) if vote.rule.straw else None
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
@@ -161,20 +159,20 @@ def offer_call_after_vote(tx: Transaction, vote: Vote, speech: Speech) -> list[v
     zone = tx.people.member(vote.mover_id).zone
     best = {}
     for option in (offered for offered in vote.rule.options if offered.key in figures.count.winners):
-        name = choose_name(option.names, speech.language)
-        dates = find_dates(name, vote.drafted_at, zone, speech.vocabulary)
+        name = choose_name(option.names, l10n.language)
+        dates = find_dates(name, vote.drafted_at, zone, l10n.vocabulary)
         if len(dates) == 1 and ":" in dates[0]:
             best[name] = read_instant(dates[0], BEGINNING_OF_TIME, zone)
-    buttons = _offer_call(tx, vote.group_id, best, speech)
+    buttons = _offer_call(tx, vote.group_id, best, l10n)
     return [views.Actions(tuple(buttons))] if buttons else []
 
 
 def _offer_call(
-    tx: Transaction, group_id: int | None, dates: Mapping[str, datetime], speech: Speech
+    tx: Transaction, group_id: int | None, dates: Mapping[str, datetime], l10n: Localizer
 ) -> list[views.Button]:
     """A button for each date that is not past. After a tie, the buttons name their options."""
     group = [] if group_id is None else [tx.groups.get(group_id).slug]
-    label = speech.words("Plan the call")
+    label = l10n.words("Plan the call")
     return [
         views.Button(f"{label} ({name})" if len(dates) > 1 else label, "call", (*group, f"{at:%F %R} UTC"))
         for name, at in dates.items()
@@ -182,7 +180,7 @@ def _offer_call(
     ][:MOST_BUTTONS]
 
 
-def render_answers(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Card:
+def render_answers(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> views.Card:
     """Who chose what. An anonymous poll shows only the numbers."""
     answers = tx.quick_polls.answers(poll.id)
     pairs: list[tuple[str, views.Spans]] = []
@@ -192,7 +190,7 @@ def render_answers(tx: Transaction, poll: QuickPoll, speech: Speech) -> views.Ca
         ]
         pairs.append((label, (str(len(people)) if poll.anonymous else ", ".join(people) or "—",)))
     title = split_link(poll.question)[0]
-    return speech.card(title, speech.fields(pairs))
+    return l10n.card(title, l10n.fields(pairs))
 
 
 def _list_labels(poll: QuickPoll) -> Sequence[str]:
@@ -201,13 +199,13 @@ def _list_labels(poll: QuickPoll) -> Sequence[str]:
     return [ascii_uppercase[at] if at + 1 in dates else option for at, option in enumerate(poll.options)]
 
 
-def _render_dates(poll: QuickPoll, speech: Speech) -> views.Fields:
+def _render_dates(poll: QuickPoll, l10n: Localizer) -> views.Fields:
     labels = _list_labels(poll)
-    return speech.fields((labels[number - 1], (views.Moment(at),)) for number, at in poll.instants.items())
+    return l10n.fields((labels[number - 1], (views.Moment(at),)) for number, at in poll.instants.items())
 
 
 def _render_buttons(
-    tx: Transaction, poll: QuickPoll, reader: int | None, speech: Speech, *, is_charted: bool
+    tx: Transaction, poll: QuickPoll, reader: int | None, l10n: Localizer, *, is_charted: bool
 ) -> Sequence[views.Actions]:
     """A button for each option; more than five options are one menu, and named above it or in a chart."""
     labels = _list_labels(poll)
@@ -215,11 +213,11 @@ def _render_buttons(
         views.Button(labels[number - 1], "answer", poll.write_answer(number))
         for number in poll.list_possible(tx.now)
     )
-    more = _build_menu(tx, poll, reader, speech)
+    more = _build_menu(tx, poll, reader, l10n)
     if len(options) <= MOST_BUTTONS:
         return (views.Actions((*options, *more)),)
     names = "" if is_charted or poll.dates else " · ".join(poll.options)
-    return views.Actions(options, speech.words("Choose"), names), views.Actions(more)
+    return views.Actions(options, l10n.words("Choose"), names), views.Actions(more)
 
 
 def _can_repeat(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
@@ -232,7 +230,7 @@ def _can_repeat(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
 
 
 def _build_menu(
-    tx: Transaction, poll: QuickPoll, reader: int | None, speech: Speech
+    tx: Transaction, poll: QuickPoll, reader: int | None, l10n: Localizer
 ) -> tuple[views.Button, ...]:
     """The buttons that few people need. A platform with a menu puts them there."""
     number = str(poll.id)
@@ -240,17 +238,17 @@ def _build_menu(
     may_end = reader is None or may_end_poll(tx, poll, tx.people.member(reader))
     buttons = []
     if not poll.anonymous:
-        buttons.append(speech.button("Who answered", "answers", number))
+        buttons.append(l10n.button("Who answered", "answers", number))
     if is_open:
-        buttons.append(speech.button("Take back my answer", "unanswer", number))
+        buttons.append(l10n.button("Take back my answer", "unanswer", number))
     elif _can_repeat(tx, poll, reader):
-        buttons.append(speech.button("Ask again", "repoll", number))
+        buttons.append(l10n.button("Ask again", "repoll", number))
     if is_open and reader in (None, poll.asker_id):
-        buttons.append(speech.button("Edit", "editpoll", number, form=True))
+        buttons.append(l10n.button("Edit", "editpoll", number, form=True))
     if is_open and may_end:
-        buttons.append(speech.button("Close the poll", "endpoll", number))
+        buttons.append(l10n.button("Close the poll", "endpoll", number))
     if may_end:
-        buttons.append(speech.button("Delete the poll", "deletepoll", number))
+        buttons.append(l10n.button("Delete the poll", "deletepoll", number))
     return tuple(replace(button, style=views.Style.MUTED) for button in buttons)
 
 
@@ -260,18 +258,18 @@ def may_end_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
 
 
 def _render_result(
-    poll: QuickPoll, counts: Sequence[int], people: int, now: datetime, speech: Speech
+    poll: QuickPoll, counts: Sequence[int], people: int, now: datetime, l10n: Localizer
 ) -> views.Text:
     if not any(counts):
-        return speech.text("Nobody answered.")
+        return l10n.text("Nobody answered.")
     numbers = poll.list_winners(counts, now)
     if poll.dates:
-        return _render_chosen_dates(poll, numbers, speech)
+        return _render_chosen_dates(poll, numbers, l10n)
     most = max(counts)
     winners = [poll.options[number - 1] for number in numbers]
     names = _join_spans(map(views.Strong, winners), ", ")
     if len(winners) > 1:
-        line = speech.count(
+        line = l10n.count(
             "{options}, with {most} of {count} answer each.",
             "{options}, with {most} of {count} answers each.",
             people,
@@ -279,19 +277,19 @@ def _render_result(
             most=most,
         )
     else:
-        line = speech.count(
+        line = l10n.count(
             "{options}, with {most} of {count} answer.",
             "{options}, with {most} of {count} answers.",
             people,
             options=names,
             most=most,
         )
-    return speech.paragraph(*line)
+    return l10n.paragraph(*line)
 
 
-def _render_chosen_dates(poll: QuickPoll, winners: Sequence[int], speech: Speech) -> views.Text:
+def _render_chosen_dates(poll: QuickPoll, winners: Sequence[int], l10n: Localizer) -> views.Text:
     if not winners:
-        return speech.text("The dates that people chose have passed.")
+        return l10n.text("The dates that people chose have passed.")
     question = split_link(poll.question)[0].strip(" \u00a0\u202f¿?.:")
     instants = poll.instants
     names = (
@@ -299,37 +297,37 @@ def _render_chosen_dates(poll: QuickPoll, winners: Sequence[int], speech: Speech
     )
     dates = _join_spans(names, " / ")
     if len(winners) > 1:
-        return speech.text("{question}: a tie between {options}.", question=question, options=dates)
-    return speech.text("{question}: most chose {at}.", question=question, at=dates)
+        return l10n.text("{question}: a tie between {options}.", question=question, options=dates)
+    return l10n.text("{question}: most chose {at}.", question=question, at=dates)
 
 
 def _join_spans(spans: Iterable[views.Span], between: str) -> views.Spans:
     return tuple(part for span in spans for part in (between, span))[1:]
 
 
-def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: views.Person, speech: Speech) -> views.Spans:
+def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: views.Person, l10n: Localizer) -> views.Spans:
     """Who asks whom. Without a channel or a lead's messages, only people on the web see the poll."""
     if poll.group_id is None:
-        return speech.say("{person} asks", person=asker)
-    group = tx.groups.get(poll.group_id).name_in(speech.language)
+        return l10n.say("{person} asks", person=asker)
+    group = tx.groups.get(poll.group_id).name_in(l10n.language)
     if tx.conversations.followers(poll.group_id) or (poll.dates and _may_plan(tx, poll, poll.asker_id)):
-        return speech.say("{person} asks {group}", person=asker, group=group)
-    return speech.say("{person} asks {group}, on the web only", person=asker, group=group)
+        return l10n.say("{person} asks {group}", person=asker, group=group)
+    return l10n.say("{person} asks {group}, on the web only", person=asker, group=group)
 
 
-def _name_secrecy(poll: QuickPoll, speech: Speech) -> str:
-    return speech.words("Anonymous") if poll.anonymous else speech.words("Names are shown")
+def _name_secrecy(poll: QuickPoll, l10n: Localizer) -> str:
+    return l10n.words("Anonymous") if poll.anonymous else l10n.words("Names are shown")
 
 
-def _render_footer(tx: Transaction, poll: QuickPoll, people: int, speech: Speech) -> views.Text:
+def _render_footer(tx: Transaction, poll: QuickPoll, people: int, l10n: Localizer) -> views.Text:
     spans: list[views.Span] = []
     if poll.limit:
-        spans += [speech.words("Choose up to {most}", most=poll.limit), " · "]
+        spans += [l10n.words("Choose up to {most}", most=poll.limit), " · "]
     elif poll.several and not poll.dates and poll.most_choices:
-        spans += [speech.words("Several answers allowed"), " · "]
-    spans += [_name_secrecy(poll, speech), " · "]
-    spans += _say_who_asks(tx, poll, mention(tx, poll.asker_id), speech)
+        spans += [l10n.words("Several answers allowed"), " · "]
+    spans += [_name_secrecy(poll, l10n), " · "]
+    spans += _say_who_asks(tx, poll, mention(tx, poll.asker_id), l10n)
     if people:
-        spans += [" · ", *speech.count("{count} answer", "{count} answers", people)]
-    spans += [" · ", *speech.say("until {at}", at=poll.closes_at)]
-    return speech.paragraph(*spans, style=views.Style.MUTED)
+        spans += [" · ", *l10n.count("{count} answer", "{count} answers", people)]
+    spans += [" · ", *l10n.say("until {at}", at=poll.closes_at)]
+    return l10n.paragraph(*spans, style=views.Style.MUTED)

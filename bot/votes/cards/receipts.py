@@ -9,7 +9,7 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
 from bot.domain.votes.receipts import read_receipt, write_receipt
 from bot.domain.votes.votes import Ballot, Vote
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.record import Entry
 from bot.views import Code, Element, Link, Style, Text
@@ -19,28 +19,28 @@ KEY_SHOWN = 20
 """Number of characters of the key to show: 80 bits are enough to recognise it."""
 
 
-def render_receipt(ballot: Ballot, speech: Speech) -> tuple[Text, ...]:
+def render_receipt(ballot: Ballot, l10n: Localizer) -> tuple[Text, ...]:
     if not ballot.nonce:
         return ()
-    return (speech.text("Receipt: {code}", Style.MUTED, code=Code(write_receipt(ballot.nonce))),)
+    return (l10n.text("Receipt: {code}", Style.MUTED, code=Code(write_receipt(ballot.nonce))),)
 
 
-def render_witness(tx: Transaction, vote_id: int, speech: Speech) -> tuple[Text, ...]:
+def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text, ...]:
     """The record's root hash at the close."""
     witness = tx.record.witness(vote_id)
     if witness is None:
         return ()
     root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_SHOWN])
-    return (speech.text("Root of the record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
+    return (l10n.text("Root of the record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
 
 
-def render_record_link(tx: Transaction, vote_id: int, speech: Speech, url: str) -> tuple[Text, ...]:
+def render_record_link(tx: Transaction, vote_id: int, l10n: Localizer, url: str) -> tuple[Text, ...]:
     """A link to check a result. It contains the record's root, so that chat platforms keep a copy."""
     witness = tx.record.witness(vote_id)
     if witness is None:
         return ()
     address = f"{url}/votes/{vote_id}#record={witness.size}:{witness.root}:{witness.key[:KEY_SHOWN]}"
-    return (speech.paragraph(Link(speech.words("Check the result"), address), style=Style.MUTED),)
+    return (l10n.paragraph(Link(l10n.words("Check the result"), address), style=Style.MUTED),)
 
 
 def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
@@ -50,12 +50,10 @@ def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
     return (vote, entry) if vote and entry else None
 
 
-def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, speech: Speech) -> list[Element]:
+def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, l10n: Localizer) -> list[Element]:
     """Where a ballot is in the record. Only its voters see its content."""
     lines: list[Element] = [
-        speech.text(
-            "It is entry {entry} of the record, in vote {number}.", entry=entry.number, number=vote.id
-        )
+        l10n.text("It is entry {entry} of the record, in vote {number}.", entry=entry.number, number=vote.id)
     ]
     if not is_own(tx, vote, entry, member):
         return lines
@@ -63,12 +61,12 @@ def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, spee
     unit = tx.rolls.get_unit(vote.id, payload["unit"])
     own = next((b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None)
     if unit:
-        lines.append(speech.text("It is the vote of {organisation}.", organisation=unit.name))
+        lines.append(l10n.text("It is the vote of {organisation}.", organisation=unit.name))
     if own is None:
-        lines.append(speech.text("It does not count any more."))
+        lines.append(l10n.text("It does not count any more."))
     elif vote.rule.secrecy is Secrecy.OPEN:
-        choice = name_choice(vote.rule, own.choice, speech)
-        lines.append(speech.text("It says: {choice}", choice=choice))
+        choice = name_choice(vote.rule, own.choice, l10n)
+        lines.append(l10n.text("It says: {choice}", choice=choice))
     return lines
 
 

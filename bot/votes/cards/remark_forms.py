@@ -5,51 +5,51 @@ from __future__ import annotations
 from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.views import Element, Form, Paragraph
 
 
-def build_reason_field(speech: Speech) -> Paragraph:
-    label, limit = speech.words("Add a reason"), LONGEST[RemarkKind.REASON]
-    return Paragraph("reason", label, "", _explain_reason(speech), optional=True, limit=limit, shaped=True)
+def build_reason_field(l10n: Localizer) -> Paragraph:
+    label, limit = l10n.words("Add a reason"), LONGEST[RemarkKind.REASON]
+    return Paragraph("reason", label, "", _explain_reason(l10n), optional=True, limit=limit, shaped=True)
 
 
-def _explain_reason(speech: Speech) -> str:
-    return speech.words("Everybody who sees the vote reads it, with your name.")
+def _explain_reason(l10n: Localizer) -> str:
+    return l10n.words("Everybody who sees the vote reads it, with your name.")
 
 
-def build_remark_form(vote: Vote, kind: RemarkKind, speech: Speech, value: str = "") -> Form:
+def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str = "") -> Form:
     command, title, label, submit = {
         RemarkKind.REASON: (
             "reason",
-            speech.words("Your reason"),
-            speech.words("Your reason"),
-            speech.words("Save the reason"),
+            l10n.words("Your reason"),
+            l10n.words("Your reason"),
+            l10n.words("Save the reason"),
         ),
         RemarkKind.COMMENT: (
             "comment",
-            speech.words("Comment"),
-            speech.words("Your comment"),
-            speech.words("Post the comment"),
+            l10n.words("Comment"),
+            l10n.words("Your comment"),
+            l10n.words("Post the comment"),
         ),
         RemarkKind.UNCLEAR: (
             "unclear",
-            speech.words("Question unclear"),
-            speech.words("What is unclear?"),
-            speech.words("Ask the author"),
+            l10n.words("Question unclear"),
+            l10n.words("What is unclear?"),
+            l10n.words("Ask the author"),
         ),
     }[kind]
     doubts = kind is RemarkKind.UNCLEAR
-    hint = speech.words("Everybody can read it, and the author gets a message.") if doubts else ""
-    field = Paragraph("text", label, value, hint or _explain_reason(speech), limit=LONGEST[kind], shaped=True)
+    hint = l10n.words("Everybody can read it, and the author gets a message.") if doubts else ""
+    field = Paragraph("text", label, value, hint or _explain_reason(l10n), limit=LONGEST[kind], shaped=True)
     args = (("vote", stamp_number(vote)),)
-    return Form(title, command, (field,), submit, speech.language, args)
+    return Form(title, command, (field,), submit, l10n.language, args)
 
 
-def build_rewording_form(remark: Remark, subject: Element, speech: Speech, value: str) -> Form:
+def build_rewording_form(remark: Remark, subject: Element, l10n: Localizer, value: str) -> Form:
     """`subject` says which vote or update the remark is about."""
-    label = speech.words("Your text")
-    hint = "" if remark.update_id else _explain_reason(speech)
+    label = l10n.words("Your text")
+    hint = "" if remark.update_id else _explain_reason(l10n)
     field = Paragraph("text", label, value, hint, limit=LONGEST[remark.kind], shaped=True)
     args = (("remark", str(remark.id)),)
-    return Form(label, "reword", (field,), speech.words("Save the text"), speech.language, args, (subject,))
+    return Form(label, "reword", (field,), l10n.words("Save the text"), l10n.language, args, (subject,))

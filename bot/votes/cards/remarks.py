@@ -21,7 +21,7 @@ from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Prose, Spans, Strong, Style, Text
 from bot.votes.cards.ballots import name_choice
@@ -47,72 +47,72 @@ def name_author(tx: Transaction, remark: Remark) -> str:
     return unit_name if unit_name == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {unit_name}"
 
 
-def render_remark(tx: Transaction, remark: Remark, speech: Speech) -> Card:
+def render_remark(tx: Transaction, remark: Remark, l10n: Localizer) -> Card:
     """The message in a thread. A reply goes with its update."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
-        return render_gone(speech)
+        return render_gone(l10n)
     has_label = remark.stands and remark.kind in _LABELS
-    label = speech.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
-    return speech.card(name_author(tx, remark), label, render_text(remark, speech))
+    label = l10n.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
+    return l10n.card(name_author(tx, remark), label, render_text(remark, l10n))
 
 
-def render_gone(speech: Speech) -> Card:
-    return speech.card(
-        speech.words("No longer posted"), speech.text("The reply or its update was withdrawn or hidden.")
+def render_gone(l10n: Localizer) -> Card:
+    return l10n.card(
+        l10n.words("No longer posted"), l10n.text("The reply or its update was withdrawn or hidden.")
     )
 
 
-def render_text(remark: Remark, speech: Speech) -> Text | Prose:
+def render_text(remark: Remark, l10n: Localizer) -> Text | Prose:
     """What a remark says, or why it is gone."""
     if remark.withdrawn_at is not None or not remark.text:
-        return speech.text("Taken back.", Style.MUTED)
+        return l10n.text("Taken back.", Style.MUTED)
     if remark.hidden and remark.update_id:
-        return speech.text("Hidden: {reason}", Style.MUTED, reason=remark.hidden)
+        return l10n.text("Hidden: {reason}", Style.MUTED, reason=remark.hidden)
     if remark.hidden:
-        return speech.text("Hidden by the secretariat: {reason}", Style.MUTED, reason=remark.hidden)
-    return speech.prose(remark.markdown)
+        return l10n.text("Hidden by the secretariat: {reason}", Style.MUTED, reason=remark.hidden)
+    return l10n.prose(remark.markdown)
 
 
-def _render_labelled(remark: Remark, speech: Speech) -> Text | Prose:
-    text = render_text(remark, speech)
-    return add_label(text, remark.kind, speech) if isinstance(text, Prose) else text
+def _render_labelled(remark: Remark, l10n: Localizer) -> Text | Prose:
+    text = render_text(remark, l10n)
+    return add_label(text, remark.kind, l10n) if isinstance(text, Prose) else text
 
 
-def add_label(text: Prose, kind: RemarkKind, speech: Speech) -> Prose:
+def add_label(text: Prose, kind: RemarkKind, l10n: Localizer) -> Prose:
     """The text after the name of its kind, which gets a line of its own above a list or a table."""
     if kind not in _PREFIXES or not text.lines:
         return text
-    label = Run(speech.words(_PREFIXES[kind], reason=""))
+    label = Run(l10n.words(_PREFIXES[kind], reason=""))
     first, *others = text.lines
     if first.marker or first.is_row or first.is_heading:
         return replace(text, lines=(ProseLine((label,)), *text.lines))
     return replace(text, lines=(replace(first, runs=(label, *first.runs)), *others))
 
 
-def quote_doubt(remark: Remark, speech: Speech) -> str:
-    return speech.prose(remark.markdown).excerpt(LONGEST[RemarkKind.UNCLEAR])
+def quote_doubt(remark: Remark, l10n: Localizer) -> str:
+    return l10n.prose(remark.markdown).excerpt(LONGEST[RemarkKind.UNCLEAR])
 
 
-def render_doubts(tx: Transaction, vote: Vote, speech: Speech) -> tuple[Text, ...]:
+def render_doubts(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
     if not is_discussed(vote):
         return ()
     doubts = [r for r in tx.remarks.of_vote(vote.id) if r.kind is RemarkKind.UNCLEAR and r.stands]
     if not doubts:
         return ()
     return (
-        speech.count_text(
+        l10n.count_text(
             "{count} person finds the question unclear: “{text}”",
             "{count} people find the question unclear: “{text}”",
             len({doubt.member_id for doubt in doubts}),
             Style.NOTICE,
-            text=quote_doubt(doubts[-1], speech),
+            text=quote_doubt(doubts[-1], l10n),
         ),
     )
 
 
 def render_discussion(
-    tx: Transaction, vote: Vote, speech: Speech, actor: Actor | None = None, most: int | None = None
+    tx: Transaction, vote: Vote, l10n: Localizer, actor: Actor | None = None, most: int | None = None
 ) -> list[tuple[Element, ...]]:
     """All remarks, the newest first; after the close, reasons first. An `actor` gets their buttons."""
     remarks = tx.remarks.of_vote(vote.id)
@@ -129,9 +129,9 @@ def render_discussion(
         ordered = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
     return [
         (
-            speech.paragraph(*_say_heading(tx, vote, remark, _find_choice(vote, remark, counted), speech)),
-            _render_labelled(remark, speech),
-            *(render_buttons(remark, speech, actor) if actor else ()),
+            l10n.paragraph(*_say_heading(tx, vote, remark, _find_choice(vote, remark, counted), l10n)),
+            _render_labelled(remark, l10n),
+            *(render_buttons(remark, l10n, actor) if actor else ()),
         )
         for remark in ordered[:most]
     ]
@@ -146,46 +146,44 @@ def _find_place(order: Sequence[str], choice: str) -> int:
     return order.index(choice) if choice in order else len(order)
 
 
-def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, speech: Speech) -> Spans:
+def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, l10n: Localizer) -> Spans:
     who = Strong(name_author(tx, remark))
-    when = say_time(remark, speech)
+    when = say_time(remark, l10n)
     if not choice or remark.given is None:
         return (who, " · ", *when)
-    now = name_choice(vote.rule, choice, speech)
-    first = name_choice(vote.rule, remark.given.choice, speech)
-    choices = now if now == first else speech.words("first {before}, then {choice}", before=first, choice=now)
+    now = name_choice(vote.rule, choice, l10n)
+    first = name_choice(vote.rule, remark.given.choice, l10n)
+    choices = now if now == first else l10n.words("first {before}, then {choice}", before=first, choice=now)
     return (who, " · ", choices, " · ", *when)
 
 
-def say_time(remark: Remark, speech: Speech) -> Spans:
+def say_time(remark: Remark, l10n: Localizer) -> Spans:
     return (
-        speech.say("edited {at}", at=remark.edited_at)
-        if remark.edited_at
-        else speech.say("{at}", at=remark.at)
+        l10n.say("edited {at}", at=remark.edited_at) if remark.edited_at else l10n.say("{at}", at=remark.at)
     )
 
 
 def render_buttons(
-    remark: Remark, speech: Speech, actor: Actor, group_id: int | None = None
+    remark: Remark, l10n: Localizer, actor: Actor, group_id: int | None = None
 ) -> tuple[Actions, ...]:
     """The buttons for its author, or for somebody who may hide it. A reply has the group of its update."""
     number = str(remark.id)
     buttons: tuple[Button, ...] = ()
     if is_allowed(actor, Action.EDIT_REMARK, Target(member_id=remark.member_id)):
         buttons = (
-            speech.button("Edit", "reword", number, form=True),
-            speech.button("Withdraw", "unsay", number),
+            l10n.button("Edit", "reword", number, form=True),
+            l10n.button("Withdraw", "unsay", number),
         )
     elif remark.stands and is_allowed(actor, *find_right_to_hide(group_id)):
-        buttons = (speech.button("Hide", "hide", number, form=True),)
+        buttons = (l10n.button("Hide", "hide", number, form=True),)
     return (Actions(buttons),) if buttons else ()
 
 
-def build_comment_buttons(vote: Vote, speech: Speech) -> tuple[Button, ...]:
+def build_comment_buttons(vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
     if not is_discussed(vote):
         return ()
     number = (stamp_number(vote),)
     return (
-        speech.button("Comment", "comment", *number, form=True),
-        speech.button("Question unclear", "unclear", *number, form=True),
+        l10n.button("Comment", "comment", *number, form=True),
+        l10n.button("Question unclear", "unclear", *number, form=True),
     )

@@ -9,7 +9,7 @@ from bot.domain.profiles import BallotForm, Secrecy
 from bot.domain.votes.history import awaits_lot
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
-from bot.phrases import Cell, Speech
+from bot.phrases import Cell, Localizer
 from bot.ports import Transaction
 from bot.views import Card, Code, Element, Style, Table, join_sentences
 from bot.votes.cards import channel_message, count_stages, history, remarks
@@ -19,91 +19,91 @@ from bot.votes.cards.rule_words import name_unit_kind, say_rule, say_secrecy
 
 
 def render_sheet(
-    tx: Transaction, vote: Vote, speech: Speech, url: str = "", *, has_proofs: bool = True
+    tx: Transaction, vote: Vote, l10n: Localizer, url: str = "", *, has_proofs: bool = True
 ) -> Card:
     """The result with its count, rule, roll and proofs. A `url` adds a link, because chats may cut it."""
-    announced = channel_message.render_result(tx, vote, speech, url)
+    announced = channel_message.render_result(tx, vote, l10n, url)
     body = (
         *announced.body,
-        *render_arithmetic(tx, vote, speech),
-        *_render_rule(vote, speech),
-        *_render_roll(tx, vote, speech),
+        *render_arithmetic(tx, vote, l10n),
+        *_render_rule(vote, l10n),
+        *_render_roll(tx, vote, l10n),
     )
-    discussion = _render_discussion(tx, vote, speech)
-    proofs = _render_record(tx, vote, speech) if has_proofs else []
-    ends = (*discussion, *history.render_steps(tx, vote, speech), *proofs)
-    return speech.card(announced.title, *body, *ends)
+    discussion = _render_discussion(tx, vote, l10n)
+    proofs = _render_record(tx, vote, l10n) if has_proofs else []
+    ends = (*discussion, *history.render_steps(tx, vote, l10n), *proofs)
+    return l10n.card(announced.title, *body, *ends)
 
 
-def render_arithmetic(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     figures = facts.find_shown_figures(tx, vote)
     if figures is None:
         return []
-    stages = count_stages.render_count(vote.rule, figures, speech) if isinstance(figures, Contest) else []
+    stages = count_stages.render_count(vote.rule, figures, l10n) if isinstance(figures, Contest) else []
     return [
-        speech.text("How it was counted", Style.HEADING),
-        speech.paragraph(*join_sentences(*say_arithmetic(vote.rule, figures, speech))),
+        l10n.text("How it was counted", Style.HEADING),
+        l10n.paragraph(*join_sentences(*say_arithmetic(vote.rule, figures, l10n))),
         *stages,
     ]
 
 
-def _render_rule(vote: Vote, speech: Speech) -> list[Element]:
+def _render_rule(vote: Vote, l10n: Localizer) -> list[Element]:
     return [
-        speech.text("The rule", Style.HEADING),
-        speech.paragraph(*say_rule(vote.rule, len(vote.rule.units), speech)),
-        speech.paragraph(*say_secrecy(vote.rule, speech), style=Style.MUTED),
+        l10n.text("The rule", Style.HEADING),
+        l10n.paragraph(*say_rule(vote.rule, len(vote.rule.units), l10n)),
+        l10n.paragraph(*say_secrecy(vote.rule, l10n), style=Style.MUTED),
     ]
 
 
-def _render_roll(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     units = tx.rolls.of_vote(vote.id)
     if vote.rule.secrecy is not Secrecy.OPEN or vote.rule.kind.ballot_form is BallotForm.NOTHING:
         names = ", ".join(unit.name for unit in units)
-        heading = speech.text("Who could vote ({count})", Style.HEADING, count=len(units))
-        return [heading, speech.paragraph(names)]
+        heading = l10n.text("Who could vote ({count})", Style.HEADING, count=len(units))
+        return [heading, l10n.paragraph(names)]
     ballots, recused = facts.find_counted_ballots(tx, vote), tx.ballots.recused_units(vote.id)
     rows = tuple(
-        ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), speech, recused=unit.id in recused),))
+        ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), l10n, recused=unit.id in recused),))
         for unit in units
     )
     return [
-        speech.text("Who voted how", Style.HEADING),
-        Table((name_unit_kind(vote.rule, speech), speech.words("Ballot")), rows, speech.language),
+        l10n.text("Who voted how", Style.HEADING),
+        Table((name_unit_kind(vote.rule, l10n), l10n.words("Ballot")), rows, l10n.language),
     ]
 
 
-def _name_ballot(vote: Vote, ballot: Ballot | None, speech: Speech, *, recused: bool) -> str:
+def _name_ballot(vote: Vote, ballot: Ballot | None, l10n: Localizer, *, recused: bool) -> str:
     if recused:
-        return speech.words("stays out")
+        return l10n.words("stays out")
     if ballot is None:
-        return speech.words("no ballot")
-    label = name_choice(vote.rule, ballot.choice, speech)
+        return l10n.words("no ballot")
+    label = name_choice(vote.rule, ballot.choice, l10n)
     if ballot.is_recorded:
-        return speech.words("{choice} (recorded by the secretariat)", choice=label)
-    return label if ballot.rank is Rank.DELEGATE else speech.words("{choice} (alternate)", choice=label)
+        return l10n.words("{choice} (recorded by the secretariat)", choice=label)
+    return label if ballot.rank is Rank.DELEGATE else l10n.words("{choice} (alternate)", choice=label)
 
 
-def _render_discussion(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
-    discussion = remarks.render_discussion(tx, vote, speech)
-    heading = speech.text("Reasons and comments", Style.HEADING)
+def _render_discussion(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    discussion = remarks.render_discussion(tx, vote, l10n)
+    heading = l10n.text("Reasons and comments", Style.HEADING)
     return [heading, *(part for remark in discussion for part in remark)] if discussion else []
 
 
-def _render_record(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def _render_record(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """What connects the result with the record: the rule's code and the record's root hashes."""
     size, _, root = vote.root.partition(":")
-    pairs: list[tuple[str, Cell]] = [(speech.words("Code of the rules"), Code(vote.code))]
+    pairs: list[tuple[str, Cell]] = [(l10n.words("Code of the rules"), Code(vote.code))]
     if root:
-        words = speech.say("{root}, after {size} entries", root=Code(root), size=size)
-        pairs.append((speech.words("Root of the record at the opening"), words))
+        words = l10n.say("{root}, after {size} entries", root=Code(root), size=size)
+        pairs.append((l10n.words("Root of the record at the opening"), words))
     if witness := tx.record.witness(vote.id):
-        words = speech.say("{root}, after {size} entries", root=Code(witness.root), size=str(witness.size))
-        pairs.append((speech.words("Root of the record at the close"), words))
+        words = l10n.say("{root}, after {size} entries", root=Code(witness.root), size=str(witness.size))
+        pairs.append((l10n.words("Root of the record at the close"), words))
     lot = tx.vote_history.lot(vote.id)
     if lot and not awaits_lot(vote):
         numbers = ", ".join(map(str, lot.numbers))
-        pairs.append((speech.words("Numbers of the lot"), Code(numbers)))
+        pairs.append((l10n.words("Numbers of the lot"), Code(numbers)))
         pairs.append(
-            (speech.words("Hash shown at the opening"), Code(hash_commitment(vote.code, lot.committed)))
+            (l10n.words("Hash shown at the opening"), Code(hash_commitment(vote.code, lot.committed)))
         )
-    return [speech.fields(pairs), *history.render_erasure(vote, speech)]
+    return [l10n.fields(pairs), *history.render_erasure(vote, l10n)]

@@ -8,7 +8,7 @@ from bot.domain.expecting import expect
 from bot.domain.votes.votes import Vote
 from bot.facts import elections as facts
 from bot.facts.votes import find_withdrawals
-from bot.phrases import Speech, marked
+from bot.phrases import Localizer, marked
 from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, join_sentences
 from bot.votes.cards.ballots import name_option
@@ -16,16 +16,16 @@ from bot.votes.cards.ballots import name_option
 SECRET_RANKING = marked("With so few votes the ranking stays secret, so there is no runner-up.")
 
 
-def render_winners(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]:
+def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """Who gets a seat through this vote, and who does not. Empty if it belongs to no election."""
     election = tx.elections.of_vote(vote.id)
     if election is None:
         return []
-    sentences = (*_say_struck(tx, vote, speech), *_say_seats(tx, election, vote, speech))
-    lines: list[Element] = [speech.paragraph(*words) for words in sentences]
+    sentences = (*_say_struck(tx, vote, l10n), *_say_seats(tx, election, vote, l10n))
+    lines: list[Element] = [l10n.paragraph(*words) for words in sentences]
     if election.state is not ElectionState.VOTING:
-        return lines or [speech.text("It fills no seat.")]
-    caveat = speech.text(
+        return lines or [l10n.text("It fills no seat.")]
+    caveat = l10n.text(
         "The seats are taken once this is final. Withdrawals, and the limit for one "
         "organisation, can still change who gets them.",
         Style.MUTED,
@@ -33,63 +33,63 @@ def render_winners(tx: Transaction, vote: Vote, speech: Speech) -> list[Element]
     return [*lines, caveat]
 
 
-def say_seat_changes(tx: Transaction, vote: Vote, speech: Speech) -> list[Spans]:
+def say_seat_changes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
     """What becomes of the seats. Empty if nobody was struck out, and they go to the winners of the count."""
-    struck = _say_struck(tx, vote, speech)
+    struck = _say_struck(tx, vote, l10n)
     if all(winner.seat for winner in facts.list_winners(tx, vote)):
         return struck
-    return [*struck, *_say_seats(tx, expect(tx.elections.of_vote(vote.id)), vote, speech)]
+    return [*struck, *_say_seats(tx, expect(tx.elections.of_vote(vote.id)), vote, l10n)]
 
 
-def _say_struck(tx: Transaction, vote: Vote, speech: Speech) -> list[Spans]:
+def _say_struck(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
     """Who is missing from the count, and why."""
-    names = [Strong(name_option(vote.rule, key, speech.language)) for key in find_withdrawals(tx, vote).keys]
+    names = [Strong(name_option(vote.rule, key, l10n.language)) for key in find_withdrawals(tx, vote).keys]
     if not names:
         return []
-    gone = (speech.say("{candidate} has withdrawn and takes no seat.", candidate=name) for name in names)
-    how = speech.count(
+    gone = (l10n.say("{candidate} has withdrawn and takes no seat.", candidate=name) for name in names)
+    how = l10n.count(
         "The votes were counted without that name.", "The votes were counted without these names.", len(names)
     )
     return [join_sentences(*gone, how)]
 
 
-def _say_seats(tx: Transaction, election: Election, vote: Vote, speech: Speech) -> list[Spans]:
+def _say_seats(tx: Transaction, election: Election, vote: Vote, l10n: Localizer) -> list[Spans]:
     winners = facts.list_winners(tx, vote)
     if election.state is ElectionState.VOTING:
-        return [_say_no_seat(tx, winner, speech) for winner in winners if facts.has_withdrawn(tx, winner)]
+        return [_say_no_seat(tx, winner, l10n) for winner in winners if facts.has_withdrawn(tx, winner)]
     ranked = facts.list_ranked(tx, election, vote) or winners
     # A later offer fills no seat until the runner-up accepts it.
     reached = cut_after_last_seat([c for c in ranked if c.consent not in (Consent.ASKED, Consent.DECLINED)])
-    sentences = [say_seat(tx, candidate, speech) for candidate in reached]
+    sentences = [say_seat(tx, candidate, l10n) for candidate in reached]
     if without_successor := [winner for winner in winners if winner not in reached]:
-        sentences += [_say_no_seat(tx, winner, speech) for winner in without_successor]
-        sentences += _say_vacancies(tx, election, speech)
+        sentences += [_say_no_seat(tx, winner, l10n) for winner in without_successor]
+        sentences += _say_vacancies(tx, election, l10n)
     return sentences
 
 
-def say_seat(tx: Transaction, candidate: Candidate, speech: Speech) -> Spans:
+def say_seat(tx: Transaction, candidate: Candidate, l10n: Localizer) -> Spans:
     """Which seat a candidate takes, or why the next one comes in."""
     name = Strong(facts.name_candidate(tx, candidate))
     if candidate.seat:
-        seat = facts.name_seat(tx, candidate.seat, speech)
-        return speech.say("{candidate} takes the seat {seat}.", candidate=name, seat=seat)
+        seat = facts.name_seat(tx, candidate.seat, l10n)
+        return l10n.say("{candidate} takes the seat {seat}.", candidate=name, seat=seat)
     if facts.has_withdrawn(tx, candidate):
-        return speech.say("{candidate} has withdrawn, so the next in the ranking comes in.", candidate=name)
-    return speech.say(
+        return l10n.say("{candidate} has withdrawn, so the next in the ranking comes in.", candidate=name)
+    return l10n.say(
         "{candidate}: the organisation has all its seats already. The next in the ranking comes in.",
         candidate=name,
     )
 
 
-def _say_no_seat(tx: Transaction, winner: Candidate, speech: Speech) -> Spans:
+def _say_no_seat(tx: Transaction, winner: Candidate, l10n: Localizer) -> Spans:
     name = Strong(facts.name_candidate(tx, winner))
     if facts.has_withdrawn(tx, winner):
-        return speech.say("{candidate} has withdrawn and takes no seat.", candidate=name)
-    return speech.say("{candidate} takes no seat because of the limit on seats.", candidate=name)
+        return l10n.say("{candidate} has withdrawn and takes no seat.", candidate=name)
+    return l10n.say("{candidate} takes no seat because of the limit on seats.", candidate=name)
 
 
-def _say_vacancies(tx: Transaction, election: Election, speech: Speech) -> list[Spans]:
+def _say_vacancies(tx: Transaction, election: Election, l10n: Localizer) -> list[Spans]:
     slugs = list_unfilled_seats(election, tx.elections.candidates(election.id))
-    names = (facts.name_seat(tx, slug, speech) for slug in slugs)
-    vacancies = [speech.say("The seat {seat} stays vacant.", seat=name) for name in names]
-    return [*vacancies, speech.say(SECRET_RANKING)] if facts.has_secret_ranking(tx, election) else vacancies
+    names = (facts.name_seat(tx, slug, l10n) for slug in slugs)
+    vacancies = [l10n.say("The seat {seat} stays vacant.", seat=name) for name in names]
+    return [*vacancies, l10n.say(SECRET_RANKING)] if facts.has_secret_ranking(tx, election) else vacancies

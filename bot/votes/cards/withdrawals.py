@@ -10,31 +10,31 @@ from bot.domain.votes.quorum import count_ballots_to_quorum
 from bot.domain.votes.rule import QUESTION, Option
 from bot.domain.votes.votes import FULL_FROM, Vote
 from bot.facts import elections as facts
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, Text
 
 
-def mark_withdrawn(tx: Transaction, vote: Vote, speech: Speech) -> Vote:
+def mark_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Vote:
     """The vote for display, with a mark on each option whose candidate has withdrawn."""
     withdrawn = facts.list_withdrawn(tx, vote)
 
     def mark(option: Option) -> Option:
-        label = speech.words("{name} (withdrawn)", name=choose_name(option.names, speech.language))
-        return replace(option, names=((speech.language, label),))
+        label = l10n.words("{name} (withdrawn)", name=choose_name(option.names, l10n.language))
+        return replace(option, names=((l10n.language, label),))
 
     options = tuple(mark(option) if option.key in withdrawn else option for option in vote.rule.options)
     return replace(vote, rule=replace(vote.rule, options=options))
 
 
-def render_withdrawn(tx: Transaction, vote: Vote, speech: Speech) -> list[Text]:
-    words = say_withdrawn(tx, vote, speech)
-    return [speech.paragraph(*words)] if words else []
+def render_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
+    words = say_withdrawn(tx, vote, l10n)
+    return [l10n.paragraph(*words)] if words else []
 
 
-def say_withdrawn(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
+def say_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """Who has withdrawn, and where their votes go. Empty if nobody has."""
-    withdrawn = _list_names(tx, vote, speech)
+    withdrawn = _list_names(tx, vote, l10n)
     if not withdrawn:
         return ()
     rule, count, names = vote.rule, len(withdrawn), ", ".join(withdrawn)
@@ -43,15 +43,15 @@ def say_withdrawn(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
         rule.kind.ballot_form is BallotForm.ORDER and not rule.is_choice_of_two and count < len(rule.options)
     )
     if not has_next or (is_secret and voters < FULL_FROM):
-        return speech.count("{names} has withdrawn.", "{names} have withdrawn.", count, names=names)
+        return l10n.count("{names} has withdrawn.", "{names} have withdrawn.", count, names=names)
     if not is_secret or count_ballots_to_quorum(rule.quorum, voters, 0) >= FULL_FROM:
-        return speech.count(
+        return l10n.count(
             "{names} has withdrawn; those votes go to the next choice.",
             "{names} have withdrawn; those votes go to the next choice.",
             count,
             names=names,
         )
-    return speech.count(
+    return l10n.count(
         "{names} has withdrawn; those votes go to the next choice if there are at least {least} votes.",
         "{names} have withdrawn; those votes go to the next choice if there are at least {least} votes.",
         count,
@@ -60,11 +60,11 @@ def say_withdrawn(tx: Transaction, vote: Vote, speech: Speech) -> Spans:
     )
 
 
-def _list_names(tx: Transaction, vote: Vote, speech: Speech) -> list[str]:
+def _list_names(tx: Transaction, vote: Vote, l10n: Localizer) -> list[str]:
     if any(veil.over == QUESTION for veil in vote.rule.veils):  # the question names an unopposed candidate
         candidate = tx.elections.confirmed_candidate(vote.id)
         return (
             [facts.name_candidate(tx, candidate)] if candidate and facts.has_withdrawn(tx, candidate) else []
         )
     keys = facts.list_withdrawn(tx, vote)
-    return [choose_name(vote.rule.option(key).names, speech.language) for key in keys]
+    return [choose_name(vote.rule.option(key).names, l10n.language) for key in keys]

@@ -55,7 +55,7 @@ def fill(ctx: Context) -> Reply:
     wanted = [find_vote(ctx)] if ctx.text("vote") else list_open_votes(ctx.tx)
     mine = [(vote, *acting) for vote in wanted if (acting := _find_unit(ctx, vote))]
     if mine:
-        return Reply(cards.build_ballot_form(ctx.tx, mine[:MOST_AT_ONCE], ctx.speech, ctx.url))
+        return Reply(cards.build_ballot_form(ctx.tx, mine[:MOST_AT_ONCE], ctx.l10n, ctx.url))
     if ctx.text("vote"):
         eligibility.refuse_call(wanted[0])
         raise eligibility.build_not_voter_refusal(ctx, wanted[0])
@@ -118,25 +118,25 @@ def _build_confirmation(ctx: Context, choices: Mapping[int, tuple[str, str]]) ->
         try:
             facts = _read_facts(ctx, number)
             choice = check_choice(ctx, facts, words, reason)
-            shown = mark_withdrawn(ctx.tx, facts.vote, ctx.speech)
+            shown = mark_withdrawn(ctx.tx, facts.vote, ctx.l10n)
             ballots.append(cards.Filled(shown, expect(facts.unit), choice, reason))
         except Refusal as refusal:
             vote = ctx.tx.votes.get(number)
             if len(choices) == 1 or (vote and vote.state is VoteState.OPEN and ctx.now < vote.closes_at):
                 raise  # the reader can correct it
             refused += (part for part in _render_refusal(ctx, number, refusal) if isinstance(part, Text))
-    form = cards.build_confirmation_form(ballots, ctx.request.args.fields, ctx.speech)
+    form = cards.build_confirmation_form(ballots, ctx.request.args.fields, ctx.l10n)
     return replace(form, intro=(*refused, *form.intro))
 
 
 def _render_refusal(ctx: Context, number: int, refusal: Refusal) -> list[Element]:
     lines = [refusal.phrase, *((refusal.remedy,) if refusal.remedy else ())]
     buttons = tuple(
-        Button(plain(ctx.speech.phrase(label)), command, args) for label, command, args in refusal.buttons
+        Button(plain(ctx.l10n.phrase(label)), command, args) for label, command, args in refusal.buttons
     )
     return [
-        ctx.speech.text("Vote {number}", Style.HEADING, number=number),
-        *(ctx.speech.paragraph(*ctx.speech.phrase(line), style=Style.NOTICE) for line in lines),
+        ctx.l10n.text("Vote {number}", Style.HEADING, number=number),
+        *(ctx.l10n.paragraph(*ctx.l10n.phrase(line), style=Style.NOTICE) for line in lines),
         Actions(buttons),
     ]
 
@@ -155,7 +155,7 @@ def _read_ballots(ctx: Context) -> dict[int, tuple[str, str]]:
 def _cast(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> list[Element]:
     cast = cast_ballot(ctx, _read_facts(ctx, number), *choices[number])
     return [
-        ctx.speech.paragraph(name_vote(cast.vote, ctx.speech), style=Style.HEADING),
+        ctx.l10n.paragraph(name_vote(cast.vote, ctx.l10n), style=Style.HEADING),
         *render_cast_ballot(ctx, cast),
     ]
 

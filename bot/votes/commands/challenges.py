@@ -63,12 +63,12 @@ def challenge(ctx: Context) -> Reply:
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",
-        ctx.speech.text(
+        ctx.l10n.text(
             "{organisation} challenges the result of vote {number}.", organisation=unit.name, number=vote.id
         ),
-        ctx.speech.text("The result is not final until this is decided. I have told those who decide.")
+        ctx.l10n.text("The result is not final until this is decided. I have told those who decide.")
         if officers.list_judges(ctx.tx, vote)
-        else ctx.speech.text("The result is not final until this is decided. I have told the secretariat."),
+        else ctx.l10n.text("The result is not final until this is decided. I have told the secretariat."),
         ctx.button("See result", "result", str(vote.id)),
     )
 
@@ -140,17 +140,17 @@ def ruling(ctx: Context) -> Reply:
 
 
 def _confirm_ruling(ctx: Context, vote: Vote, reason: str, *, is_upheld: bool) -> None:
-    speech = ctx.speech
+    l10n = ctx.l10n
     if is_upheld:
-        title = speech.words("Accept the challenge to vote {number}?", number=vote.id)
-        effect = speech.text("This cancels the vote. You cannot undo this.")
-        yes = speech.words("Accept the challenge")
+        title = l10n.words("Accept the challenge to vote {number}?", number=vote.id)
+        effect = l10n.text("This cancels the vote. You cannot undo this.")
+        yes = l10n.words("Accept the challenge")
     else:
-        title = speech.words("Reject the challenge to vote {number}?", number=vote.id)
-        effect = speech.text("You cannot undo this.")
-        yes = speech.words("Reject the challenge")
-    why = speech.text("Reason: {reason}", reason=reason)
-    ctx.confirm(title, quote_question(vote, speech), why, effect, yes=yes, erases=is_upheld)
+        title = l10n.words("Reject the challenge to vote {number}?", number=vote.id)
+        effect = l10n.text("You cannot undo this.")
+        yes = l10n.words("Reject the challenge")
+    why = l10n.text("Reason: {reason}", reason=reason)
+    ctx.confirm(title, quote_question(vote, l10n), why, effect, yes=yes, erases=is_upheld)
 
 
 def _is_upheld(ctx: Context) -> bool:
@@ -192,10 +192,10 @@ def certify(ctx: Context) -> Reply:
     """Makes a result final. Only now does a plenary vote endorse something."""
     vote = find_vote(ctx)
     ctx.confirm(
-        ctx.speech.words("Make the result of vote {number} final?", number=vote.id),
-        quote_question(vote, ctx.speech),
-        ctx.speech.text("A final result can no longer be challenged or changed."),
-        yes=ctx.speech.words("Make it final"),
+        ctx.l10n.words("Make the result of vote {number} final?", number=vote.id),
+        quote_question(vote, ctx.l10n),
+        ctx.l10n.text("A final result can no longer be challenged or changed."),
+        yes=ctx.l10n.words("Make it final"),
     )
     make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
     return show_outcome(ctx, vote)

@@ -103,28 +103,28 @@ def close(ctx: Context) -> Reply:
         return _give_notice(ctx, vote, reason)
     # The question comes before the count, because its list of messages would show the result.
     ctx.confirm(
-        ctx.speech.words("Close vote {number} now?", number=vote.id),
-        quote_question(vote, ctx.speech),
-        ctx.speech.text("Nobody can change their vote after that. You cannot undo this."),
-        yes=ctx.speech.words("Close the vote"),
+        ctx.l10n.words("Close vote {number} now?", number=vote.id),
+        quote_question(vote, ctx.l10n),
+        ctx.l10n.text("Nobody can change their vote after that. You cannot undo this."),
+        yes=ctx.l10n.words("Close the vote"),
     )
     closed = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, reason))
-    return Reply(channel_message.render_result(ctx.tx, closed, ctx.speech, ctx.url))
+    return Reply(channel_message.render_result(ctx.tx, closed, ctx.l10n, ctx.url))
 
 
 def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     """Lets a vote close in a minute."""
     tx = ctx.tx
-    speech = ctx.speech
+    l10n = ctx.l10n
     by = ctx.member.id
     missing = count_awaited(tx, vote)
     lacks_votes = count_missing_ballots(tx, vote) > 0
     ctx.confirm(
-        speech.words("End vote {number} in one minute?", number=vote.id),
-        quote_question(vote, speech),
-        speech.text("The screen announces the last minute. Missing: {count}.", count=missing),
-        speech.text("So far, too few have voted for a result.", Style.NOTICE) if lacks_votes else None,
-        yes=speech.words("End in one minute"),
+        l10n.words("End vote {number} in one minute?", number=vote.id),
+        quote_question(vote, l10n),
+        l10n.text("The screen announces the last minute. Missing: {count}.", count=missing),
+        l10n.text("So far, too few have voted for a result.", Style.NOTICE) if lacks_votes else None,
+        yes=l10n.words("End in one minute"),
     )
     closes_at = ctx.now + LAST_MINUTE
     tx.votes.extend(vote.id, closes_at)
@@ -132,7 +132,7 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
     details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
-    title = speech.words("Vote {number} ends in one minute", number=vote.id)
+    title = l10n.words("Vote {number} ends in one minute", number=vote.id)
     return ctx.show(title, ctx.button("Details", "vote", str(vote.id)))
 
 
@@ -180,17 +180,15 @@ def void(ctx: Context) -> Reply:
     has_ballots = bool(ctx.tx.ballots.current_ballots(vote.id))
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
     ctx.confirm(
-        ctx.speech.words("Cancel vote {number}?", number=vote.id),
-        quote_question(vote, ctx.speech) if vote.opened_at else None,
-        ctx.speech.text("What people have voted will be lost. You cannot undo this.")
-        if has_ballots
-        else None,
-        yes=ctx.speech.words("Cancel the vote"),
+        ctx.l10n.words("Cancel vote {number}?", number=vote.id),
+        quote_question(vote, ctx.l10n) if vote.opened_at else None,
+        ctx.l10n.text("What people have voted will be lost. You cannot undo this.") if has_ballots else None,
+        yes=ctx.l10n.words("Cancel the vote"),
         erases=True,
     )
     if vote.mover_id != ctx.member.id and is_private(ctx.tx, vote):
-        return ctx.show(ctx.speech.words("Draft discarded"), ctx.button("See votes", "votes"))
-    card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.speech, ctx.url)
+        return ctx.show(ctx.l10n.words("Draft discarded"), ctx.button("See votes", "votes"))
+    card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.l10n, ctx.url)
     again = (ctx.button("Run it again", "rerun", str(vote.id)),) if vote.opened_at else ()
     return ctx.show(card.title, *card.body, *again)
 

@@ -71,11 +71,11 @@ def drafts(ctx: Context) -> Reply:
     body: list[Element] = []
     for vote in list_drafts(ctx.tx, ctx.actor):
         group = ctx.tx.groups.get(vote.group_id).name_in(ctx.language)
-        line = (*questions.say_numbered_question(vote, ctx.speech), f" — {group}")
+        line = (*questions.say_numbered_question(vote, ctx.l10n), f" — {group}")
         see = ctx.button("Preview", *find_draft_command(ctx.tx, vote))
         discard = ctx.button("Discard", "discard", str(vote.id))
-        body += [ctx.speech.paragraph(*line), Actions((see, discard))]
-    return ctx.done("Your drafts", *(body or [ctx.speech.text("You have no drafts.")]))
+        body += [ctx.l10n.paragraph(*line), Actions((see, discard))]
+    return ctx.done("Your drafts", *(body or [ctx.l10n.text("You have no drafts.")]))
 
 
 def _require_lead(ctx: Context) -> None:
@@ -126,14 +126,14 @@ def suggest(ctx: Context) -> Reply:
         vote = create_draft(ctx, group, profile, rule, lead.id)
         tell(ctx.tx, join_key("suggested", vote.id), SUGGESTED, vote.id, [lead.id])
         ctx.propose(
-            ctx.speech.words("Send this to {person}?", person=lead.name),
-            questions.quote_question(vote, ctx.speech),
-            *render_options(vote, ctx.speech),
-            yes=ctx.speech.words("Send the question"),
+            ctx.l10n.words("Send this to {person}?", person=lead.name),
+            questions.quote_question(vote, ctx.l10n),
+            *render_options(vote, ctx.l10n),
+            yes=ctx.l10n.words("Send the question"),
         )
     return ctx.show(
-        questions.name_question(rule, ctx.speech),
-        ctx.speech.text("I have sent it to {person}.", person=lead.name),
+        questions.name_question(rule, ctx.l10n),
+        ctx.l10n.text("I have sent it to {person}.", person=lead.name),
     )
 
 
@@ -160,7 +160,7 @@ def _read_draft(ctx: Context) -> Saved:
 def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("vote"):
         return build_form(ctx, ctx.command, values)
-    return new_votes.build_draft_form(ctx.tx, _find_draft(ctx), values, ctx.speech)
+    return new_votes.build_draft_form(ctx.tx, _find_draft(ctx), values, ctx.l10n)
 
 
 def _require_changeable(ctx: Context) -> None:
@@ -268,7 +268,7 @@ def hand_in(ctx: Context) -> Reply:
     meeting_id = expect(vote.meeting_id)
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
-        return ctx.show(name_draft(ctx.tx, vote, ctx.speech), questions.quote_question(vote, ctx.speech))
+        return ctx.show(name_draft(ctx.tx, vote, ctx.l10n), questions.quote_question(vote, ctx.l10n))
     return _confirm_handing_in(ctx, vote, read_meeting(ctx.tx, meeting_id))
 
 
@@ -277,14 +277,14 @@ def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
     reply = preview_draft(ctx, vote, read_profile(ctx.tx, vote))
     item = find_vote_item(list_agenda_items(ctx.tx, meeting), vote)
     news = (
-        ctx.speech.words("It is proposed for the agenda of {meeting}.", meeting=meeting)
+        ctx.l10n.words("It is proposed for the agenda of {meeting}.", meeting=meeting)
         if item and item.is_waiting
-        else ctx.speech.words("It is on the agenda of {meeting}.", meeting=meeting)
+        else ctx.l10n.words("It is on the agenda of {meeting}.", meeting=meeting)
     )
     card = reply.view
     if isinstance(card, Form):
         return reply
-    return replace(reply, view=replace(card, body=(ctx.speech.paragraph(Strong(news)), *card.body)))
+    return replace(reply, view=replace(card, body=(ctx.l10n.paragraph(Strong(news)), *card.body)))
 
 
 def _lock_draft(ctx: Context) -> Vote:
@@ -307,15 +307,15 @@ def _lock_draft(ctx: Context) -> Vote:
 def discard(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     ctx.confirm(
-        ctx.speech.words("Discard draft {number}?", number=vote.id),
-        questions.quote_question(vote, ctx.speech),
-        yes=ctx.speech.words("Discard the draft"),
+        ctx.l10n.words("Discard draft {number}?", number=vote.id),
+        questions.quote_question(vote, ctx.l10n),
+        yes=ctx.l10n.words("Discard the draft"),
         erases=True,
     )
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
     return ctx.show(
-        ctx.speech.words("Draft discarded"),
-        ctx.speech.paragraph(*questions.say_question(vote.rule, ctx.speech)),
+        ctx.l10n.words("Draft discarded"),
+        ctx.l10n.paragraph(*questions.say_question(vote.rule, ctx.l10n)),
         ctx.button("Write it again", "reuse", str(vote.id), form=True),
         ctx.button("My drafts", "drafts"),
     )
@@ -325,9 +325,9 @@ def _build_form_from_template(ctx: Context) -> Form:
     """Refuses if the sender cannot start a vote like the named one."""
     vote = find_vote(ctx)
     authorise_vote(ctx, MAY_DRAFT, vote)
-    fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.speech)
+    fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.l10n)
     build = new_votes.build_poll_form if vote.rule.straw else new_votes.build_start_form
-    form = build(ctx.tx, ctx.actor, fields, ctx.speech)
+    form = build(ctx.tx, ctx.actor, fields, ctx.l10n)
     if form is None or not new_votes.can_be_repeated(ctx.tx, vote):
         raise Refusal(
             "Vote {number} cannot be used for another one.",

@@ -67,19 +67,19 @@ def extend(ctx: Context) -> Reply:
     _postpone_close(ctx, vote, closes_at, reason, readers)
     ask = ctx.confirm if readers else ctx.propose
     ask(
-        ctx.speech.words("Extend vote {number}?", number=vote.id),
-        ctx.speech.text(
+        ctx.l10n.words("Extend vote {number}?", number=vote.id),
+        ctx.l10n.text(
             "Vote {number} closes {was}. It would close {at}.",
             number=vote.id,
             was=vote.closes_at,
             at=closes_at,
         ),
-        ctx.speech.text("Reason: {reason}", reason=reason),
-        yes=ctx.speech.words("Extend the vote"),
+        ctx.l10n.text("Reason: {reason}", reason=reason),
+        yes=ctx.l10n.words("Extend the vote"),
     )
     return ctx.show(
-        ctx.speech.words("Vote {number} closes later", number=vote.id),
-        ctx.speech.text(
+        ctx.l10n.words("Vote {number} closes later", number=vote.id),
+        ctx.l10n.text(
             "It now closes {at} instead of {was}. Everybody who was asked gets a message.",
             was=vote.closes_at,
             at=closes_at,

@@ -61,7 +61,7 @@ def put_vote(ctx: Context) -> Reply:
     if len(link) > LONGEST_LINK:
         link = ""
     if not question or not whom:
-        return Reply(build_message_form(question, link, _list_ways(ctx), ctx.speech))
+        return Reply(build_message_form(question, link, _list_ways(ctx), ctx.l10n))
     names, usual = read_option_names(ctx), name_yes_no(ctx)
     options = "" if names == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
     linked = ctx.with_values(question=f"{question} {link}".strip(), options=options)
@@ -81,10 +81,8 @@ def _read_message(ctx: Context) -> str:
 
 def _list_ways(ctx: Context) -> list[tuple[str, str]]:
     """Whom the reader may ask: the people here, and groups. Nobody else reads a private conversation."""
-    ways = [] if ctx.request.conversation.personal else [(HERE, ctx.speech.words("Quick poll here"))]
-    ways += [
-        (slug, ctx.speech.words("Vote of {group}", group=name)) for slug, name in list_votable_groups(ctx)
-    ]
+    ways = [] if ctx.request.conversation.personal else [(HERE, ctx.l10n.words("Quick poll here"))]
+    ways += [(slug, ctx.l10n.words("Vote of {group}", group=name)) for slug, name in list_votable_groups(ctx)]
     if not ways:
         raise build_alone_refusal()
     return ways
@@ -112,7 +110,7 @@ def search_votes(ctx: Context) -> Reply:
     matches = [vote for number in matching[:MOST_FOUND] if (vote := ctx.tx.votes.get(number))]
     if not matches:
         return ctx.done("I find no such vote.")
-    cards = tuple(channel_message.render_notice(ctx.tx, vote, ctx.speech, ctx.url) for vote in matches)
+    cards = tuple(channel_message.render_notice(ctx.tx, vote, ctx.l10n, ctx.url) for vote in matches)
     buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(matches, cards, strict=True))
     return replace(ctx.done("Votes", *buttons), found=cards)
 

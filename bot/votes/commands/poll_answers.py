@@ -73,13 +73,13 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     request = ctx.request
     if ctx.in_chat and request.conversation.personal:
         quotes = Key.POLL.of(poll.id)
-        return Reply(render_private(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True, quotes=quotes)
+        return Reply(render_private(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True, quotes=quotes)
     if request.conversation.personal or request.message or not request.args.pressed:
-        return Reply(render_poll(ctx.tx, poll, ctx.speech, ctx.member.id), replaces=True)
+        return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
-    speech = ctx.speeches(languages[0]) if languages else ctx.speech
-    return Reply(render_poll(ctx.tx, poll, speech), public=True, replaces=True)
+    l10n = ctx.localizers(languages[0]) if languages else ctx.l10n
+    return Reply(render_poll(ctx.tx, poll, l10n), public=True, replaces=True)
 
 
 @router.command(
@@ -151,9 +151,9 @@ def unanswer(ctx: Context) -> Reply:
 def answers(ctx: Context) -> Reply:
     poll = find_poll(ctx)
     if "own" in ctx.values:
-        card = render_poll(ctx.tx, poll, ctx.speech, ctx.member.id)
+        card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
     else:
-        card = render_answers(ctx.tx, poll, ctx.speech)
+        card = render_answers(ctx.tx, poll, ctx.l10n)
     return Reply(card, quotes=Key.POLL.of(poll.id))
 
 
@@ -177,7 +177,7 @@ def repoll(ctx: Context) -> Reply:
     here = find_conversation(ctx)
     for earlier in list_just_asked(ctx):
         if earlier.id != before.id and earlier.conversation_id == here and earlier.repeats(before):
-            return Reply(render_poll(ctx.tx, earlier, ctx.speech), posted=True)
+            return Reply(render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         before.question,

@@ -95,13 +95,13 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     poll = _find_editable(ctx)
     question = replace(QUESTION, hint="")
-    options = cards.render_options(poll, ctx.speech)
+    options = cards.render_options(poll, ctx.l10n)
     inputs = [question, replace(OPTIONS, optional=False, hint=ADDED.hint)]
     intro: tuple[Element, ...] = ()
     if _has_other_answers(ctx, poll):
         inputs = [ADDED]
         why = ctx.muted("Others have answered, so the question and its options stay as they are.")
-        intro = (ctx.speech.paragraph(Strong(poll.question)), options, why)
+        intro = (ctx.l10n.paragraph(Strong(poll.question)), options, why)
     elif _was_mailed(ctx, poll):
         inputs = [question, ADDED]
         intro = (options, ctx.muted("These options went out by mail, so you can only add more."))
@@ -140,13 +140,13 @@ def edit_poll(ctx: Context) -> Reply:
     plan_close(ctx, poll)
     ctx.log("poll-edited", Key.POLL.of(poll.id))
     body = (
-        ctx.speech.paragraph(Strong(poll.question)),
-        cards.render_options(poll, ctx.speech),
+        ctx.l10n.paragraph(Strong(poll.question)),
+        cards.render_options(poll, ctx.l10n),
         ctx.muted("It closes {at}.", at=poll.closes_at),
-        ctx.speech.text("An option that you chose has changed. Answer again.") if has_lost_answer else None,
+        ctx.l10n.text("An option that you chose has changed. Answer again.") if has_lost_answer else None,
     )
-    ctx.propose(ctx.speech.words("Change this poll?"), *body, yes=ctx.speech.words("Save the poll"))
-    return ctx.show(ctx.speech.words("Poll changed"), *body, quotes=Key.POLL.of(poll.id))
+    ctx.propose(ctx.l10n.words("Change this poll?"), *body, yes=ctx.l10n.words("Save the poll"))
+    return ctx.show(ctx.l10n.words("Poll changed"), *body, quotes=Key.POLL.of(poll.id))
 
 
 @name_parameter("options")
@@ -212,11 +212,9 @@ def _find_endable(ctx: Context) -> QuickPoll:
 
 def _name_poll(ctx: Context, poll: QuickPoll) -> Text:
     if may_see_poll(ctx, poll):
-        return ctx.speech.paragraph(poll.question)
+        return ctx.l10n.paragraph(poll.question)
     author = ctx.tx.people.member(poll.asker_id).name
-    return ctx.speech.text(
-        "{person} asked it in another conversation, {at}.", person=author, at=poll.opened_at
-    )
+    return ctx.l10n.text("{person} asked it in another conversation, {at}.", person=author, at=poll.opened_at)
 
 
 @router.command(
@@ -236,11 +234,11 @@ def end_poll(ctx: Context) -> Reply:
     close_poll(ctx.tx, ctx.number("poll"))
     poll = _find_endable(ctx)
     ctx.propose(
-        ctx.speech.words("Close this poll?"), _name_poll(ctx, poll), yes=ctx.speech.words("Close the poll")
+        ctx.l10n.words("Close this poll?"), _name_poll(ctx, poll), yes=ctx.l10n.words("Close the poll")
     )
     if may_see_poll(ctx, poll):
         return show_poll_again(ctx, poll)
-    return ctx.done("Poll", ctx.speech.text("This poll is closed."))
+    return ctx.done("Poll", ctx.l10n.text("This poll is closed."))
 
 
 @router.command(
@@ -260,12 +258,12 @@ def delete_poll(ctx: Context) -> Reply:
     poll = _find_endable(ctx)
     if poll.withdrawn_at is None:
         ctx.confirm(
-            ctx.speech.words("Delete this poll?"),
+            ctx.l10n.words("Delete this poll?"),
             _name_poll(ctx, poll),
             ctx.muted("Its question and all answers will be gone. You cannot undo this."),
-            yes=ctx.speech.words("Delete the poll"),
+            yes=ctx.l10n.words("Delete the poll"),
             erases=True,
             quotes=Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else "",
         )
         withdraw_poll(ctx.tx, poll.id, ctx.member.id)
-    return Reply(cards.render_deleted(ctx.speech))
+    return Reply(cards.render_deleted(ctx.l10n))

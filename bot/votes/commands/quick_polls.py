@@ -71,7 +71,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         )
         is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
         if is_alike and content == (question, checked, group_id, here):
-            return Reply(cards.render_poll(ctx.tx, earlier, ctx.speech), posted=True)
+            return Reply(cards.render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
@@ -87,15 +87,15 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     if group and _is_led_by_reader(ctx, group) and are_days(ctx, options):
         ask_for_date(ctx.tx, poll)
     ctx.propose(
-        ctx.speech.words("Ask {group} in a quick poll?", group=group)
+        ctx.l10n.words("Ask {group} in a quick poll?", group=group)
         if group
-        else ctx.speech.words("Ask this as a quick poll?"),
-        ctx.speech.paragraph(Strong(question)),
-        ctx.speech.paragraph(" · ".join(options)),
+        else ctx.l10n.words("Ask this as a quick poll?"),
+        ctx.l10n.paragraph(Strong(question)),
+        ctx.l10n.paragraph(" · ".join(options)),
         ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
         ctx.muted("Anonymous") if anonymous else ctx.muted("Names are shown"),
         ctx.muted("It closes {at}.", at=closes_at),
-        yes=ctx.speech.words("Start the poll"),
+        yes=ctx.l10n.words("Start the poll"),
     )
     return post_poll(ctx, poll)
 
@@ -137,7 +137,7 @@ def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     plan_close(ctx, poll)
     for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
         ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
-    return Reply(cards.render_poll(ctx.tx, poll, ctx.speech), posted=True)
+    return Reply(cards.render_poll(ctx.tx, poll, ctx.l10n), posted=True)
 
 
 @name_parameter("closes")
@@ -229,7 +229,7 @@ def poll(ctx: Context) -> Reply:
     if group is None or profile is None:
         return ask_people(ctx, question, options or name_yes_no(ctx))
     refuse_unable(ctx, group, profile)
-    if not options and _is_yes_no_question(question, ctx.speech.vocabulary):
+    if not options and _is_yes_no_question(question, ctx.l10n.vocabulary):
         options = name_yes_no(ctx)
     if not options:
         return Reply(open_form(ctx, {**typed, "question": question}))
@@ -266,7 +266,7 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     groups = list_askable_groups(ctx.tx, ctx.actor)
     if not groups:
         raise build_alone_refusal()
-    return build_poll_form(groups, values, ctx.speech)
+    return build_poll_form(groups, values, ctx.l10n)
 
 
 @router.command(
@@ -293,7 +293,7 @@ def ask_group(ctx: Context) -> Reply:
 
 def name_yes_no(ctx: Context) -> tuple[str, ...]:
     """The options of a question that names none."""
-    return tuple(ctx.speech.name("choice", key).capitalize() for key in (YES, NO))
+    return tuple(ctx.l10n.name("choice", key).capitalize() for key in (YES, NO))
 
 
 def _find_group_asked_here(ctx: Context) -> Group | None:
@@ -337,7 +337,7 @@ def _choose_group(ctx: Context, group: Group | None) -> Reply:
     if group:
         check_may_ask(ctx, group)
         fields["group"] = group.slug
-    return Reply(build_poll_form(groups, fields, ctx.speech))
+    return Reply(build_poll_form(groups, fields, ctx.l10n))
 
 
 def build_alone_refusal() -> Refusal:

@@ -44,10 +44,8 @@ def receipt(ctx: Context) -> Reply:
     vote, entry = vote_and_entry
     return ctx.done(
         "Your vote is in the record",
-        *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.speech),
-        ctx.speech.text(
-            "Check it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(entry.nonce)}")
-        ),
+        *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.l10n),
+        ctx.l10n.text("Check it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(entry.nonce)}")),
     )
 
 
@@ -65,7 +63,7 @@ def export(ctx: Context) -> Reply:
     page = f"/votes/{vote.id}/check" if vote and vote.opened_at else "/record"
     return ctx.done(
         "The record of votes",
-        ctx.speech.text(
+        ctx.l10n.text(
             "Download what you may see of it, and check it without me: {page}", page=ctx.page(page)
         ),
     )

@@ -86,15 +86,15 @@ def ballot(ctx: Context) -> Reply:
     inform_members(ctx.tx, vote, RECORDED, voters, unit.id, len(ctx.tx.vote_history.steps(vote.id)))
     return ctx.done(
         "Vote recorded",
-        ctx.speech.text(
+        ctx.l10n.text(
             "Vote {number}: recorded for {organisation}, as written in {letter}.",
             organisation=unit.name,
             number=vote.id,
             letter=reference,
         ),
         _render_choice(ctx, vote, choice),
-        ctx.speech.text("Its delegate can still change it until {at}.", Style.MUTED, at=vote.closes_at),
-        *render_participation(ctx.tx, vote, ctx.speech),
+        ctx.l10n.text("Its delegate can still change it until {at}.", Style.MUTED, at=vote.closes_at),
+        *render_participation(ctx.tx, vote, ctx.l10n),
     )
 
 
@@ -102,7 +102,7 @@ def _render_choice(ctx: Context, vote: Vote, choice: str) -> Text | None:
     """Replies are stored, so this one must not contain a secret choice."""
     if vote.rule.secrecy is not Secrecy.OPEN:
         return None
-    return ctx.speech.text("Recorded choice: {choice}", choice=name_choice(vote.rule, choice, ctx.speech))
+    return ctx.l10n.text("Recorded choice: {choice}", choice=name_choice(vote.rule, choice, ctx.l10n))
 
 
 def _find_unit(ctx: Context, vote: Vote) -> Unit:

@@ -40,11 +40,11 @@ def _build_remark_form(kind: RemarkKind, ctx: Context, values: Mapping[str, str]
     if not ctx.text("vote"):  # the text stays while the writer chooses the vote
         vote, text = ctx.command.params
         return build_form(ctx, replace(ctx.command, params=(replace(vote, key=False), text)), values)
-    return remark_forms.build_remark_form(find_visible_vote(ctx), kind, ctx.speech, values.get("text", ""))
+    return remark_forms.build_remark_form(find_visible_vote(ctx), kind, ctx.l10n, values.get("text", ""))
 
 
 def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
-    return Reply(replace(open_form(ctx, ctx.words), intro=(questions.quote_question(vote, ctx.speech),)))
+    return Reply(replace(open_form(ctx, ctx.words), intro=(questions.quote_question(vote, ctx.l10n),)))
 
 
 def _require_open_discussion(ctx: Context) -> None:
@@ -96,22 +96,22 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
         return _open_remark_form(ctx, vote)
     text = ctx.text("text")
     remark = remark_steps.add_comment(ctx, vote, kind, text)
-    speech = ctx.speech
+    l10n = ctx.l10n
     ctx.propose(
-        speech.words("Post this comment on vote {number}?", number=vote.id),
-        speech.paragraph(*questions.say_question(vote.rule, speech), style=Style.MUTED),
-        speech.prose(text),
-        yes=speech.words("Post the comment"),
+        l10n.words("Post this comment on vote {number}?", number=vote.id),
+        l10n.paragraph(*questions.say_question(vote.rule, l10n), style=Style.MUTED),
+        l10n.prose(text),
+        yes=l10n.words("Post the comment"),
     )
     title = (
-        speech.words("Your comment is posted")
+        l10n.words("Your comment is posted")
         if kind is RemarkKind.COMMENT
-        else speech.words("Its author gets a message")
+        else l10n.words("Its author gets a message")
     )
     return ctx.show(
         title,
-        questions.quote_question(vote, ctx.speech),
-        ctx.speech.prose(text),
+        questions.quote_question(vote, ctx.l10n),
+        ctx.l10n.prose(text),
         ctx.button("Read comments", "comments", str(vote.id)),
         quotes=Key.REMARK.of(remark.id) if remark else "",
     )
@@ -128,20 +128,18 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
 )
 def comments(ctx: Context) -> Reply:
     vote = find_visible_vote(ctx)
-    discussion = cards.render_discussion(
-        ctx.tx, vote, ctx.speech, ctx.actor, LATEST if ctx.has_pages else None
-    )
-    none = ctx.speech.text("Nobody has said anything yet.")
+    discussion = cards.render_discussion(ctx.tx, vote, ctx.l10n, ctx.actor, LATEST if ctx.has_pages else None)
+    none = ctx.l10n.text("Nobody has said anything yet.")
     everything = ctx.muted("All of it: {url}", url=ctx.page(f"/votes/{vote.id}"))
     body = (
-        questions.quote_question(vote, ctx.speech),
+        questions.quote_question(vote, ctx.l10n),
         *(part for line in discussion for part in line),
         everything if discussion else none,
     )
     return ctx.show(
-        questions.name_vote_with_group(ctx.tx, vote, ctx.speech),
+        questions.name_vote_with_group(ctx.tx, vote, ctx.l10n),
         *body,
-        *(cards.build_comment_buttons(vote, ctx.speech) if remark_steps.may_comment(ctx, vote) else ()),
+        *(cards.build_comment_buttons(vote, ctx.l10n) if remark_steps.may_comment(ctx, vote) else ()),
         quotes=Key.VOTE.of(vote.id) if discussion else "",
     )
 
@@ -203,13 +201,13 @@ def reason(ctx: Context) -> Reply:
     if not ctx.text("text"):
         return _open_remark_form(ctx, vote)
     remark = remark_steps.give_reason(ctx.tx, vote, ballot, ctx.member, ctx.text("text"))
-    return show_remark(ctx, ctx.speech.words("Your reason is shown next to your vote"), remark)
+    return show_remark(ctx, ctx.l10n.words("Your reason is shown next to your vote"), remark)
 
 
 def show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     vote = read_vote(ctx.tx, expect(remark.vote_id))
-    card = cards.render_remark(ctx.tx, remark, ctx.speech)
-    who = ctx.speech.paragraph(card.title, style=Style.MUTED)
+    card = cards.render_remark(ctx.tx, remark, ctx.l10n)
+    who = ctx.l10n.paragraph(card.title, style=Style.MUTED)
     button = ctx.button("Read comments", "comments", str(vote.id))
     quotes = Key.REMARK.of(remark.id) if remark.stands else ""
-    return ctx.show(title, questions.quote_question(vote, ctx.speech), *card.body, who, button, quotes=quotes)
+    return ctx.show(title, questions.quote_question(vote, ctx.l10n), *card.body, who, button, quotes=quotes)

@@ -58,13 +58,13 @@ def tiebreak(ctx: Context) -> Reply:
             "“{choice}” does not break a tie.", choice=ctx.text("choice"), remedy="Answer “yes” or “no”."
         )
     ctx.confirm(
-        ctx.speech.words("Break the tie of vote {number}?", number=vote.id),
-        quote_question(vote, ctx.speech),
-        ctx.speech.text(
+        ctx.l10n.words("Break the tie of vote {number}?", number=vote.id),
+        quote_question(vote, ctx.l10n),
+        ctx.l10n.text(
             "You decide: {choice}. You cannot undo this.",
-            choice=ctx.speech.name("choice", choice).capitalize(),
+            choice=ctx.l10n.name("choice", choice).capitalize(),
         ),
-        yes=ctx.speech.words("Break the tie"),
+        yes=ctx.l10n.words("Break the tie"),
         erases=True,  # a typed “yes” could be meant as the decision
     )
     break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=choice == YES)
@@ -106,10 +106,10 @@ def lot(ctx: Context) -> Reply:
         )
     # The question comes before the draw. Otherwise the chair could try numbers and read who would win.
     ctx.confirm(
-        ctx.speech.words("Draw the lot of vote {number}?", number=vote.id),
-        quote_question(vote, ctx.speech),
-        ctx.speech.text("Your number is {number}. You cannot undo this.", number=str(number)),
-        yes=ctx.speech.words("Draw the lot"),
+        ctx.l10n.words("Draw the lot of vote {number}?", number=vote.id),
+        quote_question(vote, ctx.l10n),
+        ctx.l10n.text("Your number is {number}. You cannot undo this.", number=str(number)),
+        yes=ctx.l10n.words("Draw the lot"),
     )
     draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, number)
     return show_outcome(ctx, vote)

@@ -55,10 +55,10 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("vote") and ctx.text("language")):
         return build_form(ctx, ctx.command, values)
     vote = _find_translatable(ctx)
-    language = ctx.speech.name("language", _read_language(ctx, vote))
+    language = ctx.l10n.name("language", _read_language(ctx, vote))
     params = (param for param in ctx.command.params if param.name != "options" or _has_own_options(vote.rule))
     command = replace(ctx.command, params=tuple(replace(param, optional=False) for param in params))
-    title = ctx.speech.words("Translate into {language}", language=language)
+    title = ctx.l10n.words("Translate into {language}", language=language)
     return replace(build_form(ctx, command, values), title=title)
 
 
@@ -109,7 +109,7 @@ def translate(ctx: Context) -> Reply:
     rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
     ctx.tx.votes.redraft(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
-    lines = (Text(questions.say_question(rule, ctx.speeches(code)), code) for code, _ in rule.question)
+    lines = (Text(questions.say_question(rule, ctx.localizers(code)), code) for code, _ in rule.question)
     return ctx.done(
         "Translated",
         *lines,

@@ -101,8 +101,8 @@ def _are_set_off(args: Args, places: set[int], settings: Mapping[str, str]) -> b
 
 def _name_setting(word: str, ctx: Context) -> str | None:
     """People who know other poll bots type the English words in every language."""
-    speeches = map(ctx.speeches, ("en", *ctx.tx.community.languages))
-    spelled = ((name, speech.names("poll setting", name)) for speech in speeches for name in SETTINGS)
+    localizers = map(ctx.localizers, ("en", *ctx.tx.community.languages))
+    spelled = ((name, l10n.names("poll setting", name)) for l10n in localizers for name in SETTINGS)
     return next((name for name, words in spelled if fold_text(word) in map(fold_text, words)), None)
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 import pytest
 
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.commands.seen_values import SEEN, compare_with_seen, write_seen
 from bot.domain.spelling import hash_text
 from bot.requests import Args, Reply, Request
@@ -73,7 +73,7 @@ class Filler:
 
 @pytest.fixture(params=["slack", "teams"])
 def filler(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Filler]:
-    monkeypatch.setattr("tests.adapters.slack.rig.speeches", load_speeches())  # these read Markdown
+    monkeypatch.setattr("tests.adapters.slack.rig.localizers", load_localizers())  # these read Markdown
     yield from fill_in_slack() if request.param == "slack" else fill_in_teams()
 
 

@@ -19,8 +19,8 @@ RIGHT_MARGIN = 530
 
 
 def write_pdf(text: str) -> bytes:
-    speech = WORDS("en")
-    card = speech.card("Briefing", speech.prose(text))
+    l10n = WORDS("en")
+    card = l10n.card("Briefing", l10n.prose(text))
     return pdf.write(Document(card, "UTC", datetime(2027, 1, 4, tzinfo=UTC), "Plenary", ""))
 
 

@@ -22,8 +22,8 @@ WIDE = "\n".join("\t".join(row) for row in (["Depot", *MONTHS], ["Goma", *["1 20
 
 
 def make_document(text: str) -> Document:
-    speech = WORDS("en")
-    card = speech.card("Briefing", speech.prose(text))
+    l10n = WORDS("en")
+    card = l10n.card("Briefing", l10n.prose(text))
     return Document(card, "UTC", datetime(2027, 1, 4, tzinfo=UTC), "Plenary", "")
 
 

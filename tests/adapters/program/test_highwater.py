@@ -17,7 +17,7 @@ from adapters.program import maintenance
 from adapters.program.database import open_checked_store, run_in_store
 from adapters.program.doctor import diagnose
 from adapters.program.settings import Settings
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.people import erasure
 from bot.ports import Transaction
 from store.epochs import SKIPPED_NUMBERS
@@ -225,7 +225,7 @@ def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
 
     def gone(tx: Transaction) -> None:
         tx.erasures.request(ana, ana, tx.now)
-        erasure.erase_member(tx, ana, load_speeches())
+        erasure.erase_member(tx, ana, load_localizers())
 
     bot.does(gone)
     bot.drafts()

@@ -21,7 +21,7 @@ from adapters.chat.rate_limits import Limits
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from adapters.slack.gate import Gate
-from bot.phrases import Speech
+from bot.phrases import Localizer
 from bot.requests import Reply, Request
 from bot.views import Card, Text
 from tests.adapters.blocking import BlockingMessenger
@@ -37,9 +37,9 @@ SECRET = "stand-in signing secret"
 CONNECTION = SlackConnection("T1", "A0PLENARY", SECRET, "xoxb-1")
 
 
-def speeches(language: str) -> Speech:
+def localizers(language: str) -> Localizer:
     """Uses English for every language."""
-    return Speech(language, NullTranslations())
+    return Localizer(language, NullTranslations())
 
 
 def now() -> datetime:
@@ -116,7 +116,7 @@ async def _serve(
 ) -> AsyncIterator[str]:
     """Runs the application and yields its address. With `warm` it also opens sockets."""
     async with new_session() as session:
-        app = SlackApp(connections, core, now, speeches, session, limits)
+        app = SlackApp(connections, core, now, localizers, session, limits)
         if warm:
             await app.warm()
         async with serve_asgi(app.asgi) as url:
@@ -130,7 +130,7 @@ def open_messenger(api_url: str) -> AbstractContextManager[BlockingMessenger]:
     @asynccontextmanager
     async def start() -> AsyncIterator[BlockingMessenger]:
         async with new_session() as session:
-            app = SlackApp([replace(CONNECTION, api_url=api_url)], Core(), now, speeches, session, Limits())
+            app = SlackApp([replace(CONNECTION, api_url=api_url)], Core(), now, localizers, session, Limits())
             yield BlockingMessenger(app.messengers["T1"])
 
     return in_background(start())

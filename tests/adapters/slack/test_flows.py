@@ -14,7 +14,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Overloaded
 from bot.requests import NO_PROFILE, ConversationKey, Hints, Reply
 from bot.views import Actions, Button, Card, Choice, Form, Line, Paragraph, Text
-from tests.adapters.slack.rig import Core, Scene, card, now, scene, speeches
+from tests.adapters.slack.rig import Core, Scene, card, localizers, now, scene
 from tests.rigs.request_limits import allow_each_person
 from tests.rigs.waiting import until
 from tests.standins.slack import Message
@@ -450,7 +450,7 @@ def test_an_uninstalled_workspace_is_noted_and_its_people_forgotten(here: Scene)
 def test_two_connections_of_one_workspace_are_a_mistake() -> None:
     twice = [SlackConnection("T1", "A1", "s", "t"), SlackConnection("T1", "A2", "u", "v")]
     with pytest.raises(ValueError, match="same workspace"):
-        SlackApp(twice, Core(), now, speeches, None, Limits())
+        SlackApp(twice, Core(), now, localizers, None, Limits())
 
 
 def test_a_private_answer_is_tried_again_after_a_failure_that_passes(here: Scene) -> None:

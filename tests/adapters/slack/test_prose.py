@@ -13,7 +13,7 @@ from adapters.slack.modals import render_home, render_modal
 from adapters.slack.render import render_message
 from adapters.slack.rich_text import read_input, write_input
 from adapters.slack.spans import Place
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.text.prose import read_markdown
 from bot.commands.seen_values import SEEN
 from bot.domain.prose import write_markdown
@@ -21,8 +21,8 @@ from bot.views import Card, Form, Paragraph
 from tests.standins.slack import mentions, text_of
 from tests.standins.slack.blocks import block_problems, too_much_text, view_problems
 
-HERE = Place("T1", load_speeches())
-EN = HERE.speeches("en")
+HERE = Place("T1", load_localizers())
+EN = HERE.localizers("en")
 CUT = "Too long for Slack"
 STOCK = "| Depot | Pallets | Tents |\n| --- | --- | --- |\n| Goma | 120 | 7 |\n| Dakar |  | 31 |"
 ALIGNED = "Depot  Pallets  Tents\nGoma       120      7\nDakar              31"

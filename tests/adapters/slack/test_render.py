@@ -42,11 +42,11 @@ from bot.views import (
     Typed,
     ranking_field,
 )
-from tests.adapters.slack.rig import speeches
+from tests.adapters.slack.rig import localizers
 from tests.standins.slack import links, mentions, text_of
 from tests.standins.slack.blocks import block_problems, too_much_text, view_problems
 
-HERE = Place("T1", speeches, "Europe/Rome")
+HERE = Place("T1", localizers, "Europe/Rome")
 CUT = "Too long for Slack: the end is missing."
 CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 
@@ -314,7 +314,7 @@ def test_a_french_label_has_a_french_colon() -> None:
         "Vote 12", (Fields((("Clôture", ("demain",)),), "fr"), Chart("Voix", (("Oui", 3),), "fr")), "fr"
     )
 
-    shown = render_message(card, Place("T1", catalogues.load_speeches()))
+    shown = render_message(card, Place("T1", catalogues.load_localizers()))
 
     for said in (shown["text"], text_of(shown["blocks"])):
         assert "Clôture\N{NO-BREAK SPACE}: demain" in said

@@ -16,7 +16,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
 from bot.requests import ConversationKey
 from tests.adapters.blocking import BlockingMessenger
-from tests.adapters.slack.rig import speeches
+from tests.adapters.slack.rig import localizers
 from tests.adapters.teams.rig import add_ann, add_customs, connection
 from tests.rigs.background import in_background
 from tests.standins.teams import FakeTeams
@@ -31,7 +31,7 @@ class World:
         ours = connection(fake, **changes)
         login = Login(ours.registration, lambda: self.now, session)
         connector = Connector(ours, session, login, lambda: self.now)
-        self.messenger = BlockingMessenger(TeamsMessenger(connector, speeches, lambda: self.now))
+        self.messenger = BlockingMessenger(TeamsMessenger(connector, localizers, lambda: self.now))
         self.ann = add_ann(fake)
         self.customs = add_customs(fake, self.ann)
 

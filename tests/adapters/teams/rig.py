@@ -18,7 +18,7 @@ from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
 from bot.requests import Reply
 from bot.views import Card, Text
-from tests.adapters.slack.rig import Core, now, speeches
+from tests.adapters.slack.rig import Core, localizers, now
 from tests.rigs.background import in_background, run_on, serve_asgi
 from tests.rigs.request_limits import allow_all
 from tests.rigs.waiting import PATIENCE
@@ -96,7 +96,7 @@ def teams_bot(
     async def serve(core: Core) -> AsyncIterator[Bot]:
         async with aiohttp.ClientSession() as session:
             app = TeamsApp(
-                [connection(fake)], core, now, speeches, session, limits or allow_all(), changes=changes
+                [connection(fake)], core, now, localizers, session, limits or allow_all(), changes=changes
             )
             await app.warm()
             async with serve_asgi(app.asgi) as url:

@@ -19,7 +19,7 @@ from typer.testing import CliRunner
 from adapters.program import cli
 from adapters.teams.extension import FIND, POST, PUT, SEARCH
 from adapters.teams.manifest import FILES, TEXTS, write_package
-from adapters.text.catalogues import languages, load_speeches
+from adapters.text.catalogues import languages, load_localizers
 from bot.service.all_commands import all_commands
 from tests.rigs.server import ROOT
 
@@ -121,14 +121,14 @@ def test_commands_are_few_short_and_each_in_every_language(language: str) -> Non
 @pytest.mark.parametrize("language", OTHERS)
 def test_each_command_of_the_menu_is_one_of_ours_in_every_language(language: str) -> None:
     parts, manifest = read_package()
-    speech, translated = load_speeches()(language), json.loads(parts[f"{language}.json"])
-    known = all_commands([load_speeches()("en"), speech]).commands
+    l10n, translated = load_localizers()(language), json.loads(parts[f"{language}.json"])
+    known = all_commands([load_localizers()("en"), l10n]).commands
     for index, command in enumerate(manifest["bots"][0]["commandLists"][0]["commands"]):
         place = f"bots[0].commandLists[0].commands[{index}]"
         title, description = translated[f"{place}.title"], translated[f"{place}.description"]
         summary = known[command["title"]].summary.removesuffix(" for your organisation")  # people have none
         assert command["description"] == summary
-        assert (title, description) == (speech.name("verb", command["title"]), speech.words(summary))
+        assert (title, description) == (l10n.name("verb", command["title"]), l10n.words(summary))
 
 
 def test_scopes_are_those_of_the_bot() -> None:

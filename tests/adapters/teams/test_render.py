@@ -45,7 +45,7 @@ from bot.views import (
     ranking_field,
 )
 from tests.adapters.random_views import RandomViews
-from tests.adapters.slack.rig import speeches
+from tests.adapters.slack.rig import localizers
 from tests.standins.teams import buttons, card_violations, text_of
 
 NAIROBI = Reader("Africa/Nairobi", "tenant-1")
@@ -81,7 +81,7 @@ ANY = RandomViews(text, st.sampled_from("abc1") | st.text("abc1", min_size=1, ma
 @settings(suppress_health_check=[HealthCheck.too_slow])
 @given(ANY.cards | ANY.forms, st.booleans())
 def test_any_view_is_a_valid_card(view: Card | Form, dialog: bool) -> None:
-    card = render_view(view, NAIROBI, speeches, dialog=dialog)
+    card = render_view(view, NAIROBI, localizers, dialog=dialog)
 
     assert card_violations(card, in_dialog=dialog) == []
     assert all(entity["mentioned"]["id"] == "id-1" for entity in card["msteams"]["entities"])
@@ -105,7 +105,7 @@ def test_a_view_of_any_length_fits_and_says_that_it_was_cut(
     body = (*_elements(view), long(length))
     grown = replace(view, body=body) if isinstance(view, Card) else replace(view, intro=body)
 
-    card = render_view(grown, NAIROBI, speeches)
+    card = render_view(grown, NAIROBI, localizers)
 
     assert card_violations(card) == []
     assert len(orjson.dumps(card)) <= LARGEST_CARD
@@ -122,7 +122,7 @@ def test_a_long_list_keeps_its_beginning_and_the_buttons_below_it() -> None:
         Actions((Button("Next", "votes", ("2",)),)),
     )
 
-    card = render_view(Card("Votes", body, "en"), NAIROBI, speeches)
+    card = render_view(Card("Votes", body, "en"), NAIROBI, localizers)
 
     assert "vote 0:" in text_of(card)
     assert "vote 399:" not in text_of(card)
@@ -133,8 +133,8 @@ def test_a_long_list_keeps_its_beginning_and_the_buttons_below_it() -> None:
 def test_a_button_carries_its_command_three_ways() -> None:
     view = Card("Vote 12", (Actions((Button("Yes", "vote", ("12", "yes"), Style.PRIMARY),)),), "en")
 
-    action = render_view(view, NAIROBI, speeches)["body"][1]["actions"][0]
-    inside = render_view(view, NAIROBI, speeches, dialog=True)["body"][1]["actions"][0]
+    action = render_view(view, NAIROBI, localizers)["body"][1]["actions"][0]
+    inside = render_view(view, NAIROBI, localizers, dialog=True)["body"][1]["actions"][0]
 
     data = {"command": "vote", "args": ["12", "yes"]}
     assert (action["type"], action["verb"], action["data"]) == ("Action.Execute", "plenary", data)
@@ -154,7 +154,7 @@ def test_a_button_carries_its_command_three_ways() -> None:
 def test_buttons_stand_in_rows_that_a_phone_shows_whole(titles: list[str], found: list[int]) -> None:
     view = Card("Groups", (Actions(tuple(Button(title, "join", (title,)) for title in titles)),), "en")
 
-    rows = render_view(view, NAIROBI, speeches)["body"][1:]
+    rows = render_view(view, NAIROBI, localizers)["body"][1:]
 
     assert [len(row["actions"]) for row in rows] == found
 
@@ -165,7 +165,7 @@ PLACES = ("Panama City and surroundings", "Dakar", "The Nairobi humanitarian log
 def labelled(*labels: str, above: Fields | None = None) -> tuple[list[str], str]:
     """The buttons as phones show them, and the text above them."""
     row = Actions(tuple(Button(label, "vote", (str(n),)) for n, label in enumerate(labels)))
-    card = render_view(Card("Vote 12", (above, row) if above else (row,), "en"), NAIROBI, speeches)
+    card = render_view(Card("Vote 12", (above, row) if above else (row,), "en"), NAIROBI, localizers)
     return buttons(card), text_of(card).partition("\n")[2]
 
 
@@ -177,7 +177,7 @@ def test_buttons_that_few_need_share_one_menu() -> None:
             *(Button(name, "poll", (), Style.MUTED) for name in hidden),
         )
     )
-    card = render_view(Card("Where?", (row,), "en"), NAIROBI, speeches)
+    card = render_view(Card("Where?", (row,), "en"), NAIROBI, localizers)
 
     menus = [part for part in card["body"] if any("mode" in one for one in part.get("actions", ()))]
 
@@ -185,14 +185,14 @@ def test_buttons_that_few_need_share_one_menu() -> None:
 
 
 def test_a_menu_without_choices_is_left_out() -> None:
-    card = speeches("en").card("Groups", Actions((), "See a group"))
-    assert "See a group" not in repr(render_view(card, NAIROBI, speeches))
+    card = localizers("en").card("Groups", Actions((), "See a group"))
+    assert "See a group" not in repr(render_view(card, NAIROBI, localizers))
 
 
 def test_a_menu_has_above_it_what_it_hides() -> None:
     groups = tuple(Button(name, "show", (name,)) for name in ("Training", "Fuel"))
     menu = Actions(groups, "See a group", "Training · Fuel")
-    assert "Training · Fuel" in text_of(render_view(Card("Groups", (menu,), "en"), NAIROBI, speeches))
+    assert "Training · Fuel" in text_of(render_view(Card("Groups", (menu,), "en"), NAIROBI, localizers))
 
 
 @pytest.mark.parametrize(
@@ -201,7 +201,7 @@ def test_a_menu_has_above_it_what_it_hides() -> None:
 def test_each_choice_of_a_menu_sends_its_own_button(other: Button) -> None:
     menu = Actions((Button("Training", "show", ("1", "training")), other), "More groups")
 
-    card = render_view(Card("Groups", (menu,), "en"), NAIROBI, speeches)
+    card = render_view(Card("Groups", (menu,), "en"), NAIROBI, localizers)
 
     picker, row = (column["items"][0] for column in card["body"][-1]["columns"])
     data = row["actions"][0]["data"]
@@ -257,14 +257,14 @@ def test_long_labels_that_begin_alike_show_where_they_differ(
 
 def test_a_single_checkbox_has_its_label_only_once() -> None:
     secret = Several("secret", "Secret", (("secret", "Secret"),))
-    card = render_view(Form("New vote", "motion", (secret,), "Start", "en"), NAIROBI, speeches)
+    card = render_view(Form("New vote", "motion", (secret,), "Start", "en"), NAIROBI, localizers)
 
     assert text_of(card).split() == ["New", "vote", "Secret"]
 
 
 def test_a_checkbox_that_begins_with_a_number_is_no_list() -> None:
     days = Several("days", "Days", (("a", "1. July"), ("b", "*2* July")))
-    card = render_view(Form("When?", "vote", (days,), "Vote", "en"), NAIROBI, speeches)
+    card = render_view(Form("When?", "vote", (days,), "Vote", "en"), NAIROBI, localizers)
 
     assert text_of(card) == "When?\nDays\n1. July\n*2* July"
 
@@ -291,7 +291,7 @@ def test_a_person_of_this_tenant_is_mentioned_and_one_of_another_is_named() -> N
     ann = Person("Ann O_Hara", (("slack", "T1", "U1"), ("teams", "tenant-1", "aad-ann")))
     bob = Person("Bob", (("teams", "tenant-2", "aad-bob"),))
 
-    card = render_view(Card("Roles", (Text((ann, " and ", bob, " lead."), "en"),), "en"), NAIROBI, speeches)
+    card = render_view(Card("Roles", (Text((ann, " and ", bob, " lead."), "en"),), "en"), NAIROBI, localizers)
 
     assert card["msteams"]["entities"] == [
         {
@@ -306,7 +306,7 @@ def test_a_person_of_this_tenant_is_mentioned_and_one_of_another_is_named() -> N
 def test_two_people_of_one_name_are_not_mixed_up() -> None:
     twins = tuple(Person("Ann", (("teams", "tenant-1", user),)) for user in ("one", "two"))
 
-    card = render_view(Card("Roles", (Text(twins, "en"),), "en"), NAIROBI, speeches)
+    card = render_view(Card("Roles", (Text(twins, "en"),), "en"), NAIROBI, localizers)
 
     assert [entity["mentioned"]["id"] for entity in card["msteams"]["entities"]] == ["one"]
 
@@ -317,7 +317,7 @@ def test_members_words_are_literal() -> None:
     card = render_view(
         Card(hostile, (Text((hostile,), "en"), Text((hostile,), "en", Style.HEADING)), "en"),
         NAIROBI,
-        speeches,
+        localizers,
     )
 
     assert card_violations(card) == []
@@ -330,7 +330,7 @@ def test_a_choice_of_a_ballot_is_whole_or_absent_too(count: int, whole: bool) ->
     options = tuple((f"{n}", f"Option {n}, described at some length") for n in range(count))
     form = Form("Vote 12", "cast", (Choice("vote12", "Your vote", options),), "Vote", "en", instead="vote 12")
 
-    card = render_view(form, NAIROBI, speeches)
+    card = render_view(form, NAIROBI, localizers)
 
     assert card_violations(card) == []
     if whole:
@@ -349,7 +349,7 @@ def test_a_ballot_is_shown_with_every_option_or_not_at_all(count: int, no_opinio
         (Text(("long " * 9000,), "en"),),
     )  # fmt: skip
 
-    card = render_view(form, NAIROBI, speeches)
+    card = render_view(form, NAIROBI, localizers)
 
     assert card_violations(card) == []
     if count == 2000:
@@ -371,12 +371,12 @@ def test_a_ballot_is_shown_with_every_option_or_not_at_all(count: int, no_opinio
 @pytest.mark.parametrize("reader", [NAIROBI, replace(NAIROBI, calls="Plenary")])
 def test_an_instant_is_shown_in_the_readers_zone_and_language_with_its_place(reader: Reader) -> None:
     instants = (Text(("Closes ", Moment(CLOSES), "."), "en"), Text((Moment(CLOSES), "."), "fr"))
-    card = render_view(Card("Vote", instants, "en"), reader, speeches)
+    card = render_view(Card("Vote", instants, "en"), reader, localizers)
 
     assert "Closes Fri, 14 May 2027, 18:00 (Nairobi)." in text_of(card)
     assert "ven. 14 mai 2027, 18:00 (Nairobi)." in text_of(card)
     assert "{{" not in orjson.dumps(card).decode()
-    this_year = render_view(Card("Vote", instants, "en"), replace(reader, year=2027), speeches)
+    this_year = render_view(Card("Vote", instants, "en"), replace(reader, year=2027), localizers)
     assert "Closes Fri, 14 May, 18:00 (Nairobi)." in text_of(this_year)
 
 
@@ -417,7 +417,7 @@ def test_a_table_has_a_cell_for_each_and_a_chart_its_numbers() -> None:
         Chart("Votes so far", (("In favour", 3), ("Against", 0)), "en"),
     )
 
-    card = render_view(Card("Engagement", body, "en"), NAIROBI, speeches)
+    card = render_view(Card("Engagement", body, "en"), NAIROBI, localizers)
 
     table, title, first, second = card["body"][1:]
     assert [len(row["cells"]) for row in table["rows"]] == [2, 2, 2]
@@ -432,7 +432,7 @@ def test_a_table_too_wide_for_a_phone_is_a_list_of_facts_without_the_empty_ones(
     header = ("Person", "Organisation", "Role", "Since")
     rows = ((("Ana **Reyes**",), ("Cordillera Relief",), ("representative",), ()),)
 
-    (_, facts) = render_view(Card("Members", (Table(header, rows, "en"),), "en"), NAIROBI, speeches)["body"]
+    (_, facts) = render_view(Card("Members", (Table(header, rows, "en"),), "en"), NAIROBI, localizers)["body"]
 
     assert facts["type"] == "FactSet"
     assert text_of(facts | {"type": "AdaptiveCard", "body": [facts]}).splitlines() == [
@@ -443,7 +443,7 @@ def test_a_table_too_wide_for_a_phone_is_a_list_of_facts_without_the_empty_ones(
 @given(ANY.tables)
 def test_no_column_is_narrower_than_its_longest_word(table: Table) -> None:
     """Only plain words count, because mentions and times are written differently for each reader."""
-    for block in render_view(Card("T", (table,), "en"), NAIROBI, speeches)["body"][1:]:
+    for block in render_view(Card("T", (table,), "en"), NAIROBI, localizers)["body"][1:]:
         if block["type"] == "Table":
             widths = [column["width"] for column in block["columns"]]
             assert sum(widths) <= LINE
@@ -461,7 +461,7 @@ def test_a_link_alone_is_a_button_and_one_in_a_sentence_can_be_pressed_on_a_phon
         Text((Link("x", "javascript:1"),), "en"),
     )
 
-    alone, within, none = render_view(Card("Result", body, "en"), NAIROBI, speeches)["body"][1:]
+    alone, within, none = render_view(Card("Result", body, "en"), NAIROBI, localizers)["body"][1:]
 
     assert alone["actions"] == [{"type": "Action.OpenUrl", "title": link.text, "url": link.url}]
     assert (within["type"], within["text"]) == ("TextBlock", f"See \\*[Details]({link.url})\\* there.")
@@ -471,7 +471,7 @@ def test_a_link_alone_is_a_button_and_one_in_a_sentence_can_be_pressed_on_a_phon
 def test_a_word_without_end_is_broken() -> None:
     body = (Fields((("Root", (Code("c250887447edd096955b0953dfa5afbd21ee"),)),), "en"),)
 
-    assert render_view(Card("Result", body, "en"), NAIROBI, speeches)["body"][1]["type"] == "TextBlock"
+    assert render_view(Card("Result", body, "en"), NAIROBI, localizers)["body"][1]["type"] == "TextBlock"
 
 
 def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
@@ -484,7 +484,7 @@ def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
         args=(("draft", "9"),),
     )
 
-    card = render_view(form, NAIROBI, speeches)
+    card = render_view(form, NAIROBI, localizers)
 
     title, choice = card["body"][1:3]
     submit = card["body"][3]["actions"][0]
@@ -501,7 +501,7 @@ def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
 
 
 def test_a_card_names_its_language_and_has_words_for_a_client_that_cannot_show_it() -> None:
-    card = render_view(Card("Vote 12", (Text(("Closes soon.",), "fr"),), "fr"), NAIROBI, speeches)
+    card = render_view(Card("Vote 12", (Text(("Closes soon.",), "fr"),), "fr"), NAIROBI, localizers)
 
     assert card["version"] == "1.5"
     assert card["lang"] == "fr"

@@ -12,14 +12,14 @@ from hypothesis import strategies as st
 
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.views import Card, Code, Element, Form, Line, Link, Paragraph, Person, Several, Table, Text
 from tests.standins.teams import buttons, card_violations, text_of
 from tests.standins.teams.markdown import JOINER
 from tests.standins.teams.reading import button, filled
 
-speeches = load_speeches()
-ENGLISH = speeches("en")
+localizers = load_localizers()
+ENGLISH = localizers("en")
 LINK = Link("the plan", "https://example.org/plan")
 ANN = Person("Ann", (("teams", "T1", "ann"),))
 USUAL = (
@@ -51,7 +51,7 @@ words = st.lists(st.sampled_from(SIGNS + USUAL + AWKWARD), max_size=6).map("".jo
 
 
 def render(view: Card | Form) -> dict[str, Any]:
-    card = render_view(view, Reader("UTC", "T1"), speeches)
+    card = render_view(view, Reader("UTC", "T1"), localizers)
     assert card_violations(card) == []
     return card
 

@@ -11,14 +11,14 @@ from adapters.slack.render import render_message
 from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.text.directions import isolate_names, isolate_spans
 from bot.views import Card, Chart, Element, Fields, Person, Strong, Table, Text
 from tests.adapters.web.rendered import of
 
 CRESCENT, MAGEN = "الهلال الأحمر", "מגן דוד אדום"
 ARABIC = "وصلت شاحنة WFP اليوم."
-WORDS = load_speeches()
+WORDS = load_localizers()
 RESULT: tuple[Element, ...] = (
     Text(("Have voted: ", f"Mekong Bridge, {CRESCENT}, {MAGEN}", "."), "en"),
     Fields(((CRESCENT, ("Yes",)),), "en"),

@@ -12,7 +12,7 @@ from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.card_text import link_addresses
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.views import Card, Link, Spans, Strong, Style, Text
 from tests.adapters.web.rendered import of
 
@@ -36,15 +36,15 @@ def test_an_address_ends_before_the_signs_of_its_sentence(spans: Spans, shown: S
 def test_slack_and_teams_show_it_as_a_link(style: Style) -> None:
     card = Card("Update", (Text((f"See {PAPER}.",), "en", style),), "en")
 
-    slack = json.dumps(render_message(card, Place("T1", load_speeches()))["blocks"])
+    slack = json.dumps(render_message(card, Place("T1", load_localizers()))["blocks"])
     assert json.dumps({"type": "link", "url": PAPER, "text": PAPER}) in slack
     if style is not Style.HEADING:
-        assert f"]({PAPER})" in json.dumps(render_view(card, Reader("UTC", "T1"), load_speeches())["body"])
+        assert f"]({PAPER})" in json.dumps(render_view(card, Reader("UTC", "T1"), load_localizers())["body"])
 
 
 def test_pages_and_letters_show_it_as_a_link_too() -> None:
     said = Text((f"See {PAPER}.",), "en")
-    letter = Writer(load_speeches(), "https://plenary.example.org", "UTC").write_mail(
+    letter = Writer(load_localizers(), "https://plenary.example.org", "UTC").write_mail(
         Card("Update", (said,), "en")
     )
 

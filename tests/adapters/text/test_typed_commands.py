@@ -11,7 +11,7 @@ import yaml
 from adapters.mail.render import Writer
 from adapters.slack import COMMAND
 from adapters.teams import NAME
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from bot.domain.refusal import phrase, to_type
 from bot.requests import Reply
 from bot.views import Card, Typed
@@ -21,7 +21,7 @@ from tests.adapters.teams.rig import add_ann, add_customs, serve_teams, teams_bo
 from tests.adapters.web.rendered import of
 from tests.standins.teams import text_of
 
-WORDS = load_speeches()
+WORDS = load_localizers()
 SAID = WORDS("en").text("Or type {command}.", command=to_type("vote", 12, "yes"))
 CARD = Card("Vote 12 is open", (SAID,), "en")
 

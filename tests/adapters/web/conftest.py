@@ -13,7 +13,7 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.encryption.signer import Signer
 from adapters.mail import MailServer
 from adapters.mail.messenger import MailMessenger
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.web.api import routes
 from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import IdentityKey, Platform
@@ -44,7 +44,9 @@ def mail_site(story: Path, mail_port: int, monkeypatch: pytest.MonkeyPatch) -> I
     signer = Signer.temporary()
     monkeypatch.setattr(Signer, "temporary", lambda: signer)
     server = MailServer("smtp", "127.0.0.1", mail_port, "", "", "bot@example.org")
-    mail = MailMessenger(server, load_speeches(), "http://testing", "here", lambda: datetime.now(UTC), signer)
+    mail = MailMessenger(
+        server, load_localizers(), "http://testing", "here", lambda: datetime.now(UTC), signer
+    )
     with website(story, mail=mail) as site:
         site.run(_add_sol)
         yield site

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.web.render import Keys, Reader, Renderer
 from adapters.web.templating import make_environment
 from bot.views import Card, Element, Form
 from tests.adapters.web.rig import Elements
 
 ENVIRONMENT = make_environment()
-ENGLISH = load_speeches()("en")
+ENGLISH = load_localizers()("en")
 CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 
 

@@ -217,13 +217,13 @@ def test_a_page_leaves_the_memory_without_a_garbage_collection(site: Website) ->
 
 
 def test_readers_share_a_text_only_within_their_time_zone_and_without_buttons() -> None:
-    speech = WORDS("en")
-    text = speech.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
+    l10n = WORDS("en")
+    text = l10n.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
     body = (text, Actions((Button("Publish", "note", ()),)))
     rendered: dict[Hashable, str] = {}
 
     def share(zone: str, token: str) -> str:
-        html = Renderer(make_environment(), Reader(speech, zone), Keys(token, "n"), "")
+        html = Renderer(make_environment(), Reader(l10n, zone), Keys(token, "n"), "")
         return html.share(rendered, "text", lambda: html.elements(body))
 
     first = share("Asia/Bangkok", "first-token")
@@ -235,11 +235,11 @@ def test_readers_share_a_text_only_within_their_time_zone_and_without_buttons() 
 
 
 def test_time_zones_share_a_part_unless_a_part_within_it_has_a_time() -> None:
-    speech = WORDS("en")
-    text = speech.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
+    l10n = WORDS("en")
+    text = l10n.text("{at}", at=datetime(2026, 5, 7, 10, tzinfo=UTC))
     rendered: dict[Hashable, str] = {}
     for zone, hour in (("Asia/Bangkok", "17:00"), ("America/Panama", "05:00")):
-        html = Renderer(make_environment(), Reader(speech, zone), None, "")
+        html = Renderer(make_environment(), Reader(l10n, zone), None, "")
         inner = partial(html.share, rendered, "inner", partial(html.elements, (text,)))
         inner()
 

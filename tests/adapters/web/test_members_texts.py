@@ -23,8 +23,8 @@ def write_page(text: str) -> str:
 
 
 def write_mail(text: str) -> str:
-    speech = WORDS("en")
-    return Writer(WORDS, "https://x.test", "UTC").write_mail(speech.card("News", speech.prose(text))).html
+    l10n = WORDS("en")
+    return Writer(WORDS, "https://x.test", "UTC").write_mail(l10n.card("News", l10n.prose(text))).html
 
 
 @pytest.mark.parametrize("write", [write_page, write_mail])

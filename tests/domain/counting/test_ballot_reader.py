@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.text.catalogues import languages, load_speeches
+from adapters.text.catalogues import languages, load_localizers
 from bot.domain.counting.ballot_reader import BallotReader
 from bot.domain.counting.motion import CHOICES
 from bot.domain.profiles import BallotForm
 
-WORDS = load_speeches()("en").vocabulary
+WORDS = load_localizers()("en").vocabulary
 ABSTAIN = {"abstain": ["abstain"]}
 COLOURS = {"a": ["Red"], "b": ["Green"], "c": ["Dark blue"]}
 
@@ -127,7 +127,7 @@ def test_an_order_is_heard_from_left_to_right(line: str, choice: str) -> None:
 def test_a_yes_that_is_and_or_if_in_another_language_chooses_where_nothing_else_does(
     line: str, choice: str
 ) -> None:
-    spoken = [(key, load_speeches()(code).names("choice", key)) for key in CHOICES for code in languages()]
+    spoken = [(key, load_localizers()(code).names("choice", key)) for key in CHOICES for code in languages()]
     synonyms = {key: [name for one, names in spoken for name in names if one == key] for key in CHOICES}
 
     assert BallotReader(BallotForm.ONE, {}, WORDS, synonyms).read(line).choice == choice

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.community import find, read_community
-from adapters.text.catalogues import load_speeches
+from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_table_text
 from bot.domain import spelling
 from bot.domain.community import OrganisationRow
@@ -37,13 +37,13 @@ groups: {all: {kind: plenary, name: {en: everybody, fr: tout le monde}}}
     "harbour.yaml",
 )
 
-ENGLISH, FRENCH = load_speeches()("en"), load_speeches()("fr")
+ENGLISH, FRENCH = load_localizers()("en"), load_localizers()("fr")
 NAMES = list_column_names([ENGLISH, FRENCH])
 LANGUAGES = tuple(
     (name, code)
     for code in ("en", "fr")
-    for speech in (ENGLISH, FRENCH)
-    for name in speech.names("language", code)
+    for l10n in (ENGLISH, FRENCH)
+    for name in l10n.names("language", code)
 )
 HEADER = "name,class,parent,votes,delegate,alternate,mail,language"
 
