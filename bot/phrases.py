@@ -96,7 +96,7 @@ class Localizer:
         name, begins = choose_name(meeting.names, self.language), to_local(meeting.starts_at, meeting.zone)
         if is_dated:
             return name
-        message = marked("{meeting} {month} {year}")
+        message = gettext_noop("{meeting} {month} {year}")
         title = self.words(message, meeting=name, month=self.month(begins), year=begins.year)
         return title[:1].upper() + title[1:]
 
@@ -108,7 +108,7 @@ class Localizer:
         hour, place = f"{local:%H:%M}", self.place(zone)
         if place.startswith("UTC"):
             return f"{hour} {place}"
-        return self.words(marked("{hour} ({place} time)"), hour=hour, place=place)
+        return self.words(gettext_noop("{hour} ({place} time)"), hour=hour, place=place)
 
     def day_and_hour(self, at: datetime, zone: str) -> str:
         """The same for an instant, with its day: “Tue, 6 Oct, 14:00 (Rome time)”."""
@@ -118,7 +118,7 @@ class Localizer:
     def join_some(self, names: Sequence[str], of: int) -> str:
         """The first names of a longer list, and how many more there are."""
         joined, more = ", ".join(names), of - len(names)
-        both = marked("{names} and {count} more")
+        both = gettext_noop("{names} and {count} more")
         return self.words(both, names=joined, count=more) if more > 0 else joined
 
     def say(self, message: str, **values: Value) -> views.Spans:
@@ -297,6 +297,6 @@ def fit_localizers(localizers: Localizers, community: Community) -> Localizers:
     return lambda language: localizers(language).fit(community)
 
 
-def marked(message: str) -> str:
+def gettext_noop(message: str) -> str:
     """Returns `message` unchanged. It marks a text for translation that is shown elsewhere."""
     return message

@@ -97,7 +97,9 @@ def _find_texts(label: ast.expr, definition: ast.stmt) -> Iterator[str]:
     match label:
         case ast.Constant(value=str(text)) if text:
             yield text
-        case ast.Call(func=ast.Attribute(attr="words") | ast.Name(id="marked" | "phrase"), args=[text, *_]):
+        case ast.Call(
+            func=ast.Attribute(attr="words") | ast.Name(id="gettext_noop" | "phrase"), args=[text, *_]
+        ):
             yield from _find_texts(text, definition)
         case ast.IfExp(body=body, orelse=orelse):
             yield from (*_find_texts(body, definition), *_find_texts(orelse, definition))

@@ -14,19 +14,23 @@ from zipfile import ZIP_STORED, ZipFile
 from adapters.files import write_zip
 from adapters.teams import NAME
 from adapters.text.catalogues import SOURCE, languages, load_localizers
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 
 FILES = ("manifest.json", "color.png", "outline.png")
 TEXTS = {
-    "name.full": marked("Plenary: working groups, updates and votes"),
-    "description.short": marked("Working groups, updates and votes of your community"),
-    "description.full": marked(
+    "name.full": gettext_noop("Plenary: working groups, updates and votes"),
+    "description.short": gettext_noop("Working groups, updates and votes of your community"),
+    "description.full": gettext_noop(
         "Join the working groups of your community, post updates and vote, together with members who use "
         "Slack or only a browser. One list of voters, one deadline, one result. Write help to begin."
     ),
 }
 """The app's name and descriptions, by their keys in the manifest."""
-MENU = marked("Post as update"), marked("Share this message as news of your group"), marked("Join a group")
+MENU = (
+    gettext_noop("Post as update"),
+    gettext_noop("Share this message as news of your group"),
+    gettext_noop("Join a group"),
+)
 """The texts of the menus that are no command's summary."""
 _SCHEMA = "https://developer.microsoft.com/json-schemas/teams/v{version}/MicrosoftTeams.{kind}.json"
 WITH_SLASH_COMMANDS = "1.29"

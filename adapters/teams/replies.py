@@ -21,7 +21,7 @@ from adapters.teams.payloads import Arrival
 from adapters.teams.reference import PERSONAL, Posted, Reference
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from bot.phrases import Localizers, marked
+from bot.phrases import Localizers, gettext_noop
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
 from bot.sending.bounded_dict import BoundedDict
@@ -31,9 +31,9 @@ MOST = 10_000  # answers that wait to be sent, and answers whose id we remember
 RECEIPTS_AT_ONCE = 3
 """Teams allows a tenant 30 calls per second. If a hall's receipts all went at once, most would be refused."""
 
-ANSWERED = marked("I answered you privately.")
-CANNOT_WRITE = marked("I cannot write to you privately yet. Add me to your chats, then ask again.")
-CANNOT_SHOW = marked("I got this. To see my answers, add me to your chats.")
+ANSWERED = gettext_noop("I answered you privately.")
+CANNOT_WRITE = gettext_noop("I cannot write to you privately yet. Add me to your chats, then ask again.")
+CANNOT_SHOW = gettext_noop("I got this. To see my answers, add me to your chats.")
 
 log = logging.getLogger("plenary.teams")
 

@@ -9,7 +9,7 @@ from bot.commands.command import Command, Takes
 from bot.commands.context import Context, Value
 from bot.commands.values import resolve_values
 from bot.domain.refusal import NotAllowed, Refusal
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Args
 from bot.views import Choice, Form, Input
 
@@ -128,4 +128,4 @@ def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusa
 
 def _build_empty_refusal(ctx: Context, kind: type[Refusal]) -> Refusal:
     title = ctx.l10n.words(ctx.command.title or ctx.command.summary)
-    return kind(marked("There is nothing to choose for “{label}” right now"), label=title)
+    return kind(gettext_noop("There is nothing to choose for “{label}” right now"), label=title)

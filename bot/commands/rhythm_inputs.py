@@ -10,17 +10,17 @@ from bot.commands.context import Context
 from bot.commands.forms import read_option
 from bot.domain.rhythm_grammar import Repetition, read_repetition
 from bot.domain.rhythms import Rhythm, find_place, fit_rhythm
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 
 _RHYTHMS = {
-    Rhythm.WEEKLY.value: marked("Every week"),
-    Rhythm.FORTNIGHTLY.value: marked("Every two weeks"),
-    Rhythm.FOUR_WEEKLY.value: marked("Every four weeks"),
-    f"{Rhythm.MONTHLY}::1": marked("Every month, in its first week"),
-    f"{Rhythm.MONTHLY}::2": marked("Every month, in its second week"),
-    f"{Rhythm.MONTHLY}::3": marked("Every month, in its third week"),
-    f"{Rhythm.MONTHLY}::4": marked("Every month, in its fourth week"),
-    Rhythm.MONTHLY_LAST.value: marked("Every month, in its last week"),
+    Rhythm.WEEKLY.value: gettext_noop("Every week"),
+    Rhythm.FORTNIGHTLY.value: gettext_noop("Every two weeks"),
+    Rhythm.FOUR_WEEKLY.value: gettext_noop("Every four weeks"),
+    f"{Rhythm.MONTHLY}::1": gettext_noop("Every month, in its first week"),
+    f"{Rhythm.MONTHLY}::2": gettext_noop("Every month, in its second week"),
+    f"{Rhythm.MONTHLY}::3": gettext_noop("Every month, in its third week"),
+    f"{Rhythm.MONTHLY}::4": gettext_noop("Every month, in its fourth week"),
+    Rhythm.MONTHLY_LAST.value: gettext_noop("Every month, in its last week"),
 }
 """By the values that `read_repetition` reads."""
 

@@ -1,6 +1,6 @@
 """The types with which each subject declares its private messages and reminders.
 
-A field that takes a sentence takes it in English, inside `marked(…)`, so that it gets translated.
+A field that takes a sentence takes it in English, inside `gettext_noop(…)`, so that it gets translated.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Text
 
@@ -24,7 +24,7 @@ History = Mapping[int, Sequence[datetime]]
 Render = Callable[[Transaction, Prompt, Member, Localizer, str], Card | None]
 """Builds a card for the reader of a prompt. The last argument is the address of our pages."""
 
-_ANY_TOPIC = marked("A notice")
+_ANY_TOPIC = gettext_noop("A notice")
 
 
 @dataclass(frozen=True, slots=True)

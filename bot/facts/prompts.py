@@ -10,7 +10,7 @@ from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.audience import choose_audience, list_recipients
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -55,7 +55,7 @@ def list_secretaries(tx: Transaction, *_: object) -> list[Recipient]:
     return [Recipient(member) for member in tx.people.list_with_role("secretary")]
 
 
-AS_SECRETARY = marked("You run the secretariat, which looks after what is missing.")
+AS_SECRETARY = gettext_noop("You run the secretariat, which looks after what is missing.")
 """Why a secretary gets a reminder."""
 
 

@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.people import Conversation
 from bot.views import Card, Style
@@ -126,6 +126,6 @@ def _render_over(tx: Transaction, prompt: Prompt, member: Member, l10n: Localize
     return render_allowed(tx, prompt, member, l10n, url) or ended
 
 
-_TOPIC = marked("Request for a channel")
+_TOPIC = gettext_noop("Request for a channel")
 CHANNEL_ASKED = PromptKind("channel-asked", _render_request, afterwards=_render_over, topic=_TOPIC)
 CHANNEL_ALLOWED = PromptKind("channel-allowed", render_allowed, topic=_TOPIC)

@@ -14,7 +14,7 @@ from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import tell
 from bot.facts.update_buttons import offer_update
 from bot.groups.cards.updates import name_update_topic, render_content, render_preview
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style
 
@@ -58,7 +58,7 @@ SUGGESTED = PromptKind(
     "update-suggested",
     _render_suggestion,
     afterwards=_render_answered,
-    topic=marked("Request for news"),
+    topic=gettext_noop("Request for news"),
     waits=True,
 )
 

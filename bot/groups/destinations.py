@@ -14,7 +14,7 @@ from bot.facts.groups import list_postable_groups
 from bot.groups import prompts, publishing
 from bot.groups.joining import build_outsider_refusal
 from bot.groups.unposted import ANSWERED_WITHIN, list_awaiting_news
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.reading.group_names import list_named_groups
 
 
@@ -47,7 +47,7 @@ def require_group(ctx: Context, group: Group) -> None:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if group.id not in list_own_groups(ctx):
         raise build_outsider_refusal(
-            marked("You are not in {group}, so you cannot write its updates."), group
+            gettext_noop("You are not in {group}, so you cannot write its updates."), group
         )
 
 

@@ -12,7 +12,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Line
 
@@ -22,7 +22,7 @@ LONGEST_PURPOSE = 200
 """In code points."""
 MOST_WORDS = 8
 """Longer names would not be found when they are typed."""
-_LABELS = {"name": marked("Name ({language})"), "purpose": marked("Purpose ({language})")}
+_LABELS = {"name": gettext_noop("Name ({language})"), "purpose": gettext_noop("Purpose ({language})")}
 
 
 def list_fields(ctx: Context, name: str) -> dict[str, str]:

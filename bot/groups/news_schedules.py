@@ -16,7 +16,7 @@ from bot.facts.prompt_kinds import PromptKind
 from bot.groups.cards import news_schedules as cards
 from bot.groups.cards.news_requests import render_request_over
 from bot.groups.news_requests import REQUEST_KIND
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 
 LATEST = timedelta(hours=12)
@@ -28,7 +28,7 @@ NEWS_SCHEDULED = PromptKind(
     "news-scheduled",
     cards.render_request,
     afterwards=render_request_over,
-    topic=marked("Request for news"),
+    topic=gettext_noop("Request for news"),
     why=cards.explain_request,
     waits=True,
     skips_absent=True,

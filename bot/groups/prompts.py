@@ -49,7 +49,7 @@ from bot.groups.cards.roles import (
     render_vacancy_over,
 )
 from bot.groups.news_requests import REQUEST_KIND
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
 
@@ -134,7 +134,7 @@ REPORT_DUE = Reminder(
     whom="leads",
     why=_explain_report,
     can_nudge=meeting_facts.is_for_next_meeting,
-    label=marked("Reports due"),
+    label=gettext_noop("Reports due"),
 )
 
 
@@ -162,14 +162,14 @@ NEWS_DUE = Reminder(
     "any-news",
     news_requests.render_planned_request,
     afterwards=news_requests.render_request_over,
-    topic=marked("Request for news"),
+    topic=gettext_noop("Request for news"),
     deadlines=_list_next_meeting,
     due=_find_report_deadline,
     readers=_list_silent,
     waits_for_return=True,
     whom="members",
-    why=marked("Your organisation had not written in your group since the last meeting."),
-    label=marked("Request for news"),
+    why=gettext_noop("Your organisation had not written in your group since the last meeting."),
+    label=gettext_noop("Request for news"),
 )
 NEWS_ASKED = PromptKind(
     REQUEST_KIND,

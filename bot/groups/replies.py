@@ -14,7 +14,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.remarks import Remark, RemarkKind
 from bot.facts.prompt_kinds import PromptKind
 from bot.groups.cards import replies as cards
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.votes import remarks
 from bot.votes.cards.remarks import render_gone
@@ -26,13 +26,13 @@ REPLIED = PromptKind(
     "replied",
     cards.render_replied,
     afterwards=lambda _tx, _prompt, _member, l10n, _url: render_gone(l10n),
-    why=marked("You wrote this update, or replied to it."),
+    why=gettext_noop("You wrote this update, or replied to it."),
 )
-REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden, topic=marked("Your reply was hidden"))
+REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden, topic=gettext_noop("Your reply was hidden"))
 UNCONFIRMED = PromptKind(
     "reply-unconfirmed",
     cards.render_unconfirmed,
-    topic=marked("Your reply stays in its thread"),
+    topic=gettext_noop("Your reply stays in its thread"),
     right=Action.HELP,
 )
 CUT = PromptKind("remark-cut", cards.render_cut, is_moment=True)

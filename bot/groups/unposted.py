@@ -19,7 +19,7 @@ from bot.facts.update_buttons import offer_update
 from bot.groups import prompts
 from bot.groups.cards import updates as cards
 from bot.groups.news_schedules import NEWS_SCHEDULED
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style
 
@@ -114,5 +114,5 @@ def _render_over(tx: Transaction, _prompt: Prompt, member: Member, l10n: Localiz
 
 
 UNPOSTED = PromptKind(
-    "unposted", _render_unposted, afterwards=_render_over, topic=marked("Request for news"), waits=True
+    "unposted", _render_unposted, afterwards=_render_over, topic=gettext_noop("Request for news"), waits=True
 )

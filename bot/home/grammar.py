@@ -16,7 +16,7 @@ from bot.domain.policy import Action, can_be_allowed
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES
 from bot.facts.agenda import list_agenda_items
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.votes.choosers import choose_vote
 
 
@@ -62,7 +62,7 @@ def _list_last_meeting(ctx: Context) -> list[tuple[str, str]]:
 
 _OPEN_VOTES = choose_vote(*LIVE_STATES).options
 _CLOSED_VOTES = choose_vote(*COUNTED_STATES).options
-_NEW_CALL = Route("call", marked("{group} Friday 15:00"))
+_NEW_CALL = Route("call", gettext_noop("{group} Friday 15:00"))
 
 NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "group": {
@@ -82,7 +82,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "poll": {
         Verb.LIST: Route("answers", suffix="own"),
         Verb.SHOW: Route("answers", "3", suffix="own"),
-        Verb.NEW: Route("poll", marked("“Lunch?” “Pizza” “Curry”")),
+        Verb.NEW: Route("poll", gettext_noop("“Lunch?” “Pizza” “Curry”")),
         Verb.EDIT: Route("editpoll", "3"),
         Verb.CLOSE: Route("endpoll", "3"),
         Verb.DELETE: Route("deletepoll", "3"),
@@ -96,7 +96,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
             right=Action.SEE,
             otherwise=Route("result", things=_CLOSED_VOTES),
         ),
-        Verb.NEW: Route("motion", marked("Adopt the work plan?")),
+        Verb.NEW: Route("motion", gettext_noop("Adopt the work plan?")),
         Verb.EDIT: Route("redraft", "12", otherwise=Route("change", "12", things=_OPEN_VOTES)),
         Verb.CLOSE: Route("close", "12"),
         Verb.DELETE: Route("void", "12", otherwise=Route("discard", "12")),
@@ -119,7 +119,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "agenda": {
         Verb.LIST: Route("agenda"),
         Verb.SHOW: Route("agenda", "1"),
-        Verb.NEW: Route("item", marked("Budget for next year")),
+        Verb.NEW: Route("item", gettext_noop("Budget for next year")),
         Verb.EDIT: Route("time-item", "4", things=_list_items, right=Action.RUN_GROUP),
         Verb.CLOSE: Route("freeze"),
         Verb.DELETE: Route("item-step", "4", suffix="drop", things=_list_items, right=Action.RUN_GROUP),

@@ -38,7 +38,7 @@ from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.sign_ups import render_registration_over
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.meetings.routine import PUBLISH_NOTICE
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -62,12 +62,12 @@ LAST_CALL = Reminder(
     "last-call",
     cards.render_last_call,
     afterwards=render_registration_over,
-    topic=marked("Last call to sign up"),
+    topic=gettext_noop("Last call to sign up"),
     deadlines=list_coming_meeting_starts,
     readers=_list_undecided,
     whom="delegates",
     why=explain_delegate,
-    label=marked("Last call to sign up"),
+    label=gettext_noop("Last call to sign up"),
     repeats=REGISTRATION,
     skips_absent=True,
     is_to_do=False,  # the list finds a missing sign-up without this message
@@ -91,13 +91,13 @@ EVE = Reminder(
     "eve",
     _render_eve,
     afterwards=cards.render_eve_over,
-    topic=marked("The meeting begins soon"),
+    topic=gettext_noop("The meeting begins soon"),
     deadlines=list_coming_meeting_starts,
     readers=_list_coming,
     whom="participants",
     why=explain_coming,
     asks_nothing=True,
-    label=marked("The meeting begins soon"),
+    label=gettext_noop("The meeting begins soon"),
 )
 
 
@@ -158,16 +158,16 @@ SESSION = Reminder(
     "session",
     _render_coming_session,
     afterwards=_render_session,
-    topic=marked("The link, shortly before each session"),
+    topic=gettext_noop("The link, shortly before each session"),
     deadlines=_list_sessions,
     readers=_list_online,
     whom="participants",
-    why=marked("You get this because you join online."),
+    why=gettext_noop("You get this because you join online."),
     channel_key=_build_session_key,
     asks_nothing=True,
     punctual=True,
     waits=False,
-    label=marked("The link, shortly before each session"),
+    label=gettext_noop("The link, shortly before each session"),
     belongs_to=_is_session_of,
 )
 
@@ -210,15 +210,15 @@ OUTCOME = Reminder(
     "outcome",
     _render_due_outcome,
     afterwards=_render_outcome,
-    topic=marked("What was decided"),
+    topic=gettext_noop("What was decided"),
     deadlines=_list_outcomes,
     readers=_list_outcome_readers,
     whom="everybody",
-    why=marked("Everybody gets this after a meeting."),
+    why=gettext_noop("Everybody gets this after a meeting."),
     has_start=True,
     asks_nothing=True,
     optional=True,
-    label=marked("What was decided"),
+    label=gettext_noop("What was decided"),
     belongs_to=_is_outcome_of,
 )
 
@@ -245,12 +245,12 @@ def _list_minutes_readers(tx: Transaction, deadline: Deadline, *_: object) -> li
 MINUTES = Reminder(
     "minutes",
     cards.render_published,
-    topic=marked("Minutes"),
+    topic=gettext_noop("Minutes"),
     deadlines=_list_published,
     readers=_list_minutes_readers,
     channels=lambda tx, _meeting_id: (tx.groups.plenary.id,),
     whom="participants",
-    why=marked("Everybody gets this after a meeting."),
+    why=gettext_noop("Everybody gets this after a meeting."),
     has_start=True,
     asks_nothing=True,
     optional=True,

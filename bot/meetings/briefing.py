@@ -18,7 +18,7 @@ from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_unt
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.changes import render_current
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -85,7 +85,7 @@ def _render_old_briefing(tx: Transaction, prompt: Prompt, member: Member, l10n: 
     return briefing or render_current(read_meeting(tx, prompt.subject_id), l10n)
 
 
-_TOPIC = marked("Briefing")
+_TOPIC = gettext_noop("Briefing")
 
 
 BRIEFING = Reminder(

@@ -14,7 +14,7 @@ from bot.facts.changes import find_telling_time
 from bot.facts.prompt_kinds import PromptKind
 from bot.meetings.calendar_entries import Difference, list_all_differences, list_differences
 from bot.meetings.cards.calendar_invitations import build_invitation, render_invitation
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -42,9 +42,9 @@ def _render(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, ur
 CALENDAR_INVITATION = PromptKind(
     "calendar-invitation",
     _render,
-    topic=marked("A mail for your calendar"),
+    topic=gettext_noop("A mail for your calendar"),
     right=Action.HELP,  # somebody who has left gets the cancellations
-    why=marked("This mail keeps your calendar up to date."),
+    why=gettext_noop("This mail keeps your calendar up to date."),
 )
 """Always a mail, also for people in a chat. It is left out if another mail has taken its event along."""
 

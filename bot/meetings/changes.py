@@ -28,7 +28,7 @@ from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_ev
 from bot.meetings.cards.changes import render_change, render_current, render_invited_change
 from bot.meetings.cards.rescheduling import render_open_at_move
 from bot.meetings.prompts import REGISTRATION
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Card
@@ -80,13 +80,13 @@ MEETING_CHANGED = PromptKind(
     collects=True,
     comes_first=True,
     for_invited=_render_for_invited,
-    why=marked("You get this because you have heard of this meeting or take part in it."),
+    why=gettext_noop("You get this because you have heard of this meeting or take part in it."),
     calendar=list_meeting_events,
 )
 OPEN_AT_MOVE = PromptKind(
     "open-at-move",
     render_open_at_move,
-    topic=marked("New date for the meeting"),
+    topic=gettext_noop("New date for the meeting"),
     right=Action.OPEN_PLENARY_VOTE,
 )
 

@@ -22,7 +22,7 @@ from bot.meetings.cards.sign_ups import (
 )
 from bot.minutes.cards.actions import render_action_over, render_due_action
 from bot.minutes.prompts import ACTION_GIVEN, ACTION_TOPIC
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
 
@@ -36,15 +36,15 @@ REGISTRATION = Reminder(
     "registration",
     render_registration_request,
     afterwards=render_registration_over,
-    topic=marked("Signing up for the meeting"),
+    topic=gettext_noop("Signing up for the meeting"),
     deadlines=facts.list_coming_meeting_starts,
     readers=_list_unanswered,
     for_invited=render_invited_request,
     whom="everybody",
-    why=marked("You had not said if you are coming."),
+    why=gettext_noop("You had not said if you are coming."),
     can_nudge=facts.is_for_next_meeting,
     skips_absent=True,
-    label=marked("“Are you coming?”"),
+    label=gettext_noop("“Are you coming?”"),
 )
 MISSING = Reminder(
     "missing",

@@ -25,7 +25,7 @@ from bot.minutes.name_grammar import (
     insert_label,
     insert_representatives,
 )
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Chart, Divider, Element, Fields, Link, Prose, Span, Spans, Strong, Table, Text
 
@@ -36,7 +36,11 @@ _WORD = re.compile(r"[^\W\d_]{3,}")
 _CHAIR = "the chair"
 _SECRETARIAT = "the secretariat"
 _MEMBER = "a member"
-_PHRASES = {_CHAIR: marked("The chair"), _SECRETARIAT: marked("The secretariat"), _MEMBER: marked("A member")}
+_PHRASES = {
+    _CHAIR: gettext_noop("The chair"),
+    _SECRETARIAT: gettext_noop("The secretariat"),
+    _MEMBER: gettext_noop("A member"),
+}
 """The words for the labels that are no organisation. Versions store the keys."""
 _FIRST_MARK = 0x100000
 """Unicode leaves the characters from here on to private use."""

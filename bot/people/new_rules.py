@@ -20,7 +20,7 @@ from bot.facts.changes import Facts, find_outdated, read_heard, tell_change
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import NEWS_FOR, list_secretary_ids, tell
 from bot.people.cards import community_settings as cards
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style, Text
 
@@ -96,7 +96,7 @@ NEW_RULES = PromptKind(
     waits=True,
     collects=True,
     comes_first=True,
-    why=marked("Everybody hears of a new meeting day and of new rules for votes."),
+    why=gettext_noop("Everybody hears of a new meeting day and of new rules for votes."),
 )
 SETTINGS_LOST = PromptKind("settings-lost", _render_lost, is_moment=True, right=Action.ADMINISTER)
 

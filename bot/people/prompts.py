@@ -23,7 +23,7 @@ from bot.people.cards import (
     own_data,
     workspaces,
 )
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -42,14 +42,18 @@ CLAIM = PromptKind(
 )
 CONFIRMED = PromptKind("confirmed", claims.render_confirmed, is_moment=True)
 REFUSED_CLAIM = PromptKind(
-    "refused-claim", claims.render_refused, is_moment=True, topic=marked("Not confirmed"), right=Action.HELP
+    "refused-claim",
+    claims.render_refused,
+    is_moment=True,
+    topic=gettext_noop("Not confirmed"),
+    right=Action.HELP,
 )
 
 SAME_PERSON = PromptKind(
     "same-person",
     corrections.render_same_person,
     afterwards=corrections.render_same_person_over,
-    topic=marked("Is this one person?"),
+    topic=gettext_noop("Is this one person?"),
     is_to_do=True,
     right=Action.ADMINISTER,
 )
@@ -57,37 +61,37 @@ LINK = PromptKind(
     "link",
     corrections.render_link_request,
     is_moment=True,
-    topic=marked("Link an account"),
+    topic=gettext_noop("Link an account"),
     right=Action.HELP,
 )
-OFFICE = PromptKind("office", _render_offices, topic=marked("Offices"), right=Action.HELP)
+OFFICE = PromptKind("office", _render_offices, topic=gettext_noop("Offices"), right=Action.HELP)
 MAIL_CODE = PromptKind(
     "mail-code",
-    topic=marked("A code for your mail address"),
-    why=marked("If you have not asked for it, do nothing: no mail will come here."),
+    topic=gettext_noop("A code for your mail address"),
+    why=gettext_noop("If you have not asked for it, do nothing: no mail will come here."),
     has_secret=True,
     awaited=True,
     right=Action.HELP,
 )
 MAIL_SIGN_IN = PromptKind(
     "mail-sign-in",
-    topic=marked("Your link to sign in"),
-    why=marked("If you have not asked for it, do nothing: nobody is signed in."),
+    topic=gettext_noop("Your link to sign in"),
+    why=gettext_noop("If you have not asked for it, do nothing: nobody is signed in."),
     has_secret=True,
     awaited=True,
     right=Action.HELP,
 )
 MAIL_INVITATION = PromptKind(
     INVITATION_KIND,
-    topic=marked("Your invitation"),
+    topic=gettext_noop("Your invitation"),
     why=code_mails.explain_invitation,
     has_secret=True,
     right=Action.HELP,
 )
 MAIL_WELCOME = PromptKind(
     "mail-welcome",
-    topic=marked("Your link to sign in"),
-    why=marked("You get this because Plenary was set up with your address."),
+    topic=gettext_noop("Your link to sign in"),
+    why=gettext_noop("You get this because Plenary was set up with your address."),
     has_secret=True,
     right=Action.HELP,
 )
@@ -113,36 +117,39 @@ HANDOVER_ORGANISATION = PromptKind(
 )
 
 CONNECTION_CUT = PromptKind(
-    "connection-cut", workspaces.render_cut, topic=marked("A connection was cut"), right=Action.ADMINISTER
+    "connection-cut",
+    workspaces.render_cut,
+    topic=gettext_noop("A connection was cut"),
+    right=Action.ADMINISTER,
 )
 SECRET_EXPIRES = PromptKind(
     "secret-expires",
     workspaces.render_expiring_secret,
-    topic=marked("A secret had to be renewed"),
+    topic=gettext_noop("A secret had to be renewed"),
     right=Action.ADMINISTER,
 )
 WORKSPACE_WAITS = PromptKind(
     "workspace-waits",
     workspaces.render_waiting_workspace,
-    topic=marked("A workspace wanted to take part"),
+    topic=gettext_noop("A workspace wanted to take part"),
     right=Action.ADMINISTER,
 )
 ADMITTED = PromptKind("admitted", workspaces.render_admitted, is_moment=True, right=Action.HELP)
 
 LEFT = PromptKind(
-    "left", leaving.render_left, topic=marked("Somebody has left"), right=Action.HELP, waits=True
+    "left", leaving.render_left, topic=gettext_noop("Somebody has left"), right=Action.HELP, waits=True
 )
 ACTION_OWNERLESS = PromptKind(
     "action-ownerless",
     leaving.render_ownerless,
-    topic=marked("An action without an owner"),
+    topic=gettext_noop("An action without an owner"),
     waits=True,
     right=Action.ADMINISTER,
 )
 TO_BE_FORGOTTEN = PromptKind(
     "to-be-forgotten",
     own_data.render_erasure_notice,
-    topic=marked("An erasure of your data was planned"),
+    topic=gettext_noop("An erasure of your data was planned"),
     right=Action.HELP,
 )
 ACCOUNT_ENDED = PromptKind("account-ended", leaving.render_account_ended, is_moment=True, right=Action.HELP)
@@ -156,13 +163,13 @@ ACCOUNT_CLOSED = PromptKind(
     right=Action.ADMINISTER,
 )
 
-_ENQUIRY_TOPIC = marked("A message to the secretariat")
+_ENQUIRY_TOPIC = gettext_noop("A message to the secretariat")
 ENQUIRY = PromptKind(
     "enquiry",
     enquiries.render_enquiry,
     afterwards=enquiries.render_enquiry_over,
     topic=_ENQUIRY_TOPIC,
-    why=marked("You get this because you run the secretariat."),
+    why=gettext_noop("You get this because you run the secretariat."),
     writer=enquiries.find_writer,
     is_to_do=True,
     right=Action.ADMINISTER,

@@ -10,12 +10,12 @@ from bot.domain.votes.quick_polls import QuickPoll
 from bot.facts.groups import list_member_ids
 from bot.facts.prompt_kinds import PromptKind
 from bot.facts.prompts import NEWS_FOR, tell
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
 from bot.votes.cards import quick_polls as cards
 
-_TOPIC = marked("Quick poll")
+_TOPIC = gettext_noop("Quick poll")
 
 
 def _get_group_id(tx: Transaction, poll_id: int) -> int:
@@ -38,7 +38,7 @@ DATE_ASKED = PromptKind(
     channels=lambda tx, poll_id: (_get_group_id(tx, poll_id),),
 )
 DATE_FOUND = PromptKind(
-    "date-found", cards.render_message, topic=_TOPIC, why=marked("You asked this question."), waits=True
+    "date-found", cards.render_message, topic=_TOPIC, why=gettext_noop("You asked this question."), waits=True
 )
 
 

@@ -28,7 +28,7 @@ from bot.facts.endorsements import (
 )
 from bot.facts.routine import find_vote_item
 from bot.facts.usage import uses_mandates
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Button, plain
@@ -211,9 +211,9 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
         return fits[0].subject
     close = fits or _find_similar(wanted, possible) or possible
     refusal = Refusal(
-        marked("“{words}” can mean several things.")
+        gettext_noop("“{words}” can mean several things.")
         if fits
-        else marked("“{words}” is not an output, nor a group with a mandate."),
+        else gettext_noop("“{words}” is not an output, nor a group with a mandate."),
         words=words,
         remedy=_suggest_candidates(close),
     )

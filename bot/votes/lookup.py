@@ -18,7 +18,7 @@ from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.facts.votes import lock_vote
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.votes.cards.questions import say_question
 
@@ -107,7 +107,7 @@ def offer_vote(ctx: Context, refusal: Refusal, vote: Vote) -> Refusal:
 def _build_unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:
     """A hidden draft gets the same words as a number that does not exist."""
     word = stamps.drop_stamp(ctx.text("vote"))
-    return kind(marked("I cannot find vote {word}."), word=word).offer("See votes", "votes")
+    return kind(gettext_noop("I cannot find vote {word}."), word=word).offer("See votes", "votes")
 
 
 def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:

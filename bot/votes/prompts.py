@@ -19,7 +19,7 @@ from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.minutes import find_minutes_of
 from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR, tell
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
 from bot.votes.cards import consensus, mails, minutes_news, notices, reminders
@@ -152,7 +152,7 @@ OWN_RESULT = PromptKind(
     "own-result",
     mails.render_result,
     topic=_name_topic,
-    why=marked("You get this because you opened the vote."),
+    why=gettext_noop("You get this because you opened the vote."),
     waits=True,
 )
 RESERVE = PromptKind("reserve", notices.render_reserve, afterwards=reminders.render_answer, topic=_name_topic)
@@ -191,7 +191,10 @@ RETRACTED = PromptKind(
 
 UNCLEAR = PromptKind("unclear", notices.render_doubt, afterwards=notices.render_vote_over, topic=_name_topic)
 MINUTES_COMMENT = PromptKind(
-    "note-comment", minutes_news.render_comment, topic=marked("A comment on the minutes"), right=Action.DECIDE
+    "note-comment",
+    minutes_news.render_comment,
+    topic=gettext_noop("A comment on the minutes"),
+    right=Action.DECIDE,
 )
 HIDDEN = PromptKind("hidden", notices.render_hidden, afterwards=notices.render_vote_over, topic=_name_topic)
 

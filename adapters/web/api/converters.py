@@ -24,15 +24,15 @@ from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
-from bot.phrases import Localizer, Localizers, marked
+from bot.phrases import Localizer, Localizers, gettext_noop
 from bot.ports import Transaction
 
 NOTICES = {
-    schemas.Worth.SHARED: marked("Shared, not endorsed."),
-    schemas.Worth.PENDING: marked("The result is not final yet."),
-    schemas.Worth.DECIDED: marked("Decided by {body}."),
-    schemas.Worth.ENDORSED: marked("Endorsed by {body}"),
-    schemas.Worth.CANCELLED: marked("This vote is cancelled."),
+    schemas.Worth.SHARED: gettext_noop("Shared, not endorsed."),
+    schemas.Worth.PENDING: gettext_noop("The result is not final yet."),
+    schemas.Worth.DECIDED: gettext_noop("Decided by {body}."),
+    schemas.Worth.ENDORSED: gettext_noop("Endorsed by {body}"),
+    schemas.Worth.CANCELLED: gettext_noop("This vote is cancelled."),
 }
 
 

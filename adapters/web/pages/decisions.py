@@ -23,7 +23,7 @@ from bot.facts.usage import uses_outputs
 from bot.home.cards import search
 from bot.minutes.cards import minutes
 from bot.minutes.search import EDITIONS
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -33,12 +33,12 @@ LONGEST = 200
 """Characters of a search text."""
 
 _KINDS = {
-    PieceKind.VOTE: marked("Votes"),
-    PieceKind.DECISION: marked("Decisions of the room"),
-    PieceKind.OUTPUT: marked("Outputs"),
-    PieceKind.UPDATE: marked("Updates"),
-    PieceKind.CALL: marked("Calls"),
-    PieceKind.MINUTES: marked("Minutes"),
+    PieceKind.VOTE: gettext_noop("Votes"),
+    PieceKind.DECISION: gettext_noop("Decisions of the room"),
+    PieceKind.OUTPUT: gettext_noop("Outputs"),
+    PieceKind.UPDATE: gettext_noop("Updates"),
+    PieceKind.CALL: gettext_noop("Calls"),
+    PieceKind.MINUTES: gettext_noop("Minutes"),
 }
 
 

@@ -19,27 +19,27 @@ from adapters.web import forms, session
 from adapters.web.site import Site
 from adapters.web.stored_answers import DONE
 from adapters.web.visits import Visit, own_path
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Overloaded
 
 log = logging.getLogger("plenary.web")
 _FAILURES = {
-    403: marked("This page is too old, or not open to you. Load it again."),
-    404: marked("This page does not exist."),
-    410: marked("This person is forgotten already."),
-    413: marked("That was too long."),
-    429: marked("Too many requests. Wait a moment, then try again."),
-    500: marked("I could not do this. Nothing changed."),
-    503: marked("Too busy right now. Nothing changed. Try again in a moment."),
+    403: gettext_noop("This page is too old, or not open to you. Load it again."),
+    404: gettext_noop("This page does not exist."),
+    410: gettext_noop("This person is forgotten already."),
+    413: gettext_noop("That was too long."),
+    429: gettext_noop("Too many requests. Wait a moment, then try again."),
+    500: gettext_noop("I could not do this. Nothing changed."),
+    503: gettext_noop("Too busy right now. Nothing changed. Try again in a moment."),
 }
 _FAILED_VIEWS = _FAILURES | {
-    500: marked("I could not show this page. Try again in a moment."),
-    503: marked("Too busy right now. Load this page again in a moment."),
+    500: gettext_noop("I could not show this page. Try again in a moment."),
+    503: gettext_noop("Too busy right now. Load this page again in a moment."),
 }
 """For pages that people only open. “Nothing changed” could sound as if an earlier step had failed."""
-_NOT_UNDERSTOOD = marked("I did not understand what your browser sent. Nothing changed.")
-_NOT_READY = marked("This file is not ready yet. Load this page again in a minute.")
-_NOT_WRITTEN = marked("I could not write this file. Choose another format, or read it on its page.")
+_NOT_UNDERSTOOD = gettext_noop("I did not understand what your browser sent. Nothing changed.")
+_NOT_READY = gettext_noop("This file is not ready yet. Load this page again in a minute.")
+_NOT_WRITTEN = gettext_noop("I could not write this file. Choose another format, or read it on its page.")
 Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
 
 

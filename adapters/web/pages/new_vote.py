@@ -27,7 +27,7 @@ from bot.domain.policy import ANYTHING, Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
@@ -40,10 +40,10 @@ LOOKED_AT = 30
 ASK = "ask"
 DECIDE = "decide"
 """The addresses of the two forms. Older links have “choose” for the second."""
-_TITLES = {ASK: marked("Ask quickly"), DECIDE: marked("Decide formally")}
+_TITLES = {ASK: gettext_noop("Ask quickly"), DECIDE: gettext_noop("Decide formally")}
 _MEANS = {
-    ASK: marked("Learn what people think, within days. It decides nothing."),
-    DECIDE: marked("Yes or no, or one of several options. The result decides."),
+    ASK: gettext_noop("Learn what people think, within days. It decides nothing."),
+    DECIDE: gettext_noop("Yes or no, or one of several options. The result decides."),
 }
 _FORM = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})/change")
 

@@ -12,21 +12,23 @@ from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.people.people import Platform
 from bot.domain.spelling import hash_text
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 
 BACK = "/slack/oauth_redirect"
 """The address to which Slack sends people back. The app's manifest contains it too."""
 _KIND = "installing"
 _WHY = {
-    Failure.CANCELLED: marked("Nothing was installed."),
-    Failure.EXPIRED: marked("That took too long, or was used before."),
-    Failure.WHOLE_ORGANISATION: marked(
+    Failure.CANCELLED: gettext_noop("Nothing was installed."),
+    Failure.EXPIRED: gettext_noop("That took too long, or was used before."),
+    Failure.WHOLE_ORGANISATION: gettext_noop(
         "I cannot be installed for a whole organisation. Choose one workspace."
     ),
-    Failure.UNREACHABLE: marked("Slack cannot install me right now. Try again later."),
-    Failure.MISCONFIGURED: marked("Slack does not accept this app. Its operator must check the settings."),
-    Failure.FORBIDDEN: marked("Your workspace does not allow this. Ask one of its administrators."),
-    Failure.ACCOUNT: marked(
+    Failure.UNREACHABLE: gettext_noop("Slack cannot install me right now. Try again later."),
+    Failure.MISCONFIGURED: gettext_noop(
+        "Slack does not accept this app. Its operator must check the settings."
+    ),
+    Failure.FORBIDDEN: gettext_noop("Your workspace does not allow this. Ask one of its administrators."),
+    Failure.ACCOUNT: gettext_noop(
         "Your Slack account needs a confirmed mail address or two-factor authentication first."
     ),
 }

@@ -23,15 +23,15 @@ from bot.minutes.public import select_edition
 from bot.minutes.references import read_item_number
 from bot.minutes.sent_content import preview_content
 from bot.minutes.typed_names import list_possible_names
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Divider, Element, Spans, Style, Text, plain
 
 _STATES = {
-    MinutesState.DRAFT: (marked("Draft"), "soon"),
-    MinutesState.CIRCULATED: (marked("Sent round"), "info"),
-    MinutesState.AGREED: (marked("Agreed"), "good"),
-    MinutesState.PUBLISHED: (marked("Published"), "good"),
+    MinutesState.DRAFT: (gettext_noop("Draft"), "soon"),
+    MinutesState.CIRCULATED: (gettext_noop("Sent round"), "info"),
+    MinutesState.AGREED: (gettext_noop("Agreed"), "good"),
+    MinutesState.PUBLISHED: (gettext_noop("Published"), "good"),
 }
 
 _read_stored = lru_cache(1)(minutes_versions.read_content)
@@ -107,7 +107,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
     editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, l10n) if edits else []
     printed = {section.item for section in sections}
     has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
-    word, tone = _STATES[wanted.state] if is_present else (marked("Earlier version"), "")
+    word, tone = _STATES[wanted.state] if is_present else (gettext_noop("Earlier version"), "")
     if wanted.version is None and not is_preview:
         word, tone = _STATES[MinutesState.DRAFT]
     return {

@@ -28,7 +28,7 @@ from bot.elections.cards.elections import (
 )
 from bot.elections.cards.seats import explain_missing_rights, name_seats
 from bot.facts import elections as facts
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Strong, Style, Text, plain
 from bot.votes.cards.winners import SECRET_RANKING, say_seat
@@ -101,12 +101,12 @@ def render_consent_request(
 
 
 _CONSENTS = {
-    Consent.ASKED: marked("The time to answer has passed."),
-    Consent.ACCEPTED: marked("You have accepted."),
-    Consent.DECLINED: marked("You have declined."),
-    Consent.WITHDRAWN: marked("You have withdrawn."),
+    Consent.ASKED: gettext_noop("The time to answer has passed."),
+    Consent.ACCEPTED: gettext_noop("You have accepted."),
+    Consent.DECLINED: gettext_noop("You have declined."),
+    Consent.WITHDRAWN: gettext_noop("You have withdrawn."),
 }
-_OFFER_ENDINGS = {**_CONSENTS, Consent.DECLINED: marked("The seat is not offered to you any more.")}
+_OFFER_ENDINGS = {**_CONSENTS, Consent.DECLINED: gettext_noop("The seat is not offered to you any more.")}
 """A runner-up whom the secretariat has skipped is stored as having declined."""
 
 

@@ -29,7 +29,7 @@ from bot.elections.offices import name_office, provide_seats
 from bot.elections.stages import end_nominations
 from bot.facts.elections import name_candidate
 from bot.facts.meetings import find_current_meeting
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Form
 
@@ -54,9 +54,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     profile = next((one for one in ctx.tx.community.profiles if one.election), None)
     is_secret = profile and profile.secrecy is not Secrecy.OPEN
     hint = (
-        marked("Everybody can stand or nominate until then. The vote is secret.")
+        gettext_noop("Everybody can stand or nominate until then. The vote is secret.")
         if is_secret
-        else marked("Everybody can stand or nominate until then.")
+        else gettext_noop("Everybody can stand or nominate until then.")
     )
     office, people, when = ctx.command.params
     params = (office, replace(people, optional=False), replace(when, hint=hint))

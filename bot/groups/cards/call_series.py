@@ -12,28 +12,28 @@ from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
 from bot.domain.rhythms import LAST, Rhythm, find_place
 from bot.groups.cards import calls
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_facts
 
 _WEEKLY = {
-    Rhythm.WEEKLY: marked("every {weekday}"),
-    Rhythm.FORTNIGHTLY: marked("every other {weekday}"),
-    Rhythm.FOUR_WEEKLY: marked("every four weeks on {weekday}"),
+    Rhythm.WEEKLY: gettext_noop("every {weekday}"),
+    Rhythm.FORTNIGHTLY: gettext_noop("every other {weekday}"),
+    Rhythm.FOUR_WEEKLY: gettext_noop("every four weeks on {weekday}"),
 }
 _MONTHLY = {
-    1: marked("every first {weekday} of the month"),
-    2: marked("every second {weekday} of the month"),
-    3: marked("every third {weekday} of the month"),
-    4: marked("every fourth {weekday} of the month"),
-    LAST: marked("every last {weekday} of the month"),
+    1: gettext_noop("every first {weekday} of the month"),
+    2: gettext_noop("every second {weekday} of the month"),
+    3: gettext_noop("every third {weekday} of the month"),
+    4: gettext_noop("every fourth {weekday} of the month"),
+    LAST: gettext_noop("every last {weekday} of the month"),
 }
 _WITHOUT_DAY = {
-    Rhythm.WEEKLY: marked("Every week"),
-    Rhythm.FORTNIGHTLY: marked("Every two weeks"),
-    Rhythm.FOUR_WEEKLY: marked("Every four weeks"),
-    Rhythm.MONTHLY: marked("Every month, same week and weekday"),
-    Rhythm.MONTHLY_LAST: marked("Every month, in its last week"),
+    Rhythm.WEEKLY: gettext_noop("Every week"),
+    Rhythm.FORTNIGHTLY: gettext_noop("Every two weeks"),
+    Rhythm.FOUR_WEEKLY: gettext_noop("Every four weeks"),
+    Rhythm.MONTHLY: gettext_noop("Every month, same week and weekday"),
+    Rhythm.MONTHLY_LAST: gettext_noop("Every month, in its last week"),
 }
 
 
@@ -107,7 +107,9 @@ def render_series(tx: Transaction, series: Series, reader: Member | None, l10n: 
     if call is None:
         group = tx.groups.get(series.group_id)
         return l10n.card(l10n.words("{group}’s regular calls have ended", group=group))
-    when = l10n.say(marked("Now: {at}") if call.is_live(tx.now) else marked("Next: {at}"), at=call.starts_at)
+    when = l10n.say(
+        gettext_noop("Now: {at}") if call.is_live(tx.now) else gettext_noop("Next: {at}"), at=call.starts_at
+    )
     buttons = calls.list_buttons(call, tx.now, l10n, calls.choose_excuse(tx, call, reader, l10n))
     return l10n.card(
         name_series(tx, series, l10n),

@@ -11,7 +11,7 @@ from bot.domain.groups.mandates import sort_deliverables
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text, join_facts
 
@@ -63,16 +63,16 @@ def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Ite
 
 
 _MEANS = {
-    GroupState.PROPOSED: marked("It is proposed. You can join once the secretariat has approved it."),
-    GroupState.APPROVED: marked("It is approved and can be joined."),
-    GroupState.ACTIVE: marked("It is active."),
-    GroupState.UNDER_REVIEW: marked(
+    GroupState.PROPOSED: gettext_noop("It is proposed. You can join once the secretariat has approved it."),
+    GroupState.APPROVED: gettext_noop("It is approved and can be joined."),
+    GroupState.ACTIVE: gettext_noop("It is active."),
+    GroupState.UNDER_REVIEW: gettext_noop(
         "It is under review: what has become of its mandate, and how does it go on?"
     ),
-    GroupState.EXTENDED: marked("Its mandate is extended."),
-    GroupState.DORMANT: marked("It is dormant: an update wakes it."),
-    GroupState.COMPLETED: marked("It has completed its work."),
-    GroupState.CLOSED: marked("It is closed."),
+    GroupState.EXTENDED: gettext_noop("Its mandate is extended."),
+    GroupState.DORMANT: gettext_noop("It is dormant: an update wakes it."),
+    GroupState.COMPLETED: gettext_noop("It has completed its work."),
+    GroupState.CLOSED: gettext_noop("It is closed."),
 }
 
 

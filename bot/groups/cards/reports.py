@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.facts.people import name_in_document, name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
 from bot.groups.cards.replies import offer_reply
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
 from bot.votes.cards.questions import name_question
@@ -26,9 +26,9 @@ CHARACTERS = 240
 EXCERPT = 600
 """Characters of a report that a question shows."""
 _STATES = {
-    ReportState.ON_TRACK: marked("On track"),
-    ReportState.NEEDS_HELP: marked("Needs help"),
-    ReportState.STALLED: marked("Stalled"),
+    ReportState.ON_TRACK: gettext_noop("On track"),
+    ReportState.NEEDS_HELP: gettext_noop("Needs help"),
+    ReportState.STALLED: gettext_noop("Stalled"),
 }
 
 

@@ -30,7 +30,7 @@ from bot.groups.cards.call_attendance import count_expected, render_expected
 from bot.groups.cards.call_series import describe_pattern, offer_dates
 from bot.groups.forms import list_run_groups
 from bot.groups.joining import build_outsider_refusal
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Element, Style
 
@@ -271,4 +271,4 @@ def switch_reminders(ctx: Context) -> Reply:
 
 def _require_membership(ctx: Context, group: Group) -> None:
     if group.id not in list_own_groups(ctx):
-        raise build_outsider_refusal(marked("You are not in {group}."), group)
+        raise build_outsider_refusal(gettext_noop("You are not in {group}."), group)

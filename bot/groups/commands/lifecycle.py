@@ -25,7 +25,7 @@ from bot.groups.cards import lifecycle, mandates
 from bot.groups.decisions import DECISION, read_decision, read_long_text
 from bot.groups.forms import build_group_form
 from bot.groups.lifecycle import plan_next_step, take_step
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
 
@@ -47,20 +47,20 @@ def _list_steps(ctx: Context) -> list[tuple[str, str]]:
 STEP = Param("step", Takes.WORD, "Step", options=_list_steps, key=True)
 
 _TITLES = {
-    GroupMove.APPROVE: marked("Approve {group}"),
-    GroupMove.EXTEND: marked("Extend {group}"),
-    GroupMove.COMPLETE: marked("Complete {group}"),
-    GroupMove.CLOSE: marked("Close {group}"),
-    GroupMove.DORMANT: marked("Make {group} dormant"),
-    GroupMove.REVIVE: marked("Revive {group}"),
+    GroupMove.APPROVE: gettext_noop("Approve {group}"),
+    GroupMove.EXTEND: gettext_noop("Extend {group}"),
+    GroupMove.COMPLETE: gettext_noop("Complete {group}"),
+    GroupMove.CLOSE: gettext_noop("Close {group}"),
+    GroupMove.DORMANT: gettext_noop("Make {group} dormant"),
+    GroupMove.REVIVE: gettext_noop("Revive {group}"),
 }
 _ACTS = {
-    GroupMove.APPROVE: marked("Approve the group"),
-    GroupMove.EXTEND: marked("Extend the mandate"),
-    GroupMove.COMPLETE: marked("Complete the group"),
-    GroupMove.CLOSE: marked("Close the group"),
-    GroupMove.DORMANT: marked("Make it dormant"),
-    GroupMove.REVIVE: marked("Revive the group"),
+    GroupMove.APPROVE: gettext_noop("Approve the group"),
+    GroupMove.EXTEND: gettext_noop("Extend the mandate"),
+    GroupMove.COMPLETE: gettext_noop("Complete the group"),
+    GroupMove.CLOSE: gettext_noop("Close the group"),
+    GroupMove.DORMANT: gettext_noop("Make it dormant"),
+    GroupMove.REVIVE: gettext_noop("Revive the group"),
 }
 
 

@@ -24,13 +24,13 @@ from bot.groups.decisions import DECISION, find_named_vote, read_decision
 from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
 from bot.groups.lifecycle import take_step
 from bot.groups.prompts import MANDATE_ADOPTED
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
 
 router = Router()
 
-_LINES = marked("One per line. If you reword a text, keep its number.")
+_LINES = gettext_noop("One per line. If you reword a text, keep its number.")
 PURPOSE = Param("purpose", Takes.TEXT, "Purpose", after="purpose")
 OBJECTIVES = Param("objectives", Takes.LINES, "Objectives", hint=_LINES)
 DELIVERABLES = Param(

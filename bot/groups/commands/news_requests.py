@@ -34,7 +34,7 @@ from bot.groups.commands.news_schedules import (
 )
 from bot.groups.commands.reports import REPORTED, require_reporting
 from bot.groups.news_requests import Audience, find_audience
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Several
 
@@ -49,7 +49,7 @@ MOST_NAMED = 8
 ASKED = replace(REPORTED, key=True)
 QUESTION = Param("text", Takes.TEXT, "Question", optional=True, shaped=True, limit=LONGEST_REQUEST)
 REPEAT = replace(HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.l10n.words("Once, now")), *list_rhythms(ctx)])
-DAY = replace(WEEKDAY, hint=marked("Day and hour matter only if it repeats."))
+DAY = replace(WEEKDAY, hint=gettext_noop("Day and hour matter only if it repeats."))
 HOUR = Param("hour", Takes.WORD, "Hour, in each member’s time zone", optional=True)
 
 

@@ -25,7 +25,7 @@ from bot.groups.commands.mandate_drafts import DELIVERABLES, END, OBJECTIVES, PU
 from bot.groups.lifecycle import tell_members
 from bot.groups.names import build_translations, check_names, check_purpose, make_slug, read_translated
 from bot.groups.prompts import COME_TO
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Style
 
@@ -115,7 +115,7 @@ def _refuse_mandate(ctx: Context) -> Reply:
 def _read_kind(ctx: Context) -> GroupKind:
     if "kind" not in ctx.values:
         return GroupKind.WORKING
-    unknown = marked("A group of the kind “{word}” cannot be proposed.")
+    unknown = gettext_noop("A group of the kind “{word}” cannot be proposed.")
     return ctx.choose("group kind", _KINDS, ctx.text("kind"), unknown)
 
 

@@ -10,16 +10,16 @@ from bot.domain.groups.groups import can_be_joined
 from bot.domain.policy import Action
 from bot.facts.groups import list_postable_groups
 from bot.home.grammar import NOUNS, Verb, list_usable, write_line
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.views import Card, Text, Typed
 from bot.votes.new_votes import may_start
 from bot.votes.reading.polls import SETTINGS
 
 SHORT_FORMS = {
-    "group": marked("join {group}"),
-    "update": marked("update The course is confirmed"),
-    "poll": marked("poll Lunch? Pizza, Curry"),
-    "vote": marked("vote 12 yes"),
+    "group": gettext_noop("join {group}"),
+    "update": gettext_noop("update The course is confirmed"),
+    "poll": gettext_noop("poll Lunch? Pizza, Curry"),
+    "vote": gettext_noop("vote 12 yes"),
 }
 """What people do most often with a noun. It needs no verb."""
 

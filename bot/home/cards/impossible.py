@@ -12,7 +12,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.groups import list_postable_groups
 from bot.home.cards.guesses import can_use, offer_secretariat
 from bot.home.cards.offers import OFFERS, Offer
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Button
 
@@ -22,74 +22,74 @@ def _open_form(**values: str) -> str:
     return " ".join(Args.from_names({**values, EDIT: "yes"}).to_button())
 
 
-_POST = Offer(marked("Post as update"), "preview-update", "{news}")
-_PEOPLE = Offer(marked("People"), "people")
+_POST = Offer(gettext_noop("Post as update"), "preview-update", "{news}")
+_PEOPLE = Offer(gettext_noop("People"), "people")
 _NO_PROXY = (
-    marked("I cannot give your vote to a proxy"),
+    gettext_noop("I cannot give your vote to a proxy"),
     (
-        Offer(marked("Name an alternate"), "delegate", "alternate"),
-        Offer(marked("See votes"), "votes"),
-        Offer(marked("Say when I am away"), "away"),
+        Offer(gettext_noop("Name an alternate"), "delegate", "alternate"),
+        Offer(gettext_noop("See votes"), "votes"),
+        Offer(gettext_noop("Say when I am away"), "away"),
     ),
 )
 _NO_CLOSING = (
-    marked("The secretariat pauses, closes and reopens groups"),
-    (Offer(marked("Review a mandate"), "review"),),
+    gettext_noop("The secretariat pauses, closes and reopens groups"),
+    (Offer(gettext_noop("Review a mandate"), "review"),),
 )
 IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
     "proxy": _NO_PROXY,
     "alternate": _NO_PROXY,
-    "tell all": (marked("Only the secretariat can write to all members"), (_POST,)),
+    "tell all": (gettext_noop("Only the secretariat can write to all members"), (_POST,)),
     "own reminder": (
-        marked("I cannot set a personal reminder"),
+        gettext_noop("I cannot set a personal reminder"),
         (
-            Offer(marked("Give an action"), "action", _open_form(text="{text}")),
-            Offer(marked("My to-do list"), "home"),
+            Offer(gettext_noop("Give an action"), "action", _open_form(text="{text}")),
+            Offer(gettext_noop("My to-do list"), "home"),
         ),
     ),
     "export people": (
-        marked("I cannot export a list of people"),
-        (Offer(marked("See the meeting"), "meeting"), _PEOPLE),
+        gettext_noop("I cannot export a list of people"),
+        (Offer(gettext_noop("See the meeting"), "meeting"), _PEOPLE),
     ),
     "add to group": (
-        marked("Members join by themselves, or the secretariat adds them"),
+        gettext_noop("Members join by themselves, or the secretariat adds them"),
         (
-            Offer(marked("Give a role"), "role", action=Action.RUN_GROUP),
-            Offer(marked("Join a group"), "join"),
+            Offer(gettext_noop("Give a role"), "role", action=Action.RUN_GROUP),
+            Offer(gettext_noop("Join a group"), "join"),
         ),
     ),
     "hand over": (
-        marked("Only the secretariat can name a new lead"),
-        (Offer(marked("Hand-over sheet"), "handover"),),
+        gettext_noop("Only the secretariat can name a new lead"),
+        (Offer(gettext_noop("Hand-over sheet"), "handover"),),
     ),
     "close group": _NO_CLOSING,
     "pause group": _NO_CLOSING,
-    "edit group": (marked("Only the secretariat can rename or describe a group"), ()),
+    "edit group": (gettext_noop("Only the secretariat can rename or describe a group"), ()),
     "change vote": (
-        marked("You can change your vote until the vote closes"),
-        (Offer(marked("See votes"), "votes"),),
+        gettext_noop("You can change your vote until the vote closes"),
+        (Offer(gettext_noop("See votes"), "votes"),),
     ),
     "secrecy": (
-        marked("Each vote says who sees your choice: a public one shows it after the close"),
-        (Offer(marked("See votes"), "votes"),),
+        gettext_noop("Each vote says who sees your choice: a public one shows it after the close"),
+        (Offer(gettext_noop("See votes"), "votes"),),
     ),
     "nudge": (
-        marked("I remind voters by myself before a vote closes"),
-        (Offer(marked("Who has not voted"), "votes", "missing"), _POST),
+        gettext_noop("I remind voters by myself before a vote closes"),
+        (Offer(gettext_noop("Who has not voted"), "votes", "missing"), _POST),
     ),
     "nudge sign-ups": (
-        marked("I remind people by myself to sign up for the meeting"),
-        (Offer(marked("See the meeting"), "meeting"), _POST),
+        gettext_noop("I remind people by myself to sign up for the meeting"),
+        (Offer(gettext_noop("See the meeting"), "meeting"), _POST),
     ),
-    "invite": (marked("Only the secretariat can invite people"), ()),
-    "propose": (marked("Only the secretariat can create a group"), ()),
-    "contact details": (marked("I cannot give out contact details"), (_PEOPLE,)),
-    "private message": (marked("I cannot pass a message to one person"), (_POST, _PEOPLE)),
+    "invite": (gettext_noop("Only the secretariat can invite people"), ()),
+    "propose": (gettext_noop("Only the secretariat can create a group"), ()),
+    "contact details": (gettext_noop("I cannot give out contact details"), (_PEOPLE,)),
+    "private message": (gettext_noop("I cannot pass a message to one person"), (_POST, _PEOPLE)),
     "translate text": (
-        marked("I cannot translate texts or files"),
-        (_POST, Offer(marked("Change the language"), "language")),
+        gettext_noop("I cannot translate texts or files"),
+        (_POST, Offer(gettext_noop("Change the language"), "language")),
     ),
-    "errand": (marked("I cannot book, order or pay for anything"), ()),
+    "errand": (gettext_noop("I cannot book, order or pay for anything"), ()),
 }
 """A sentence and the nearest offers, for readers who may use none of the intention's `OFFERS`."""
 

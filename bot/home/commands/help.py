@@ -27,7 +27,7 @@ from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
 from bot.home.grammar import NOUNS
 from bot.home.listed_commands import is_in_use, is_listed, list_params
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Fields, Form, Spans, Text, Typed
 from bot.votes.cards.ballots import write_example_ballot
@@ -57,7 +57,7 @@ SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
 
 
 def _build_search_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    return build_form(ctx, replace(ctx.command, params=(SEARCHED,), title=marked("Search")), values)
+    return build_form(ctx, replace(ctx.command, params=(SEARCHED,), title=gettext_noop("Search")), values)
 
 
 @router.command(
@@ -186,15 +186,15 @@ def _advise_secretariat(l10n: Localizer) -> list[Text]:
 
 
 SUBJECTS = {
-    "votes": marked("Votes"),
-    "elections": marked("Elections"),
-    "groups": marked("Groups"),
-    "meetings": marked("Meetings"),
-    "minutes": marked("Minutes"),
-    "people": marked("People"),
-    "prompts": marked("Secretariat"),
-    "tools": marked("Other tools"),
-    "home": marked("You"),
+    "votes": gettext_noop("Votes"),
+    "elections": gettext_noop("Elections"),
+    "groups": gettext_noop("Groups"),
+    "meetings": gettext_noop("Meetings"),
+    "minutes": gettext_noop("Minutes"),
+    "people": gettext_noop("People"),
+    "prompts": gettext_noop("Secretariat"),
+    "tools": gettext_noop("Other tools"),
+    "home": gettext_noop("You"),
 }
 """The folders of the commands, by which the help groups them."""
 

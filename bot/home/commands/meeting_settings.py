@@ -39,7 +39,7 @@ from bot.home.commands.community_settings import (
 )
 from bot.meetings.commands.meeting_details import read_details
 from bot.people.cards import community_settings as cards
-from bot.phrases import Cell, marked
+from bot.phrases import Cell, gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form, Link, Style, Text, plain
 
@@ -48,19 +48,19 @@ router = Router()
 _NEVER = "never"
 _MONTHLY = "months:"
 _RHYTHMS = {
-    "weeks:1": marked("Every week"),
-    "weeks:2": marked("Every two weeks"),
-    "weeks:4": marked("Every four weeks"),
-    _MONTHLY: marked("Every month"),
+    "weeks:1": gettext_noop("Every week"),
+    "weeks:2": gettext_noop("Every two weeks"),
+    "weeks:4": gettext_noop("Every four weeks"),
+    _MONTHLY: gettext_noop("Every month"),
 }
 _MONTHS = tuple(tuple(range(first, 13, step)) for step in (2, 3, 6, 12) for first in range(1, step + 1))
 """Every second month, every quarter, twice a year, and once."""
 _WEEKS = {
-    1: marked("The first one in the month"),
-    2: marked("The second one in the month"),
-    3: marked("The third one in the month"),
-    4: marked("The fourth one in the month"),
-    LAST: marked("The last one in the month"),
+    1: gettext_noop("The first one in the month"),
+    2: gettext_noop("The second one in the month"),
+    3: gettext_noop("The third one in the month"),
+    4: gettext_noop("The fourth one in the month"),
+    LAST: gettext_noop("The last one in the month"),
 }
 _LENGTHS = tuple(minutes * MINUTE for minutes in (15, 30, 45, 60, 90, 120, 150, 180, 240, 300, 360, 480))
 _WITHOUT_CALENDAR = {"rhythm": _NEVER, "weekday": "0", "week": "1", "at": "18:00", "lasts": "120 min"}

@@ -17,7 +17,7 @@ from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
 from bot.domain.refusal import Refusal, name_parameter
 from bot.people.absences import write_last_day
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 
 router = Router()
@@ -94,12 +94,12 @@ def set_quiet_hours(ctx: Context) -> Reply:
 
 
 FREE = {
-    (SATURDAY, SUNDAY): marked("Not on Saturdays and Sundays."),
-    (FRIDAY, SATURDAY): marked("Not on Fridays and Saturdays."),
-    (THURSDAY, FRIDAY): marked("Not on Thursdays and Fridays."),
-    (FRIDAY, SUNDAY): marked("Not on Fridays and Sundays."),
-    (FRIDAY,): marked("Not on Fridays."),
-    (SATURDAY,): marked("Not on Saturdays."),
+    (SATURDAY, SUNDAY): gettext_noop("Not on Saturdays and Sundays."),
+    (FRIDAY, SATURDAY): gettext_noop("Not on Fridays and Saturdays."),
+    (THURSDAY, FRIDAY): gettext_noop("Not on Thursdays and Fridays."),
+    (FRIDAY, SUNDAY): gettext_noop("Not on Fridays and Sundays."),
+    (FRIDAY,): gettext_noop("Not on Fridays."),
+    (SATURDAY,): gettext_noop("Not on Saturdays."),
 }
 
 

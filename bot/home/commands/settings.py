@@ -19,7 +19,7 @@ from bot.facts.organisations import name_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
 from bot.people.cards.offices import list_seat_fields
-from bot.phrases import Cell, marked
+from bot.phrases import Cell, gettext_noop
 from bot.prompts.cards import reminders
 from bot.requests import Reply
 from bot.views import PAGES, Link, Strong
@@ -27,11 +27,11 @@ from bot.views import PAGES, Link, Strong
 router = Router()
 
 _LINK_NAMES = {
-    "meetings/*/briefing": marked("Open the briefing"),
-    "notes/*": marked("Open the minutes"),
-    "decisions": marked("Open the decisions"),
-    "*.ics": marked("Add to calendar"),
-    "*": marked("Open on the web"),
+    "meetings/*/briefing": gettext_noop("Open the briefing"),
+    "notes/*": gettext_noop("Open the minutes"),
+    "decisions": gettext_noop("Open the decisions"),
+    "*.ics": gettext_noop("Add to calendar"),
+    "*": gettext_noop("Open on the web"),
 }
 
 

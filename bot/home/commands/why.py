@@ -22,7 +22,7 @@ from bot.domain.votes.votes import Unit, Vote
 from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
 from bot.home.listed_commands import is_listed
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.arrivals import find_arrival
 from bot.prompts.kinds import ASKING, KINDS
@@ -46,10 +46,10 @@ MESSAGES = 5
 LOOKED_AT = 20
 """How many of the latest messages are searched for reasons."""
 STAGES: Mapping[Stage, str] = {
-    Stage.DELIVERED: marked("Sent {at}"),
-    Stage.UNDER_WAY: marked("On its way"),
-    Stage.WAITS: marked("Will arrive {at}, within your hours"),
-    Stage.UNREACHED: marked("Due {at}, and I could not send it"),
+    Stage.DELIVERED: gettext_noop("Sent {at}"),
+    Stage.UNDER_WAY: gettext_noop("On its way"),
+    Stage.WAITS: gettext_noop("Will arrive {at}, within your hours"),
+    Stage.UNREACHED: gettext_noop("Due {at}, and I could not send it"),
 }
 
 

@@ -21,7 +21,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons, must_sign_up
 from bot.minutes.cards import minutes as minutes_cards
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
 from bot.votes.cards import endorsements, questions
@@ -32,11 +32,11 @@ MOST_OUTCOMES = 5
 """How many results and decisions to name. The others are behind the button."""
 
 _BEGINS = {
-    0: marked("{meeting} begins today at {hour}"),
-    1: marked("{meeting} begins tomorrow at {hour}"),
+    0: gettext_noop("{meeting} begins today at {hour}"),
+    1: gettext_noop("{meeting} begins tomorrow at {hour}"),
 }
 """By the number of days until then."""
-_BEGINS_LATER = marked("{meeting} begins on {day} at {hour}")
+_BEGINS_LATER = gettext_noop("{meeting} begins on {day} at {hour}")
 
 
 def _count_days(tx: Transaction, at: datetime, zone: str) -> int:

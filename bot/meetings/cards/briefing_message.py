@@ -25,7 +25,7 @@ from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import name_slot, summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import (
     Button,
@@ -47,8 +47,8 @@ MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 OPENING_LINES, OPENING = 6, 400
 """Lines and characters of each report that a mail shows."""
 _JOINS_AND_VOTES = {
-    Attendance.IN: marked("You join in the room, and vote for {organisation}."),
-    Attendance.ONLINE: marked("You join online, and vote for {organisation}."),
+    Attendance.IN: gettext_noop("You join in the room, and vote for {organisation}."),
+    Attendance.ONLINE: gettext_noop("You join online, and vote for {organisation}."),
 }
 
 

@@ -33,7 +33,7 @@ from bot.meetings.item_choice import find_with_meeting
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.meetings.routine import open_at_item
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Text
 
@@ -130,7 +130,9 @@ def item(ctx: Context) -> Reply:
     )
     item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
     return ctx.done(
-        marked("On the agenda") if proposed.state is rules.ItemState.ACCEPTED else marked("Item proposed"),
+        gettext_noop("On the agenda")
+        if proposed.state is rules.ItemState.ACCEPTED
+        else gettext_noop("Item proposed"),
         cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
         *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
@@ -193,7 +195,7 @@ def refuse_closed(ctx: Context, meeting: Meeting) -> None:
 def _read_kind(ctx: Context) -> rules.ItemKind:
     if not ctx.text("kind"):
         return rules.ItemKind.DISCUSSION
-    unknown = marked("“{word}” is not a purpose of an item.")
+    unknown = gettext_noop("“{word}” is not a purpose of an item.")
     return ctx.choose("item kind", rules.ItemKind, ctx.text("kind"), unknown)
 
 
@@ -227,10 +229,10 @@ def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") ->
 
 
 _ACTS = {
-    "": marked("Save the item"),
-    "accept": marked("Accept the item"),
-    "order": marked("Move the item"),
-    "drop": marked("Take the item off"),
+    "": gettext_noop("Save the item"),
+    "accept": gettext_noop("Accept the item"),
+    "order": gettext_noop("Move the item"),
+    "drop": gettext_noop("Take the item off"),
 }
 
 
@@ -238,7 +240,7 @@ def _read_step(ctx: Context) -> str:
     step = ctx.text("step")
     if step in _MOVES:
         return step
-    return ctx.choose("item step", STEPS, step, marked("I do not understand “{word}” here."))
+    return ctx.choose("item step", STEPS, step, gettext_noop("I do not understand “{word}” here."))
 
 
 def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:

@@ -21,7 +21,7 @@ from bot.facts.places import find_places, read_parties
 from bot.meetings.commands.attendance import follow_marks, list_begun_sessions
 from bot.minutes.commands.minutes import MEETING, find_minuted_meeting
 from bot.minutes.commands.saving import open_editing, require_editable
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Strong, Style
 
@@ -73,7 +73,7 @@ def correct_attendance(ctx: Context) -> Reply:
     editing = open_editing(ctx)
     meeting = editing.meeting
     person = ctx.person()
-    unknown = marked("“{word}” does not say how they are there.")
+    unknown = gettext_noop("“{word}” does not say how they are there.")
     place = ctx.choose("presence", Presence, ctx.text("where"), unknown)
     parties = read_parties(ctx.tx, meeting)
     places = find_places(parties)

@@ -25,7 +25,7 @@ from bot.meetings.commands.agenda_items import add_item, refuse_closed
 from bot.meetings.item_choice import find_item
 from bot.meetings.meeting_choice import find_meeting, require_planned
 from bot.minutes.cards.item_names import name_item
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Button, Form, Link, Strong, plain
 from bot.votes.cards.backgrounds import render_background
@@ -61,7 +61,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return _ask_for_subject(ctx, values)
     about, subject_id, title = _find_subject(ctx)
     keys = (param for param in ctx.command.params if param.key)
-    text = replace(_TEXT, label=marked("A few words")) if about is About.MEETING else _TEXT
+    text = replace(_TEXT, label=gettext_noop("A few words")) if about is About.MEETING else _TEXT
     shown = {**values, "about": about.value, "number": str(subject_id)}
     command = replace(ctx.command, params=(*keys, text, _PAPERS))
     form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title),))
@@ -73,7 +73,7 @@ def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
     is_item = ctx.find_spelled("verb", About, values.get("about") or About.ITEM) is About.ITEM
     if not (is_item and _list_own_items(ctx)):
         return build_form(ctx, ctx.command, values)
-    item = replace(_NUMBER, label=marked("Agenda item"), options=_list_own_items)
+    item = replace(_NUMBER, label=gettext_noop("Agenda item"), options=_list_own_items)
     command = replace(ctx.command, params=(ctx.command.params[0], item))
     return build_form(ctx, command, {"about": About.ITEM.value})
 
@@ -127,7 +127,7 @@ def background(ctx: Context) -> Reply:
 
 def _find_subject(ctx: Context) -> tuple[About, int, str]:
     """What the reader may give a background, with its title."""
-    about = ctx.choose("verb", About, ctx.text("about"), marked("“{word}” cannot have a background."))
+    about = ctx.choose("verb", About, ctx.text("about"), gettext_noop("“{word}” cannot have a background."))
     number = ctx.text("number")
     match about:
         case About.MEETING:

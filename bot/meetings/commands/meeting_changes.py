@@ -32,7 +32,7 @@ from bot.meetings.meeting_choice import ANY_MEETING, MEETING, find_coming_meetin
 from bot.meetings.planning import plan_meeting
 from bot.meetings.rescheduling import announce_changes, confirm_move, drop_meeting, move_meeting
 from bot.meetings.sittings import PERIOD, ZONE, read_times
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Strong
 
@@ -262,7 +262,7 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
     for length_of_name in range(min(len(words), 4), 0, -1):
         if phase := ctx.find_spelled("phase", Phase, " ".join(words[:length_of_name])):
             return phase, ctx.text("when") or " ".join(words[length_of_name:])
-    unknown = marked("“{word}” names no phase of a meeting.")
+    unknown = gettext_noop("“{word}” names no phase of a meeting.")
     return ctx.choose("phase", Phase, " ".join(words), unknown), ctx.text("when")
 
 

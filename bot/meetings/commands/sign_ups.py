@@ -37,7 +37,7 @@ from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_c
 from bot.meetings.prompts import SIGNED_OFF
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, plain
@@ -221,11 +221,11 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
     if not is_signed_up(ctx.tx, meeting, organisation.id):
         return []
     stays = ctx.l10n.text(
-        marked(
+        gettext_noop(
             "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back."
         )
         if organisation.votes and ctx.tx.community.needs_sign_up
-        else marked("{organisation} stays signed up. Its delegate or alternate can take that back."),
+        else gettext_noop("{organisation} stays signed up. Its delegate or alternate can take that back."),
         organisation=organisation.name,
     )
     if not ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation)):

@@ -16,16 +16,16 @@ from bot.facts.hall import find_minuted_presences
 from bot.facts.meetings import find_named_chair
 from bot.facts.places import find_places, read_parties
 from bot.minutes.cards.persons import keep_for_members, list_names
-from bot.phrases import Cell, Localizer, marked
+from bot.phrases import Cell, Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
 
 _PRESENT = (Presence.IN, Presence.ONLINE)
 _LISTS: Mapping[Presence | None, str] = {
-    Presence.IN: marked("in the room"),
-    Presence.ONLINE: marked("online"),
-    Presence.ABSENT: marked("did not take part"),
-    None: marked("signed up, but not marked as present"),
+    Presence.IN: gettext_noop("in the room"),
+    Presence.ONLINE: gettext_noop("online"),
+    Presence.ABSENT: gettext_noop("did not take part"),
+    None: gettext_noop("signed up, but not marked as present"),
 }
 
 

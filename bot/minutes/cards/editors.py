@@ -14,7 +14,7 @@ from bot.minutes.content import Content
 from bot.minutes.passages import NEW_ITEM, Passage
 from bot.minutes.replaced_parts import WITH_REPORTS
 from bot.minutes.texts import Kind, Original, Texts
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Element, Line, Paragraph, Spans, Style, Text, join_sentences
 
@@ -23,18 +23,20 @@ AS_RECORDED = "-"
 GROWTH = 1000
 """Characters that a text may grow by, if it is nearly as long as its limit, or longer."""
 _LABELS = {
-    Kind.TITLE: marked("Title"),
-    Kind.REPORT: marked("The group’s report, as minuted"),
-    Kind.REQUEST: marked("The group’s request, as minuted"),
-    Kind.DISCUSSION: marked("Discussion"),
-    Kind.DECISION: marked("Decision"),
-    Kind.ACTION: marked("Action"),
-    Kind.PART: marked("Text"),
+    Kind.TITLE: gettext_noop("Title"),
+    Kind.REPORT: gettext_noop("The group’s report, as minuted"),
+    Kind.REQUEST: gettext_noop("The group’s request, as minuted"),
+    Kind.DISCUSSION: gettext_noop("Discussion"),
+    Kind.DECISION: gettext_noop("Decision"),
+    Kind.ACTION: gettext_noop("Action"),
+    Kind.PART: gettext_noop("Text"),
 }
 _MARKDOWN = (Kind.REPORT, Kind.DISCUSSION, Kind.PART)
 _HINTS = {
-    Kind.REPORT: marked("The group’s own text stays as it is."),
-    Kind.PART: marked("This text replaces the whole part. To go back to what is recorded, write only “-”."),
+    Kind.REPORT: gettext_noop("The group’s own text stays as it is."),
+    Kind.PART: gettext_noop(
+        "This text replaces the whole part. To go back to what is recorded, write only “-”."
+    ),
 }
 
 

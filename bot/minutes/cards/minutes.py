@@ -29,7 +29,7 @@ from bot.minutes.content import Content
 from bot.minutes.public import select_edition
 from bot.minutes.readers import list_rounds
 from bot.minutes.typed_names import hide_typed_names
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Code, Element, Link, Spans, Style, Text, join_list, join_sentences
 from bot.votes.cards import consensus, endorsements, questions
@@ -59,14 +59,14 @@ def write_title(tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_numbe
 
 
 _STATES = {
-    MinutesState.DRAFT: marked("a draft, not agreed yet"),
-    MinutesState.CIRCULATED: marked("sent out for corrections, not agreed yet"),
-    MinutesState.AGREED: marked("agreed, not published yet"),
-    MinutesState.PUBLISHED: marked("published"),
+    MinutesState.DRAFT: gettext_noop("a draft, not agreed yet"),
+    MinutesState.CIRCULATED: gettext_noop("sent out for corrections, not agreed yet"),
+    MinutesState.AGREED: gettext_noop("agreed, not published yet"),
+    MinutesState.PUBLISHED: gettext_noop("published"),
 }
 _EDITIONS = {
-    Edition.MEMBERS: marked("for members"),
-    Edition.PUBLIC: marked("for the public"),
+    Edition.MEMBERS: gettext_noop("for members"),
+    Edition.PUBLIC: gettext_noop("for the public"),
 }
 
 

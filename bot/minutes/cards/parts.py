@@ -33,19 +33,19 @@ from bot.minutes.cards.votes import (
     write_question,
 )
 from bot.minutes.texts import Original, Texts
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text
 
 TITLES = {
-    Part.MEETING: marked("The meeting"),
-    Part.ATTENDANCE: marked("Attendance"),
-    Part.AGENDA: marked("Agenda and discussion"),
-    Part.UPDATES: marked("More from the groups"),
-    Part.DECISIONS: marked("Decisions of the room"),
-    Part.VOTES: marked("Votes"),
-    Part.ELECTIONS: marked("Elections"),
-    Part.ACTIONS: marked("Actions"),
+    Part.MEETING: gettext_noop("The meeting"),
+    Part.ATTENDANCE: gettext_noop("Attendance"),
+    Part.AGENDA: gettext_noop("Agenda and discussion"),
+    Part.UPDATES: gettext_noop("More from the groups"),
+    Part.DECISIONS: gettext_noop("Decisions of the room"),
+    Part.VOTES: gettext_noop("Votes"),
+    Part.ELECTIONS: gettext_noop("Elections"),
+    Part.ACTIONS: gettext_noop("Actions"),
 }
 ORDER = (
     Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,

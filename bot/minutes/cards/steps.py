@@ -21,7 +21,7 @@ from bot.facts.votes import find_call
 from bot.minutes.cards.minutes import write_title
 from bot.minutes.readers import find_members_version
 from bot.minutes.unsent import find_unsent
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
@@ -178,8 +178,8 @@ def render_unsent(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) 
 
 
 _NEWS = {
-    MinutesState.DRAFT: marked("Minutes to correct: {meeting}"),
-    MinutesState.AGREED: marked("Minutes to publish: {meeting}"),
+    MinutesState.DRAFT: gettext_noop("Minutes to correct: {meeting}"),
+    MinutesState.AGREED: gettext_noop("Minutes to publish: {meeting}"),
 }
 
 

@@ -29,7 +29,7 @@ from bot.minutes.content import read_content
 from bot.minutes.references import read_decisions
 from bot.minutes.replaced_parts import find_part_text
 from bot.minutes.texts import Kind, Original, digest_text, tidy_lines
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Paragraph, Style
 from bot.votes.cards.endorsements import link_minutes
@@ -101,7 +101,7 @@ def _open_minutes(ctx: Context) -> Editing:
 
 
 def _read_part(ctx: Context) -> Part | None:
-    unknown = marked("The minutes have no part called “{word}”.")
+    unknown = gettext_noop("The minutes have no part called “{word}”.")
     return ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
 
 

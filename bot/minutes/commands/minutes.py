@@ -47,7 +47,7 @@ from bot.minutes.content import read_content
 from bot.minutes.readers import find_members_version, list_rounds
 from bot.minutes.sent_content import preview_content
 from bot.minutes.versions import draft_minutes, publish_minutes, send_corrections
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Style, Text
 from bot.votes.cards.consensus import build_own_buttons
@@ -87,7 +87,7 @@ def handle_minutes(ctx: Context) -> Reply:
         ctx.authorise(Action.SEE)
         return _show_minutes(ctx, find_minutes(ctx) if ctx.text("meeting") else _find_latest(ctx))
     ctx.authorise(Action.ADMINISTER)
-    unknown = marked("“{word}” is not a step of the minutes.")
+    unknown = gettext_noop("“{word}” is not a step of the minutes.")
     return _STEPS[ctx.choose("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 

@@ -19,7 +19,7 @@ from bot.facts.minutes import (
 )
 from bot.facts.votes import is_open, is_ready_to_certify
 from bot.minutes.cards import minutes as cards
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 
 
 def refuse_before_start(ctx: Context, meeting: Meeting) -> None:
@@ -85,9 +85,9 @@ def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
     vote = obstacle.vote
     if vote is None:
         changed = (
-            marked("A result has changed since version {number}.")
+            gettext_noop("A result has changed since version {number}.")
             if has_changed_result(ctx.tx, minutes)
-            else marked("A decision or a note has changed since version {number}.")
+            else gettext_noop("A decision or a note has changed since version {number}.")
         )
         refusal = Refusal(changed, number=minutes.latest.number, remedy="The minutes need a new version.")
         return refusal.offer("Send the corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)

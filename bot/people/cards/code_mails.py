@@ -14,7 +14,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import to_type
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Strong, Style, Text, link_button
 
@@ -64,10 +64,12 @@ def render_invitation(
 
 
 _REASONS = {
-    (True, True): marked("{person} of the secretariat has named you as the delegate of {organisation}."),
-    (True, False): marked("{person} of the secretariat invites you to take part for {organisation}."),
-    (False, True): marked("The secretariat has named you as the delegate of {organisation}."),
-    (False, False): marked("The secretariat invites you to take part for {organisation}."),
+    (True, True): gettext_noop(
+        "{person} of the secretariat has named you as the delegate of {organisation}."
+    ),
+    (True, False): gettext_noop("{person} of the secretariat invites you to take part for {organisation}."),
+    (False, True): gettext_noop("The secretariat has named you as the delegate of {organisation}."),
+    (False, False): gettext_noop("The secretariat invites you to take part for {organisation}."),
 }
 """By whether the inviter has a name, and whether the reader is a delegate."""
 

@@ -12,30 +12,30 @@ from bot.domain.rhythms import LAST, WEEKS
 from bot.domain.settings import collect_periods
 from bot.facts.votes import list_plenary_units
 from bot.groups.cards.call_series import name_days
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text, join_sentences
 from bot.votes.cards.rule_words import describe_quorum
 
 LABELS = {
-    Setting.RULE: marked("Meeting day"),
-    Setting.FIRST: marked("Meeting day"),
-    Setting.AT: marked("Hour"),
-    Setting.LASTS: marked("How long"),
-    Setting.PLACE: marked("Usual place"),
-    Setting.LINK: marked("Usual link"),
-    Setting.NOTICE: marked("People are asked to come"),
-    Setting.REPORTS: marked("Reports are due"),
-    Setting.BRIEFING: marked("The briefing goes out"),
-    Setting.QUORUM: marked("Quorum"),
-    Setting.OPEN_FOR: marked("Days to vote"),
+    Setting.RULE: gettext_noop("Meeting day"),
+    Setting.FIRST: gettext_noop("Meeting day"),
+    Setting.AT: gettext_noop("Hour"),
+    Setting.LASTS: gettext_noop("How long"),
+    Setting.PLACE: gettext_noop("Usual place"),
+    Setting.LINK: gettext_noop("Usual link"),
+    Setting.NOTICE: gettext_noop("People are asked to come"),
+    Setting.REPORTS: gettext_noop("Reports are due"),
+    Setting.BRIEFING: gettext_noop("The briefing goes out"),
+    Setting.QUORUM: gettext_noop("Quorum"),
+    Setting.OPEN_FOR: gettext_noop("Days to vote"),
 }
 _PLACES = {
-    1: marked("on the first {weekday}"),
-    2: marked("on the second {weekday}"),
-    3: marked("on the third {weekday}"),
-    4: marked("on the fourth {weekday}"),
-    LAST: marked("on the last {weekday}"),
+    1: gettext_noop("on the first {weekday}"),
+    2: gettext_noop("on the second {weekday}"),
+    3: gettext_noop("on the third {weekday}"),
+    4: gettext_noop("on the fourth {weekday}"),
+    LAST: gettext_noop("on the last {weekday}"),
 }
 _MOST_NAMED = 3
 _RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS.items()}

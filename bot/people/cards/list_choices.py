@@ -34,7 +34,7 @@ from bot.domain.people.organisation_columns import (
 from bot.domain.people.organisation_import import ListUnclear, OrganisationList
 from bot.domain.tables import ListRefused, Problem
 from bot.facts.organisations import list_classes
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Choice, Input, Several
 
@@ -44,19 +44,19 @@ MANY_COLUMNS = 20
 MOST_SHOWN = 60
 """characters of a word from the list in a label"""
 _FIELDS = {
-    "person": marked("Full name"),
-    "first-name": marked("First name"),
-    "last-name": marked("Last name"),
-    "mail": marked("Mail address"),
-    "name": marked("Organisation"),
-    "class": marked("Class"),
-    "group": marked("Groups"),
-    "role": marked("Role"),
-    "delegate": marked("Delegate"),
-    "alternate": marked("Alternate"),
-    "parent": marked("Part of"),
-    "votes": marked("Has a vote"),
-    "language": marked("Language"),
+    "person": gettext_noop("Full name"),
+    "first-name": gettext_noop("First name"),
+    "last-name": gettext_noop("Last name"),
+    "mail": gettext_noop("Mail address"),
+    "name": gettext_noop("Organisation"),
+    "class": gettext_noop("Class"),
+    "group": gettext_noop("Groups"),
+    "role": gettext_noop("Role"),
+    "delegate": gettext_noop("Delegate"),
+    "alternate": gettext_noop("Alternate"),
+    "parent": gettext_noop("Part of"),
+    "votes": gettext_noop("Has a vote"),
+    "language": gettext_noop("Language"),
 }
 _RARE_FIELDS = ("parent", "votes", "language")
 

@@ -10,32 +10,32 @@ from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, Kept
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import name_organisation
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Card, Element, Fields, Moment, Spans, Style
 
 _TITLES: Mapping[Kept, str] = {
-    Kept.PEOPLE: marked("Who you are"),
-    Kept.ROLES: marked("For whom you act"),
-    Kept.VOTES: marked("Your votes"),
-    Kept.WORDS: marked("Your comments and reasons"),
-    Kept.WORK: marked("What you did for others"),
-    Kept.MESSAGES: marked("What was sent to you"),
-    Kept.WORDINGS: marked("Earlier wordings"),
-    Kept.ABSENCES: marked("Your absences"),
-    Kept.READS: marked("What you have exported"),
+    Kept.PEOPLE: gettext_noop("Who you are"),
+    Kept.ROLES: gettext_noop("For whom you act"),
+    Kept.VOTES: gettext_noop("Your votes"),
+    Kept.WORDS: gettext_noop("Your comments and reasons"),
+    Kept.WORK: gettext_noop("What you did for others"),
+    Kept.MESSAGES: gettext_noop("What was sent to you"),
+    Kept.WORDINGS: gettext_noop("Earlier wordings"),
+    Kept.ABSENCES: gettext_noop("Your absences"),
+    Kept.READS: gettext_noop("What you have exported"),
 }
 _WHY: Mapping[Kept, str] = {
-    Kept.PEOPLE: marked("To know you again, and to write to you"),
-    Kept.ROLES: marked("So that others know who acts for an organisation or group"),
-    Kept.VOTES: marked("They count for your organisation, and the result can be checked"),
-    Kept.WORDS: marked("Others answer to them"),
-    Kept.WORK: marked("It is the community’s record"),
-    Kept.MESSAGES: marked("So that nothing is asked twice"),
-    Kept.WORDINGS: marked("So that everybody sees what was changed"),
-    Kept.ABSENCES: marked("So that they do not count against your organisation"),
-    Kept.READS: marked("So that those whom it concerns can see it"),
+    Kept.PEOPLE: gettext_noop("To know you again, and to write to you"),
+    Kept.ROLES: gettext_noop("So that others know who acts for an organisation or group"),
+    Kept.VOTES: gettext_noop("They count for your organisation, and the result can be checked"),
+    Kept.WORDS: gettext_noop("Others answer to them"),
+    Kept.WORK: gettext_noop("It is the community’s record"),
+    Kept.MESSAGES: gettext_noop("So that nothing is asked twice"),
+    Kept.WORDINGS: gettext_noop("So that everybody sees what was changed"),
+    Kept.ABSENCES: gettext_noop("So that they do not count against your organisation"),
+    Kept.READS: gettext_noop("So that those whom it concerns can see it"),
 }
 
 

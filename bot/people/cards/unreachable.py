@@ -8,23 +8,23 @@ from bot.domain.people.people import Member, Unreachable
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Strong, Text
 
 MOST = 8
 """How many people to name at the same time."""
 WHY: Mapping[Unreachable, str] = {
-    Unreachable.CLOSED: marked("{person}: the account is closed."),
-    Unreachable.BLOCKED: marked("{person} has removed or blocked the app."),
-    Unreachable.BOUNCED: marked("{person}: mail to this address comes back."),
-    Unreachable.REFUSED: marked("{person}: the platform takes no messages for this account."),
-    Unreachable.CUT: marked("{person}: their workspace is cut off."),
-    Unreachable.UNMAILED: marked("{person}: my mail does not go out."),
-    Unreachable.STOPPED: marked("{person} has stopped all mails."),
-    Unreachable.INVITED: marked("{person} is invited and has not come yet."),
-    Unreachable.NEW: marked("{person} has not come yet."),
-    Unreachable.ADDRESSLESS: marked("{person} has no account and no mail address."),
+    Unreachable.CLOSED: gettext_noop("{person}: the account is closed."),
+    Unreachable.BLOCKED: gettext_noop("{person} has removed or blocked the app."),
+    Unreachable.BOUNCED: gettext_noop("{person}: mail to this address comes back."),
+    Unreachable.REFUSED: gettext_noop("{person}: the platform takes no messages for this account."),
+    Unreachable.CUT: gettext_noop("{person}: their workspace is cut off."),
+    Unreachable.UNMAILED: gettext_noop("{person}: my mail does not go out."),
+    Unreachable.STOPPED: gettext_noop("{person} has stopped all mails."),
+    Unreachable.INVITED: gettext_noop("{person} is invited and has not come yet."),
+    Unreachable.NEW: gettext_noop("{person} has not come yet."),
+    Unreachable.ADDRESSLESS: gettext_noop("{person} has no account and no mail address."),
 }
 CUT_OFF = (Unreachable.CUT, Unreachable.UNMAILED)
 """Their messages wait, and are sent once the connection works."""

@@ -17,7 +17,7 @@ from bot.people.cards import leaving
 from bot.people.cards import own_data as cards
 from bot.people.erasure import cancel_erasure, schedule_erasure
 from bot.people.leaving import offer_forgetting, refuse_last_secretary
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Link, Strong, Style
 
@@ -132,6 +132,6 @@ def _confirm_erasure(ctx: Context, person: Member) -> None:
 def keep(ctx: Context) -> Reply:
     was_pending = cancel_erasure(ctx.tx, _find_person(ctx), ctx.member.id)
     return ctx.done(
-        marked("Nothing is erased") if was_pending else marked("Nothing was to be erased"),
+        gettext_noop("Nothing is erased") if was_pending else gettext_noop("Nothing was to be erased"),
         ctx.button("My to-do list", "home"),
     )

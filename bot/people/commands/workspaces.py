@@ -16,7 +16,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.facts.organisations import has_organisations
 from bot.people.cards.workspaces import name_workspace
 from bot.people.workspaces import admit_workspace
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Strong, Style
 
@@ -76,7 +76,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
                 (t.key, name_workspace(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_waiting()
             ],
         ),
-        replace(ORGANISATION, label=marked("Its organisation"), optional=True, after="of"),
+        replace(ORGANISATION, label=gettext_noop("Its organisation"), optional=True, after="of"),
     ),
     title="Admit a workspace",
     form=_build_form,

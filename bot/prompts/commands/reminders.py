@@ -13,7 +13,7 @@ from bot.domain.instants import to_local
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
 from bot.groups.news_schedules import list_scheduled_requests
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.prompts.kinds import REMINDERS
 from bot.prompts.upcoming import count_audience
@@ -27,12 +27,12 @@ _HORIZONS = (timedelta(weeks=5), timedelta(weeks=53))
 _FEW = 6
 _MOST = 10
 _NAMES = {
-    "mandate-expiring": marked("A mandate ends soon"),
-    "missing": marked("What the meeting still needs"),
-    "review-due": marked("A review is due"),
-    "role-vacant": marked("A role is vacant"),
-    "update": marked("A reminder to send the report"),
-    "action-due": marked("An action is due"),
+    "mandate-expiring": gettext_noop("A mandate ends soon"),
+    "missing": gettext_noop("What the meeting still needs"),
+    "review-due": gettext_noop("A review is due"),
+    "role-vacant": gettext_noop("A role is vacant"),
+    "update": gettext_noop("A reminder to send the report"),
+    "action-due": gettext_noop("An action is due"),
 }
 """For the reminders that have no label or topic that suits this list."""
 

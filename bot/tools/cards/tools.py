@@ -7,25 +7,25 @@ from collections.abc import Iterator
 from bot.domain.instants import to_local
 from bot.domain.tools.tokens import SHOWN, Token, TokenScope
 from bot.domain.tools.webhooks import Trouble, Webhook
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Person, Strong, Style
 
 SEES = {
-    TokenScope.PUBLIC: marked("What everybody may see"),
-    TokenScope.MEMBERS: marked("What all members see"),
+    TokenScope.PUBLIC: gettext_noop("What everybody may see"),
+    TokenScope.MEMBERS: gettext_noop("What all members see"),
 }
 _WHY = {
-    Trouble.MALFORMED: marked("I cannot write to its address."),
-    Trouble.INSECURE: marked("Its address does not begin with https."),
-    Trouble.UNLISTED: marked("The operator does not allow this host any more."),
-    Trouble.INSIDE: marked("This address is in a network that the operator does not allow."),
-    Trouble.UNKNOWN: marked("This address does not exist."),
-    Trouble.UNREACHABLE: marked("Nobody answers there."),
-    Trouble.CERTIFICATE: marked("Its secure connection cannot be trusted."),
-    Trouble.SILENT: marked("It does not answer in time."),
-    Trouble.LOCKED: marked("Its secret cannot be read any more. Make a new webhook."),
-    Trouble.LEFT: marked("The person who created it has left. If you try again, it becomes yours."),
+    Trouble.MALFORMED: gettext_noop("I cannot write to its address."),
+    Trouble.INSECURE: gettext_noop("Its address does not begin with https."),
+    Trouble.UNLISTED: gettext_noop("The operator does not allow this host any more."),
+    Trouble.INSIDE: gettext_noop("This address is in a network that the operator does not allow."),
+    Trouble.UNKNOWN: gettext_noop("This address does not exist."),
+    Trouble.UNREACHABLE: gettext_noop("Nobody answers there."),
+    Trouble.CERTIFICATE: gettext_noop("Its secure connection cannot be trusted."),
+    Trouble.SILENT: gettext_noop("It does not answer in time."),
+    Trouble.LOCKED: gettext_noop("Its secret cannot be read any more. Make a new webhook."),
+    Trouble.LEFT: gettext_noop("The person who created it has left. If you try again, it becomes yours."),
 }
 
 

@@ -21,7 +21,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, USUAL, TokenScope
 from bot.domain.tools.webhooks import SECRET, SECRET_BYTES, TRIED, News, Trouble, find_objection
 from bot.facts.usage import uses_mandates
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.tools.cards import tools as cards
 from bot.tools.cards.tools import SEES
@@ -190,7 +190,7 @@ def _read_token_name(ctx: Context) -> str:
 @name_parameter("sees")
 def _read_scope(ctx: Context) -> TokenScope:
     word = fold_text(ctx.text("sees"))
-    unknown = marked("I do not know “{word}” here.")
+    unknown = gettext_noop("I do not know “{word}” here.")
     return ctx.choose("sees", TokenScope, word, unknown) if word else TokenScope.PUBLIC
 
 
@@ -268,5 +268,5 @@ def _read_address(ctx: Context) -> str:
 @name_parameter("news")
 def _read_news(ctx: Context) -> list[News]:
     words = filter(None, re.split(r"[,;\s]+", fold_text(ctx.text("news"))))
-    unknown = marked("I do not know “{word}” here.")
+    unknown = gettext_noop("I do not know “{word}” here.")
     return [ctx.choose("news", News, word, unknown) for word in words] or list(News)

@@ -10,7 +10,7 @@ from bot.domain.votes.endorsements import is_under_way
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_facts, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions, votes
@@ -96,11 +96,11 @@ def render_announcement(tx: Transaction, vote: Vote, l10n: Localizer, url: str) 
 
 
 _ENDED = {
-    Result.PASSED: marked("Passed: vote {number}"),
-    Result.NOT_PASSED: marked("Rejected: vote {number}"),
-    Result.NO_QUORUM: marked("Too few votes: vote {number}"),
-    Result.TIED: marked("Tie: vote {number}"),
-    Result.DECIDED: marked("Decided: vote {number}"),
+    Result.PASSED: gettext_noop("Passed: vote {number}"),
+    Result.NOT_PASSED: gettext_noop("Rejected: vote {number}"),
+    Result.NO_QUORUM: gettext_noop("Too few votes: vote {number}"),
+    Result.TIED: gettext_noop("Tie: vote {number}"),
+    Result.DECIDED: gettext_noop("Decided: vote {number}"),
 }
 
 

@@ -13,36 +13,36 @@ from bot.domain.votes import history
 from bot.domain.votes.consensus import follows_outage
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
 
 _STEPS = {
-    history.StepKind.DRAFTED: marked("drafted"),
-    history.StepKind.SCHEDULED: marked("set to open with the meeting"),
-    history.StepKind.OPENED: marked("opened"),
-    history.StepKind.RECUSED: marked("{unit} stays out"),
-    history.StepKind.RECORDED: marked("vote for {unit} recorded by the secretariat"),
-    history.StepKind.VETOED: marked("{unit} vetoed"),
-    history.StepKind.OBJECTED: marked("{unit} objected"),
-    history.StepKind.WITHDREW: marked("{unit} took its objection back"),
-    history.StepKind.MOVED: marked("put to a vote"),
-    history.StepKind.SUSPENDED: marked("paused: restored from a backup"),
-    history.StepKind.RESUMED: marked("goes on"),
-    history.StepKind.EXTENDED: marked("given more time"),
-    history.StepKind.SHORTENED: marked("given one last minute"),
-    history.StepKind.CLOSED: marked("closed"),
-    history.StepKind.TIE_BROKEN: marked("tie decided"),
-    history.StepKind.LOT_DRAWN: marked("lot drawn"),
-    history.StepKind.STRUCK: marked("counted without those who have withdrawn"),
-    history.StepKind.RECOUNTED: marked("counted again after a withdrawal"),
-    history.StepKind.CHALLENGED: marked("{unit} challenged the result"),
-    history.StepKind.UPHELD: marked("challenge accepted: cancelled"),
-    history.StepKind.DISMISSED: marked("challenge rejected"),
-    history.StepKind.CERTIFIED: marked("final"),
-    history.StepKind.VOIDED: marked("cancelled"),
-    history.StepKind.RUN_AGAIN: marked("run again"),
+    history.StepKind.DRAFTED: gettext_noop("drafted"),
+    history.StepKind.SCHEDULED: gettext_noop("set to open with the meeting"),
+    history.StepKind.OPENED: gettext_noop("opened"),
+    history.StepKind.RECUSED: gettext_noop("{unit} stays out"),
+    history.StepKind.RECORDED: gettext_noop("vote for {unit} recorded by the secretariat"),
+    history.StepKind.VETOED: gettext_noop("{unit} vetoed"),
+    history.StepKind.OBJECTED: gettext_noop("{unit} objected"),
+    history.StepKind.WITHDREW: gettext_noop("{unit} took its objection back"),
+    history.StepKind.MOVED: gettext_noop("put to a vote"),
+    history.StepKind.SUSPENDED: gettext_noop("paused: restored from a backup"),
+    history.StepKind.RESUMED: gettext_noop("goes on"),
+    history.StepKind.EXTENDED: gettext_noop("given more time"),
+    history.StepKind.SHORTENED: gettext_noop("given one last minute"),
+    history.StepKind.CLOSED: gettext_noop("closed"),
+    history.StepKind.TIE_BROKEN: gettext_noop("tie decided"),
+    history.StepKind.LOT_DRAWN: gettext_noop("lot drawn"),
+    history.StepKind.STRUCK: gettext_noop("counted without those who have withdrawn"),
+    history.StepKind.RECOUNTED: gettext_noop("counted again after a withdrawal"),
+    history.StepKind.CHALLENGED: gettext_noop("{unit} challenged the result"),
+    history.StepKind.UPHELD: gettext_noop("challenge accepted: cancelled"),
+    history.StepKind.DISMISSED: gettext_noop("challenge rejected"),
+    history.StepKind.CERTIFIED: gettext_noop("final"),
+    history.StepKind.VOIDED: gettext_noop("cancelled"),
+    history.StepKind.RUN_AGAIN: gettext_noop("run again"),
 }
 
 

@@ -15,26 +15,26 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import find_minutes_of
 from bot.facts.votes import read_vote
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Spans, Style, join_sentences, plain
 from bot.votes.cards import remarks
 
 _CHANGES = {
-    Change.TITLE: marked("the title"),
-    Change.REPORT: marked("a group’s report"),
-    Change.DISCUSSION: marked("the discussion"),
-    Change.NEW_DECISION: marked("a new decision"),
-    Change.DECISION: marked("a changed decision"),
-    Change.WITHDRAWN_DECISION: marked("a withdrawn decision"),
-    Change.NEW_ACTION: marked("a new action"),
-    Change.ACTION: marked("a changed action"),
-    Change.WITHDRAWN_ACTION: marked("a withdrawn action"),
-    Change.RESULTS: marked("the votes and elections"),
-    Change.ATTENDANCE: marked("the list of participants"),
-    Change.CHAIR: marked("the name of the chair"),
-    Change.MEETING: marked("the date or the place"),
-    Change.LAYOUT: marked("the layout and the order of the items"),
+    Change.TITLE: gettext_noop("the title"),
+    Change.REPORT: gettext_noop("a group’s report"),
+    Change.DISCUSSION: gettext_noop("the discussion"),
+    Change.NEW_DECISION: gettext_noop("a new decision"),
+    Change.DECISION: gettext_noop("a changed decision"),
+    Change.WITHDRAWN_DECISION: gettext_noop("a withdrawn decision"),
+    Change.NEW_ACTION: gettext_noop("a new action"),
+    Change.ACTION: gettext_noop("a changed action"),
+    Change.WITHDRAWN_ACTION: gettext_noop("a withdrawn action"),
+    Change.RESULTS: gettext_noop("the votes and elections"),
+    Change.ATTENDANCE: gettext_noop("the list of participants"),
+    Change.CHAIR: gettext_noop("the name of the chair"),
+    Change.MEETING: gettext_noop("the date or the place"),
+    Change.LAYOUT: gettext_noop("the layout and the order of the items"),
 }
 
 

@@ -21,15 +21,18 @@ from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Prose, Spans, Strong, Style, Text
 from bot.votes.cards.ballots import name_choice
 
-_LABELS = {RemarkKind.REASON: marked("Reason"), RemarkKind.UNCLEAR: marked("Finds the question unclear")}
+_LABELS = {
+    RemarkKind.REASON: gettext_noop("Reason"),
+    RemarkKind.UNCLEAR: gettext_noop("Finds the question unclear"),
+}
 _PREFIXES = {
-    RemarkKind.REASON: marked("Reason: {reason}"),
-    RemarkKind.UNCLEAR: marked("Finds the question unclear: {reason}"),
+    RemarkKind.REASON: gettext_noop("Reason: {reason}"),
+    RemarkKind.UNCLEAR: gettext_noop("Finds the question unclear: {reason}"),
 }
 
 

@@ -8,12 +8,12 @@ from bot.domain.expecting import expect
 from bot.domain.votes.votes import Vote
 from bot.facts import elections as facts
 from bot.facts.votes import find_withdrawals
-from bot.phrases import Localizer, marked
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, join_sentences
 from bot.votes.cards.ballots import name_option
 
-SECRET_RANKING = marked("With so few votes the ranking stays secret, so there is no runner-up.")
+SECRET_RANKING = gettext_noop("With so few votes the ranking stays secret, so there is no runner-up.")
 
 
 def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:

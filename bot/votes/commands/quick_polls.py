@@ -25,7 +25,7 @@ from bot.domain.typed_words import split_texts
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.votes.quick_polls import LONGEST, SHORTEST, QuickPoll, check_options, choose_close
 from bot.domain.votes.rule import draft_rule
-from bot.phrases import marked
+from bot.phrases import gettext_noop
 from bot.ports.timers import TimerKind
 from bot.requests import Args, Reply
 from bot.views import Button, Form, Strong
@@ -173,7 +173,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     options = replace(OPTIONS, optional=not values.get("question"))
     flags = (flag for flag in (SEVERAL, LIMIT, ANONYMOUS) if values.get(flag.name))
     command = replace(
-        ctx.command, params=(GROUP, QUESTION, options, CLOSES, *flags), submit=marked("Preview")
+        ctx.command, params=(GROUP, QUESTION, options, CLOSES, *flags), submit=gettext_noop("Preview")
     )
     return build_form(ctx, command, values)
 
