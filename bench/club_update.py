@@ -53,9 +53,9 @@ class BusyClub(Club):
             self.send_all()
 
     def send_all(self) -> None:
-        self._runner.run(self.duties.deliverer.route())
+        self._runner.run(self.jobs.deliverer.route())
         while self.do(lambda tx: tx.deliveries.has_waiting((Platform.SLACK, "T1"))):
-            self._runner.run(self.duties.couriers.round())
+            self._runner.run(self.jobs.couriers.round())
             self.now += timedelta(seconds=1)
 
     def time_update(self, number: int) -> float:

@@ -1,4 +1,4 @@
-"""Runs periodic jobs with APScheduler. The main one is `Duties.round`, which runs every second.
+"""Runs periodic jobs with APScheduler. The main one is `ScheduledJobs.round`, which runs every second.
 
 The scheduler knows nothing about meetings or reminders: their times are in the database. It adds two things
 to APScheduler. A request can wake a job early, and jobs survive a change of the system clock.

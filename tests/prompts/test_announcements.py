@@ -106,7 +106,7 @@ def test_the_messages_move_with_the_meeting(coming: Coming, shift: timedelta, br
 def test_the_call_to_a_session_is_never_sent_late(coming: Coming) -> None:
     coming.until(BEGINS - HOUR / 4 - timedelta(seconds=1))
     coming.outage(seconds=1)
-    coming._runner.run(coming.duties.round())  # stored, and then the platform is away
+    coming._runner.run(coming.jobs.round())  # stored, and then the platform is away
     coming.outage(minutes=20)
     coming.later(hours=1)
 

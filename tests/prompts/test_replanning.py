@@ -42,8 +42,8 @@ def add_meeting(bot: Prompted, ahead: timedelta) -> None:
 def serve(bot: Prompted, after: float = 0) -> None:
     """Lets some seconds pass, and runs one round as `plenary serve` does."""
     bot.outage(seconds=after)
-    bot._runner.run(bot.duties.round())
-    bot._runner.run(bot.duties.couriers.round())
+    bot._runner.run(bot.jobs.round())
+    bot._runner.run(bot.jobs.couriers.round())
 
 
 def read_new(bot: Prompted, user: str, **span: float) -> str:
@@ -97,9 +97,9 @@ def test_a_burst_of_writes_causes_few_plannings_and_reaches_everybody(bot: Promp
         people.add(bot.person(f"person{number}", "A"))
         if number % 10 == 0:
             bot.outage(seconds=0.25)
-            bot._runner.run(bot.duties.round())
+            bot._runner.run(bot.jobs.round())
     bot.outage(seconds=MIN_DEBOUNCE_SECONDS)
-    bot._runner.run(bot.duties.round())
+    bot._runner.run(bot.jobs.round())
 
     assert plannings.call_count == 4
     asked = bot.do(lambda tx: tx.deliveries.list_about(["registration"], 1))

@@ -247,7 +247,7 @@ class Town:
     def unchanged(self, but: Collection[str] = ()) -> Iterator[None]:
         """Checks that the block changes no table, except those named and the last question.
 
-        It starts after the bot has finished all duties.
+        It starts after the bot has finished all scheduled jobs.
         """
 
         def quiet() -> dict[str, str]:
@@ -262,7 +262,7 @@ class Town:
         assert not changed, f"changed: {sorted(changed)}"
 
     def lets_bot_look(self) -> None:
-        """Waits for two rounds of the duties, because an edit may only be sent in the second."""
+        """Waits for two rounds of the scheduled jobs, because an edit may only be sent in the second."""
         for _ in range(3):  # the first round may have started earlier
             last = self._last_round()
             until(lambda last=last: self._last_round() != last)

@@ -87,8 +87,8 @@ class Town(Office):
         """Lets time pass, and has everything done that is due."""
         for _ in range(int(seconds / STEP.total_seconds())):
             self.now += STEP
-            asyncio.Runner.run(self._runner, self.duties.round())
-            asyncio.Runner.run(self._runner, self.duties.couriers.round())
+            asyncio.Runner.run(self._runner, self.jobs.round())
+            asyncio.Runner.run(self._runner, self.jobs.couriers.round())
 
 
 @pytest.mark.lab

@@ -179,9 +179,9 @@ def test_a_silent_platform_holds_up_no_message_and_the_next_process_asks_at_once
     office.says("ana", "update training The pilot is finished.")
 
     async def serve() -> None:
-        await office.duties.round()
-        await office.duties.couriers.round()
-        await office.duties.rosters.stop()
+        await office.jobs.round()
+        await office.jobs.couriers.round()
+        await office.jobs.rosters.stop()
 
     office._runner.run(serve())
 

@@ -56,7 +56,7 @@ class Racing(Timely):
             asked = asyncio.ensure_future(extended())
             end = time.monotonic() + max(BEFORE, delay) + 0.2
             while time.monotonic() < end or not asked.done():
-                await self.duties.fire()
+                await self.jobs.fire()
             return await asked
 
         return self._runner.run(both())

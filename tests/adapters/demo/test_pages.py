@@ -38,7 +38,7 @@ def open_vote(site: Website, words: str = "“Adopt the common vocabulary?”") 
     lead, _ = become(site, 3)
     lead.says(f"motion training {words}")
     lead.says("open 5")
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
 
 
 def weight(browser: Browser, page: Page) -> int:
@@ -185,7 +185,7 @@ def test_a_members_tables_headings_and_boxes_are_drawn(demo: Website, program: s
         "Depot\tTents\nGoma\t120\n\nDepot\tVans\nJuba\t45\n\n" + "Warehouse\t" * 5 + "\nKisumu" + "\t7" * 4
     )
     browser.says(f"update training Stock\n## Depots\n{tables}\n- [x] Counted")
-    demo.wait(demo.duties.tick())
+    demo.wait(demo.jobs.tick())
 
     page = browser.get(CHANNEL + program)
 

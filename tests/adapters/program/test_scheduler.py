@@ -17,14 +17,14 @@ from tests.rigs.waiting import PATIENCE, comes
 async def _stopped_in_a_round() -> list[str]:
     begun, seen = asyncio.Event(), list[str]()
 
-    async def duties() -> None:
+    async def jobs() -> None:
         seen.append("begun")
         begun.set()
         await asyncio.sleep(0.2)
         seen.append("ended")
 
     ticker = Scheduler()
-    job = ticker.repeat(duties, 0.01)
+    job = ticker.repeat(jobs, 0.01)
     ticker.start()
     await begun.wait()
     job.wake()
@@ -38,11 +38,11 @@ def test_a_round_under_way_ends_before_the_ticking_does_and_none_begins_after_it
 
 
 def test_what_never_ticked_can_be_stopped() -> None:
-    async def duties() -> None:
+    async def jobs() -> None:
         raise AssertionError
 
     ticker = Scheduler()
-    ticker.repeat(duties).wake()
+    ticker.repeat(jobs).wake()
     asyncio.run(ticker.stop())
 
 
@@ -50,12 +50,12 @@ async def _woken_until(enough: int) -> tuple[int, float]:
     """Wakes the ticker constantly until there are enough rounds. Returns their number and the time."""
     rounds, loop = 0, asyncio.get_running_loop()
 
-    async def duties() -> None:
+    async def jobs() -> None:
         nonlocal rounds
         rounds += 1
 
     ticker = Scheduler()
-    job = ticker.repeat(duties, 3600)
+    job = ticker.repeat(jobs, 3600)
     ticker.start()
     began = loop.time()
     async with asyncio.timeout(PATIENCE):
@@ -82,12 +82,12 @@ def test_the_ticking_goes_on_when_the_clock_is_set(monkeypatch: pytest.MonkeyPat
     async def tick() -> None:
         rounds = 0
 
-        async def duties() -> None:
+        async def jobs() -> None:
             nonlocal rounds
             rounds += 1
 
         ticker = Scheduler()
-        ticker.repeat(duties, 0.05)
+        ticker.repeat(jobs, 0.05)
         ticker.start()
         await comes(lambda: rounds)
         monkeypatch.setattr(base, "datetime", Stepped)

@@ -1,4 +1,4 @@
-"""`plenary tick` does one round of the duties, for operators with their own scheduler."""
+"""`plenary tick` does one round of the scheduled jobs, for operators with their own scheduler."""
 
 import asyncio
 from pathlib import Path

@@ -109,5 +109,5 @@ def sized_site(
             assert meeting is not None
             site.clock.step(meeting.starts_at + timedelta(minutes=10))
             site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))
-            site.wait(site.duties.tick())
+            site.wait(site.jobs.tick())
             yield SizedSite(size, site, READER)

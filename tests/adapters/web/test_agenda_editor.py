@@ -226,7 +226,7 @@ def test_the_chair_changes_the_agenda_only_while_the_meeting_runs(editor: Editor
     editor.browser.post(form.action, form.fields | before.form("token").fields | editor.new(2, "Early"))
     meeting = expect(editor.site.run(lambda tx: tx.meetings.get(editor.number)))
     editor.site.clock.step(meeting.starts_at + timedelta(minutes=5))
-    editor.site.wait(editor.site.duties.tick())
+    editor.site.wait(editor.site.jobs.tick())
     chair = editor.browser = editor.site.member(CHAIR)
 
     page = chair.press(editor.open(), "Change the agenda")

@@ -132,13 +132,13 @@ def test_the_one_filled_button_saves_the_agenda_and_later_takes_the_next_step(si
     assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
 
     site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
     site.clock.step(site.clock.now() + timedelta(days=3))
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
     assert "Send it round" not in secretary.get(PAGE).text
 
     site.clock.step(site.clock.now() + timedelta(days=3))
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
     secretary.press(secretary.get(PAGE), "Write the draft")
     assert list_filled(secretary.get(PAGE)) == ["Send it round"]
 
@@ -148,7 +148,7 @@ def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> N
     vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
     assert vote.opens_at is not None
     site.clock.step(vote.opens_at)
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
 
     def close(tx: Transaction) -> None:
         tx.votes.close(vote.id, tx.now, Result.PASSED)
@@ -170,7 +170,7 @@ def test_a_secretary_keeps_a_routine_step_on_the_meetings_page(site: Website) ->
     vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
     assert vote.opens_at is not None
     site.clock.step(vote.opens_at)
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
     site.clock.step(vote.opens_at + timedelta(days=4))
     source, _ = community.find("logistics")
     site.run(lambda tx: tx.load_community(described(source), source))

@@ -142,7 +142,7 @@ def test_turnout_is_live(site: Website, chromium: Browser) -> None:
         assert "4 of 9 have voted" in page.inner_text("main")
         until(lambda: site.app._hub._pages)
         site.member("Lucia Ferrante").says("vote 3 no")
-        site.wait(site.duties.tick())
+        site.wait(site.jobs.tick())
 
         page.locator("h2", has_text="5 of 9 have voted").wait_for()
         assert page.locator(".seats i:not(.none)").count() == 5
@@ -156,7 +156,7 @@ def test_what_is_new_is_offered(site: Website, chromium: Browser) -> None:
         aissa = site.member("Aïssa Moussa")
         aissa.says("motion formation “Un autre module ?”")
         aissa.press(aissa.says("ouvrir 6"), "Ouvrir le vote")
-        site.wait(site.duties.tick())
+        site.wait(site.jobs.tick())
         page.wait_for_selector("#new-update", state="visible")
         page.click("#news a")
 

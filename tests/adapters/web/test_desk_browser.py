@@ -65,7 +65,7 @@ def test_the_desk_shows_how_far_reminders_have_come(site: Website, chromium: Bro
         _reminds(page, site)
         if script:
             until(lambda: site.app._hub._pages)
-        site.wait(site.duties.tick())
+        site.wait(site.jobs.tick())
         if not script:
             page.reload()
 

@@ -58,7 +58,7 @@ def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: We
     assert "The next meeting is in Nairobi." in ana.get(PAGE).text
 
     hall.clock.step(hall.clock.now() + timedelta(days=9))
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
     hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")
     page = ana.get(PAGE)
 
@@ -114,12 +114,12 @@ def test_an_open_page_follows_the_room_by_itself(hall: Website, chromium: Browse
         until(lambda: hall.app._hub._pages)
         helena = hall.member("Helena Brandt")
         helena.press(helena.get(PAGE), "Next item")
-        hall.wait(hall.duties.tick())
+        hall.wait(hall.jobs.tick())
         page.locator("h1", has_text="Opening and adoption of the agenda").wait_for()
 
         page.get_by_role("link", name="Vote now").first.focus()  # an element with the focus does not change
         helena.says("item 2 now")
-        hall.wait(hall.duties.tick())
+        hall.wait(hall.jobs.tick())
         page.wait_for_selector("#news", state="visible")
         assert page.evaluate("document.activeElement.textContent") == "Vote now"
         assert_accessible(page)
@@ -137,7 +137,7 @@ def test_a_page_and_the_screen_count_who_is_here_without_loading(hall: Website, 
 
         hall.member("Omar Haddad").says(f"attend {NUMBER} in")
         hall.member("Helena Brandt").says("item 1 now")
-        hall.wait(hall.duties.tick())
+        hall.wait(hall.jobs.tick())
 
         for one in (page, screen):
             one.get_by_text("1 of 6 voting organisations is here").wait_for()
@@ -204,7 +204,7 @@ def test_the_tab_goes_on_once_the_minutes_are_published_or_the_next_meeting_is_n
 ) -> None:
     coming = end_with_open_vote(hall)
     hall.clock.step(hall.clock.now() + timedelta(days=days))
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
     if is_published:
         hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")
         hall.run(lambda tx: tx.minutes.publish(int(NUMBER), 2026))

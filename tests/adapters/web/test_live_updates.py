@@ -32,7 +32,7 @@ def test_open_pages_are_told_of_a_ballot(site: Website) -> None:
     listening.start()
     _open_pages(site, 1)
     site.member("Lucia Ferrante").says("vote 3 no")
-    site.wait(site.duties.tick())
+    site.wait(site.jobs.tick())
     listening.join(PATIENCE)
 
     first, last = json.loads(found[0]), json.loads(found[-1])
@@ -81,7 +81,7 @@ def follow(hall: Website, monkeypatch: pytest.MonkeyPatch) -> Iterator[Follow]:
     monkeypatch.setattr(live_updates, "HEARTBEAT", 3600)
     begin_minute(hall)
     hall.member(CHAIR).says("item 1 now")
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
     with ExitStack() as streams:
 
         def open_page(browser: Browser, path: str) -> Stream:
@@ -95,20 +95,20 @@ def follow(hall: Website, monkeypatch: pytest.MonkeyPatch) -> Iterator[Follow]:
 
 def act(hall: Website, browser: Browser, line: str) -> None:
     browser.says(line)
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
 
 
 def test_a_check_in_sends_counts_to_the_hall_and_draws_only_its_own_page(
     hall: Website, follow: Follow
 ) -> None:
     ana, omar = hall.member("Ana Reyes"), hall.member("Omar Haddad")
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
     hers, his = follow(ana, PAGE), follow(omar, PAGE)
 
     with mock.patch.object(meeting, "build_live_parts", wraps=meeting.build_live_parts) as build:
         omar.says(f"attend {NUMBER} in")
         build.reset_mock()
-        hall.wait(hall.duties.tick())
+        hall.wait(hall.jobs.tick())
         other, own = hers.read(), his.read()
 
     assert list(other) == ["turnout"]
@@ -156,7 +156,7 @@ def test_a_show_of_hands_reaches_all_pages_and_is_described_once(hall: Website, 
     chair.press(chair.says("ask the room 1 “Shall we take a break?”"), "Open the vote")
 
     with mock.patch.object(meeting, "summarise", wraps=meeting.summarise) as summarise:
-        hall.wait(hall.duties.tick())
+        hall.wait(hall.jobs.tick())
         courses = [stream.read()["news"]["course"] for stream in streams]
 
     assert all("Shall we take a break?" in course and "Vote now" in course for course in courses)

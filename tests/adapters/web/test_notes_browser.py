@@ -52,7 +52,7 @@ def test_notes_save_themselves_and_next_takes_the_last_letters_along(hall: Websi
 def test_the_text_stays_with_its_item_when_the_chair_goes_on(hall: Website, page: Page) -> None:
     page.fill("#notes", "Costs")
     hall.member(CHAIR).says("item 2 now")
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
     page.wait_for_selector("#moved", state="visible")
 
     page.keyboard.type(" differ.")
@@ -124,7 +124,7 @@ def test_a_second_writer_appears_below_and_both_texts_are_kept(hall: Website, pa
     page.fill("#notes", "Costs")
     wait_until_saved(page)
     hall.member(CHAIR).says("save-notes 1 “Fuel is short.”")
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
     page.locator("#others", has_text="Fuel is short.").wait_for()
 
     page.keyboard.type(" differ.")

@@ -28,7 +28,7 @@ def voted(site: Website, member: Browser) -> str:
     page = member.says("vote 3 yes")
     found = CODE.search(page.text)
     assert found, page.text
-    site.wait(site.duties.sequence())
+    site.wait(site.jobs.sequence())
     return found[1]
 
 

@@ -117,7 +117,7 @@ def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: We
     assert f"/votes/{number}" in chair.get(SCREEN).text
 
     hall.clock.step(hall.clock.now() + timedelta(minutes=9))
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
 
     screen = chair.get(SCREEN).text
     assert "Report of Strategic Advisory Group" in screen
@@ -192,7 +192,7 @@ def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: W
     assert "By name" not in chair.get(PAGE).text.partition("Who is here")[2].partition("Signed up")[0]
 
     hall.clock.step(hall.clock.now() + timedelta(minutes=11))
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
 
     assert "Meet in Nairobi? Passed Vote and read along" in chair.get(SCREEN).text
 
@@ -204,7 +204,7 @@ def test_a_visitor_can_check_a_show_of_hands_once_it_has_closed(hall: Website) -
     assert "Nairobi" not in hall.visitor().get(f"/votes/{number}").text
 
     hall.clock.step(hall.clock.now() + timedelta(minutes=11))
-    hall.wait(hall.duties.tick())
+    hall.wait(hall.jobs.tick())
 
     page = hall.visitor().get(f"/votes/{number}").text
     assert "Meet in Nairobi?" in page

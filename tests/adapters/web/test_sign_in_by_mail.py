@@ -253,7 +253,7 @@ def test_the_link_for_fewer_mails_needs_no_sign_in(mail_site: Website, host: Mai
     for _ in range(14):  # until the secretary gets a reminder
         if len(host.received) == 1:
             mail_site.clock.step(mail_site.clock.now() + timedelta(days=1))
-            mail_site.wait(mail_site.duties.tick())
+            mail_site.wait(mail_site.jobs.tick())
     link = find_in(read_text(host.received[1]), r"/chat\?fewer=\S+")
 
     assert "Fewer messages" in reader.get(link).text
@@ -277,7 +277,7 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
 
     def list_mails() -> list[EmailMessage]:
         mail_site.clock.step(mail_site.clock.now() + timedelta(minutes=2))
-        mail_site.wait(mail_site.duties.tick())
+        mail_site.wait(mail_site.jobs.tick())
         return [mail for mail in host.received if mail["To"] == "ida@example.org"]
 
     number = mail_site.run(invite)

@@ -1,4 +1,4 @@
-"""The background work. The scheduler calls `Duties.round` every second.
+"""The background work. The scheduler calls `ScheduledJobs.round` every second.
 
 A round fires the due timers, plans reminders into the outbox, and wakes the couriers. A courier is a task
 that sends the outbox's messages to one Slack workspace, Teams tenant or mail server.
@@ -48,7 +48,7 @@ log = logging.getLogger("plenary.duties")
 RETRY = timedelta(minutes=1)
 """A timer that fails is retried after this time."""
 MOST_TIMERS = 1000
-"""A round fires no more, so that a timer that keeps setting itself cannot stop the other duties."""
+"""A round fires no more, so that a timer that keeps setting itself cannot stop the other jobs."""
 CLOCK_TOLERANCE = timedelta(minutes=1)
 """The clock counts as set back if it goes back by more than this."""
 
@@ -65,7 +65,7 @@ STEPS: Steps = {
 
 
 @dataclass(slots=True)
-class Duties:
+class ScheduledJobs:
     """Creates the background workers, and runs them in order."""
 
     store: Store
@@ -107,9 +107,9 @@ class Duties:
         self.accounts = AccountChecker(self.patient, self.sender.messengers, self.sender.monotonic)
 
     async def round(self, *, debounce: bool = True) -> None:
-        """Runs each duty once, without waiting for a platform. A failed duty does not stop the others."""
+        """Runs each job once, without waiting for a platform. A failed job does not stop the others."""
         plan_reminders = self.planner.plan_debounced if debounce else self.planner.plan_if_due
-        duties: list[Callable[[], Awaitable[None]]] = [
+        jobs: list[Callable[[], Awaitable[None]]] = [
             self.rosters.round,  # starts to fetch the members of channels, which some reminders wait for
             self.accounts.round,  # starts to check for closed accounts
             self._fire_timers,
@@ -120,12 +120,12 @@ class Duties:
             self.redrawer.round,  # queues edits of sent messages that are outdated
         ]
         if self.webhooks:
-            duties.append(self.webhooks.round)
-        for duty in duties:
+            jobs.append(self.webhooks.round)
+        for job in jobs:
             try:
-                await duty()
-            except Exception as error:  # noqa: BLE001 - the other duties go on
-                log_failure(log, "duty failed", error, duty=duty.__qualname__)
+                await job()
+            except Exception as error:  # noqa: BLE001 - the other jobs go on
+                log_failure(log, "duty failed", error, duty=job.__qualname__)
         self.couriers.wake()
 
     async def tick(self) -> None:
