@@ -45,7 +45,7 @@ async def retry_while_busy(
             work = again()
 
 
-async def send_patiently(message: Callable[[], Awaitable[T]], failed: Undelivered | None = None) -> T:
+async def send_with_retries(message: Callable[[], Awaitable[T]], failed: Undelivered | None = None) -> T:
     """Sends an answer that somebody waits for, again after each failure that may pass.
 
     `failed` says how a first attempt ended. After a lost answer the message may appear twice.

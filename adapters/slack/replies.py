@@ -10,7 +10,7 @@ import orjson
 from aiohttp import BytesPayload, ClientError, ClientSession
 from yarl import URL
 
-from adapters.chat.background import send_patiently
+from adapters.chat.background import send_with_retries
 from adapters.chat.changes import Changes
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.slack import SlackConnection
@@ -205,7 +205,7 @@ class Replies:
             return
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
         user = request.identity.user
-        await send_patiently(lambda: call_slack(self._client.chat_postEphemeral(user=user, **message)))
+        await send_with_retries(lambda: call_slack(self._client.chat_postEphemeral(user=user, **message)))
 
     async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
         """Changes our answer to an edited message if this process has sent it; otherwise answers again."""
@@ -224,7 +224,7 @@ class Replies:
         """Posts a public answer in the conversation in which somebody asked."""
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
         message |= {"unfurl_links": False, "unfurl_media": False}
-        posted = await send_patiently(lambda: call_slack(self._client.chat_postMessage(**message)))
+        posted = await send_with_retries(lambda: call_slack(self._client.chat_postMessage(**message)))
         if request.origin:
             self._answers[request.origin] = posted["ts"]
         if request.conversation.personal:

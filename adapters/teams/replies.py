@@ -11,7 +11,7 @@ from enum import Enum, auto
 from functools import partial
 from typing import Any
 
-from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_patiently
+from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_with_retries
 from adapters.chat.changes import Changes
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.teams.button_data import THIS_MESSAGE
@@ -110,7 +110,7 @@ class Replies:
         try:
             message_id = await attempt()
         except TEMPORARY_ERRORS as error:
-            self.run_later(send_patiently(attempt, error))
+            self.run_later(send_with_retries(attempt, error))
             return ""
         self._note_proposal(arrival, reply, message_id)
         if arrival.conversation.personal and arrival.type.startswith("message"):
@@ -119,7 +119,7 @@ class Replies:
 
     async def say(self, arrival: Arrival, reply: Reply) -> None:
         """Sends a reply, however long the platform takes to accept it."""
-        for target, message in await send_patiently(partial(self.address_reply, arrival, reply)):
+        for target, message in await send_with_retries(partial(self.address_reply, arrival, reply)):
             await self.deliver(arrival, reply, target, message)
 
     def _note_answer(
@@ -170,7 +170,7 @@ class Replies:
         try:
             await attempt()
         except TEMPORARY_ERRORS as error:
-            self.run_later(send_patiently(attempt, error))
+            self.run_later(send_with_retries(attempt, error))
         except Undelivered as error:  # a targeted message lasts for a day
             log.info("a pressed message was not edited: %s", type(error).__name__)
 
@@ -189,7 +189,7 @@ class Replies:
             with suppress(Gone):  # they have blocked us, or their tenant does not have the app
                 await self.get_messenger(arrival).send(*await self._write_privately(arrival, view))
 
-        self._receipts.run(send_patiently(attempt))
+        self._receipts.run(send_with_retries(attempt))
 
     def run_later(self, work: Coroutine[Any, Any, Any]) -> None:
         """Continues after Teams has got its answer."""

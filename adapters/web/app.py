@@ -52,7 +52,7 @@ from adapters.web.pages import (
     welcome,
 )
 from adapters.web.pages.error import make_handlers
-from adapters.web.retrying import RetryingStore, retry_requests
+from adapters.web.retrying import RetryingPageStore, retry_requests
 from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
 from adapters.web.slow_lane import SlowLane
 from bot.phrases import Localizers
@@ -93,10 +93,10 @@ class WebApp:
         find_refused: FindRefused,
     ) -> None:
         self._hub = Hub()
-        patient_store = RetryingStore(store)
+        retrying_store = RetryingPageStore(store)
         site = Site(
-            store=patient_store,
-            lane=SlowLane(patient_store),
+            store=retrying_store,
+            lane=SlowLane(retrying_store),
             dispatch=retry_requests(dispatch),
             localizers=localizers,
             url=url,

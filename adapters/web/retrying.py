@@ -18,7 +18,7 @@ LONGEST = 5.0
 
 
 @dataclass(frozen=True, slots=True)
-class RetryingStore:
+class RetryingPageStore:
     """The store for pages. It repeats work that could not start, but never work that has started."""
 
     store: Store

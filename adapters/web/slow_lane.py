@@ -8,7 +8,7 @@ from datetime import datetime
 from functools import cached_property
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
-from adapters.web.retrying import RetryingStore
+from adapters.web.retrying import RetryingPageStore
 from bot.ports import Overloaded, Transaction
 
 P = ParamSpec("P")
@@ -26,7 +26,7 @@ class SlowLane:
     A lane that `joins` another has only one read in that lane's queue, however many are waiting.
     """
 
-    def __init__(self, store: RetryingStore, joins: SlowLane | None = None) -> None:
+    def __init__(self, store: RetryingPageStore, joins: SlowLane | None = None) -> None:
         self._store = store
         self._joins = joins
         self._turn = asyncio.Lock()

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable, Collection, Sequence
 from typing import Protocol
 
 from bot.ports.messenger import Connection
-from bot.sending.patient_store import log_failure
+from bot.sending.retrying_store import log_failure
 
 log = logging.getLogger("plenary.sending")
 

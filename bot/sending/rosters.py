@@ -30,8 +30,8 @@ from bot.ports.rosters import (
 )
 from bot.requests import NO_PROFILE, Hints
 from bot.sending.buckets import Bucket
-from bot.sending.patient_store import PatientStore, log_failure
 from bot.sending.rate_limits import find_roster_rate
+from bot.sending.retrying_store import RetryingStore, log_failure
 from bot.sending.sender import LONGEST_CALL
 
 T = TypeVar("T")
@@ -56,7 +56,7 @@ Users = Mapping[str, Hints | None]
 class RosterKeeper:
     """Keeps the stored rosters up to date, with one task for each connection. `monotonic` returns seconds."""
 
-    store: PatientStore
+    store: RetryingStore
     messengers: Mapping[Connection, object]
     monotonic: Callable[[], float]
     _tasks: dict[Connection, asyncio.Task[None]] = field(default_factory=dict)

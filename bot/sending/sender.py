@@ -15,8 +15,8 @@ from bot.domain.people.people import IdentityKey
 from bot.ports.messenger import Call, Connection
 from bot.ports.timers import TimerKind
 from bot.requests import ConversationKey
-from bot.sending.patient_store import PatientStore
 from bot.sending.rate_limits import Budgets
+from bot.sending.retrying_store import RetryingStore
 from bot.views import Card
 
 T = TypeVar("T")
@@ -73,7 +73,7 @@ class Parcel:
 class Sender:
     """Sends parcels. `monotonic` returns seconds for budgets and leases."""
 
-    store: PatientStore
+    store: RetryingStore
     messengers: Messengers
     monotonic: Callable[[], float]
     budgets: Budgets = field(default_factory=Budgets)

@@ -13,7 +13,7 @@ from bot.domain.tools.webhooks import KINDS, News, Trouble, schedule_retry
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.ports import Store, Transaction
 from bot.ports.webhooks import Call, Caller, CallFailed
-from bot.sending import PatientStore, log_failure
+from bot.sending import RetryingStore, log_failure
 
 log = logging.getLogger("plenary.tools")
 
@@ -26,13 +26,13 @@ class WebhookCaller:
     store: Store
     caller: Caller
     url: str
-    _patient: PatientStore = field(init=False)
+    _retrying: RetryingStore = field(init=False)
     _is_resealed: bool = False
     _stopping: bool = False
     _under_way: dict[int, asyncio.Task[None]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self._patient = PatientStore(self.store)
+        self._retrying = RetryingStore(self.store)
 
     async def round(self) -> None:
         """Starts sending to all webhooks that have news, and does not wait for them."""
@@ -66,7 +66,7 @@ class WebhookCaller:
             log_failure(log, "telling a webhook failed", error, webhook=str(number))
 
     async def _send_next(self, number: int) -> bool:
-        claimed = await self._patient.run(lambda tx: self._claim(tx, number))
+        claimed = await self._retrying.run(lambda tx: self._claim(tx, number))
         if claimed is None:
             return False
         call, content = claimed
@@ -76,7 +76,7 @@ class WebhookCaller:
             except CallFailed as failure:
                 await self._handle_failure(call, failure)
                 return False
-        await self._patient.run(lambda tx: tx.webhooks.mark_told(call, heard=content is not None))
+        await self._retrying.run(lambda tx: tx.webhooks.mark_told(call, heard=content is not None))
         return True
 
     def _claim(self, tx: Transaction, number: int) -> tuple[Call, Mapping[str, object] | None] | None:
@@ -97,7 +97,7 @@ class WebhookCaller:
             )
             tx.webhooks.mark_failed(call, failure.trouble, None if failure.trouble == GONE else retry_at)
 
-        await self._patient.run(store_failure)
+        await self._retrying.run(store_failure)
 
 
 GONE = "410"

@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.domain.people.people import Platform
 from bot.ports import Address, Messenger, Transaction
 from bot.requests import ConversationKey
-from bot.sending import Parcel, PatientStore, Sender
+from bot.sending import Parcel, RetryingStore, Sender
 from bot.sending.rate_limits import Budgets
 from bot.views import Card
 from tests.rigs.recorder import Recorder
@@ -24,7 +24,7 @@ class Scene:
         self.claimed = self.seconds = 100.0
         self.platform = Recorder(lambda: START)
         self.noted: list[object] = []
-        self.sender = Sender(PatientStore(database.store), {}, lambda: self.seconds)
+        self.sender = Sender(RetryingStore(database.store), {}, lambda: self.seconds)
 
     def send(self, attempts: int = 1, messenger: Messenger | None = None, to: str = "C1") -> None:
         def again(tx: Transaction, at: datetime, tried: bool) -> None:

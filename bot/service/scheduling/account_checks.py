@@ -15,8 +15,8 @@ from bot.facts.addresses import address_account
 from bot.people.closed_accounts import note_account
 from bot.ports.messenger import AccountReader, Connection
 from bot.sending.buckets import Bucket
-from bot.sending.patient_store import PatientStore, log_failure
 from bot.sending.rate_limits import find_roster_rate
+from bot.sending.retrying_store import RetryingStore, log_failure
 from bot.sending.sender import LONGEST_CALL
 
 log = logging.getLogger("plenary.sending")
@@ -33,7 +33,7 @@ BATCH = 20
 class AccountChecker:
     """Checks a few accounts at a time, in one task. `monotonic` returns seconds."""
 
-    store: PatientStore
+    store: RetryingStore
     messengers: Mapping[Connection, object]
     monotonic: Callable[[], float]
     _task: asyncio.Task[None] | None = None

@@ -31,7 +31,7 @@ from bot.ports import Store, Transaction
 from bot.ports.timers import Occurrences, Timer, TimerKind
 from bot.ports.votes import Seals
 from bot.prompts import planning
-from bot.sending import Couriers, PatientStore, Sender, log_failure
+from bot.sending import Couriers, RetryingStore, Sender, log_failure
 from bot.sending.rosters import RosterKeeper
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.messages.button_check import FindRefused
@@ -84,7 +84,7 @@ class ScheduledJobs:
     """the platforms whose people cannot reach the pages at `url`"""
     find_refused: FindRefused = field(kw_only=True)
     """finds the buttons to leave out of a private message"""
-    patient: PatientStore = field(init=False)
+    retrying: RetryingStore = field(init=False)
     """the store, with retries while it is busy"""
     planner: Planner = field(init=False)
     deliverer: Deliverer = field(init=False)
@@ -95,16 +95,16 @@ class ScheduledJobs:
     _last_clock_reading: datetime = field(init=False, default=BEGINNING_OF_TIME)
 
     def __post_init__(self) -> None:
-        self.patient = PatientStore(self.store)
+        self.retrying = RetryingStore(self.store)
         builder = MessageBuilder(
             self.localizers, self.url, self.sender.messengers, self.find_refused, self.without_pages
         )
-        self.planner = Planner(self.store, self.patient, self.sender)
-        self.deliverer = Deliverer(self.store, self.patient, self.sender, builder)
+        self.planner = Planner(self.store, self.retrying, self.sender)
+        self.deliverer = Deliverer(self.store, self.retrying, self.sender, builder)
         self.redrawer = Redrawer(self.store, builder, self.sender.monotonic)
         self.couriers = Couriers(self.deliverer, self.sender.messengers)
-        self.rosters = RosterKeeper(self.patient, self.sender.messengers, self.sender.monotonic)
-        self.accounts = AccountChecker(self.patient, self.sender.messengers, self.sender.monotonic)
+        self.rosters = RosterKeeper(self.retrying, self.sender.messengers, self.sender.monotonic)
+        self.accounts = AccountChecker(self.retrying, self.sender.messengers, self.sender.monotonic)
 
     async def round(self, *, debounce: bool = True) -> None:
         """Runs each job once, without waiting for a platform. A failed job does not stop the others."""

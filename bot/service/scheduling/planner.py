@@ -18,7 +18,7 @@ from bot.ports import Store, Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.ports.timers import TimerKind
 from bot.prompts import planning
-from bot.sending import PatientStore, Sender
+from bot.sending import RetryingStore, Sender
 
 LEASE = timedelta(minutes=1)
 """If a planning fails or its process dies, any replica retries it after this time."""
@@ -34,7 +34,7 @@ MAX_DEBOUNCE_SECONDS = 5.0
 @dataclass(slots=True)
 class Planner:
     store: Store
-    patient: PatientStore
+    retrying: RetryingStore
     """the same store, with retries while it is busy"""
     sender: Sender
     _paused_until: float = -inf
@@ -70,17 +70,17 @@ class Planner:
 
         A write that the snapshot misses has its own entry in the write log, and causes another planning.
         """
-        plan = await self.patient.read(planning.compute_plan)
+        plan = await self.retrying.read(planning.compute_plan)
         await self._add_to_outbox(plan.prompts)
-        await self.patient.run(lambda tx: planning.finish_planning(tx, plan))
+        await self.retrying.run(lambda tx: planning.finish_planning(tx, plan))
         if BY_MAIL in self.sender.messengers:
-            invitations = await self.patient.read(list_invitations)
+            invitations = await self.retrying.read(list_invitations)
             await self._add_to_outbox(invitations)
 
     async def _add_to_outbox(self, prompts: Sequence[Prompt]) -> None:
         for start in range(0, len(prompts), BATCH_SIZE):
             batch = prompts[start : start + BATCH_SIZE]
-            await self.patient.run(partial(_store_prompts, prompts=batch))
+            await self.retrying.run(partial(_store_prompts, prompts=batch))
 
 
 def _choose_pause(planning_seconds: float) -> float:

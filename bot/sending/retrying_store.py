@@ -17,7 +17,7 @@ PAUSES = (0.2, 0.5, 1.0, 2.0, 4.0)
 
 
 @dataclass(frozen=True, slots=True)
-class PatientStore:
+class RetryingStore:
     """Tries again if the store is busy or away for some seconds. Only for work that may be done twice.
 
     Without this, claimed messages would wait for the end of their lease, and sent ones would be sent again.
@@ -26,13 +26,13 @@ class PatientStore:
     store: ports.Store
 
     async def run(self, work: Callable[[ports.Transaction], T]) -> T:
-        return await _run_patiently(lambda: self.store.run(work))
+        return await _run_with_retries(lambda: self.store.run(work))
 
     async def read(self, work: Callable[[ports.Transaction], T]) -> T:
-        return await _run_patiently(lambda: self.store.read(work))
+        return await _run_with_retries(lambda: self.store.read(work))
 
 
-async def _run_patiently(step: Callable[[], Awaitable[T]]) -> T:
+async def _run_with_retries(step: Callable[[], Awaitable[T]]) -> T:
     for pause in PAUSES:
         try:
             return await step()
