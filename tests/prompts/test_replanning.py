@@ -43,7 +43,7 @@ def serve(bot: Prompted, after: float = 0) -> None:
     """Lets some seconds pass, and runs one round as `plenary serve` does."""
     bot.outage(seconds=after)
     bot._runner.run(bot.jobs.round())
-    bot._runner.run(bot.jobs.couriers.round())
+    bot._runner.run(bot.jobs.workers.round())
 
 
 def read_new(bot: Prompted, user: str, **span: float) -> str:

@@ -88,7 +88,7 @@ class Town(Office):
         for _ in range(int(seconds / STEP.total_seconds())):
             self.now += STEP
             asyncio.Runner.run(self._runner, self.jobs.round())
-            asyncio.Runner.run(self._runner, self.jobs.couriers.round())
+            asyncio.Runner.run(self._runner, self.jobs.workers.round())
 
 
 @pytest.mark.lab

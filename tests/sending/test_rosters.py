@@ -180,7 +180,7 @@ def test_a_silent_platform_holds_up_no_message_and_the_next_process_asks_at_once
 
     async def serve() -> None:
         await office.jobs.round()
-        await office.jobs.couriers.round()
+        await office.jobs.workers.round()
         await office.jobs.rosters.stop()
 
     office._runner.run(serve())

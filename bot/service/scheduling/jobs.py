@@ -1,6 +1,6 @@
 """The background work. The scheduler calls `ScheduledJobs.round` every second.
 
-A round fires the due timers, plans reminders into the outbox, and wakes the couriers. A courier is a task
+A round fires the due timers, plans reminders into the outbox, and wakes the workers. A worker is a task
 that sends the outbox's messages to one Slack workspace, Teams tenant or mail server.
 
 All pending work is in the database, so a restart loses none, and several replicas can share it.
@@ -31,7 +31,7 @@ from bot.ports import Store, Transaction
 from bot.ports.timers import Occurrences, Timer, TimerKind
 from bot.ports.votes import Seals
 from bot.prompts import planning
-from bot.sending import Couriers, RetryingStore, Sender, log_failure
+from bot.sending import RetryingStore, Sender, Workers, log_failure
 from bot.sending.rosters import RosterKeeper
 from bot.service.after_vote import AFTER_VOTE
 from bot.service.messages.button_check import FindRefused
@@ -89,7 +89,7 @@ class ScheduledJobs:
     planner: Planner = field(init=False)
     deliverer: Deliverer = field(init=False)
     redrawer: Redrawer = field(init=False)
-    couriers: Couriers = field(init=False)
+    workers: Workers = field(init=False)
     rosters: RosterKeeper = field(init=False)
     accounts: AccountChecker = field(init=False)
     _last_clock_reading: datetime = field(init=False, default=BEGINNING_OF_TIME)
@@ -102,7 +102,7 @@ class ScheduledJobs:
         self.planner = Planner(self.store, self.retrying, self.sender)
         self.deliverer = Deliverer(self.store, self.retrying, self.sender, builder)
         self.redrawer = Redrawer(self.store, builder, self.sender.monotonic)
-        self.couriers = Couriers(self.deliverer, self.sender.messengers)
+        self.workers = Workers(self.deliverer, self.sender.messengers)
         self.rosters = RosterKeeper(self.retrying, self.sender.messengers, self.sender.monotonic)
         self.accounts = AccountChecker(self.retrying, self.sender.messengers, self.sender.monotonic)
 
@@ -116,7 +116,7 @@ class ScheduledJobs:
             plan_reminders,  # after the timers, because it can take seconds and a vote may have to close
             self.destroy_keys,
             self.sequence,
-            self.deliverer.route,  # assigns each due message to a courier
+            self.deliverer.route,  # assigns each due message to a worker
             self.redrawer.round,  # queues edits of sent messages that are outdated
         ]
         if self.webhooks:
@@ -126,18 +126,18 @@ class ScheduledJobs:
                 await job()
             except Exception as error:  # noqa: BLE001 - the other jobs go on
                 log_failure(log, "duty failed", error, duty=job.__qualname__)
-        self.couriers.wake()
+        self.workers.wake()
 
     async def tick(self) -> None:
         """Runs a round and waits until its messages are sent. `plenary tick` and the demo use this."""
         await self.round(debounce=False)
         await self.redrawer.finish()
-        await self.couriers.round()
+        await self.workers.round()
         has_checked_accounts = await self.accounts.finish()
         has_fetched_rosters = await self.rosters.finish()
         if has_checked_accounts or has_fetched_rosters:  # messages may have waited for the results
             await self.round(debounce=False)
-            await self.couriers.round()
+            await self.workers.round()
             await self.rosters.finish()
             await self.accounts.finish()
         if self.webhooks:

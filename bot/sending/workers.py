@@ -21,7 +21,7 @@ Job = Callable[[], Awaitable[None]]
 
 
 class Claims(Protocol):
-    """The source of a courier's messages."""
+    """The source of a worker's messages."""
 
     async def claim(self, connection: Connection, room: int) -> Sequence[Job]:
         """Leases up to `room` posts and some edits, and returns a job for each."""
@@ -36,7 +36,7 @@ class Claims(Protocol):
         """Seconds until the connection's budget allows a message."""
 
 
-class Courier:
+class Worker:
     """Delivers for one connection, up to `CONCURRENT` messages at once."""
 
     def __init__(self, claims: Claims, connection: Connection) -> None:
@@ -72,7 +72,7 @@ class Courier:
         try:
             # Posts and edits are counted separately, so a claim can return more than `room` jobs.
             jobs = await self._claims.claim(self._connection, room) if room > 0 else ()
-        except Exception as error:  # noqa: BLE001 - the courier looks again in a moment
+        except Exception as error:  # noqa: BLE001 - the worker looks again in a moment
             log_failure(log, "claiming failed", error, connection=":".join(self._connection))
             return False
         self._under_way |= {asyncio.create_task(self._run_job(job)) for job in jobs}
@@ -93,13 +93,13 @@ class Courier:
             log_failure(log, "delivering failed", error, connection=":".join(self._connection))
 
 
-class Couriers:
-    """The couriers of all connections, so that no tenant waits for another. Connections may be added."""
+class Workers:
+    """The workers of all connections, so that no tenant waits for another. Connections may be added."""
 
     def __init__(self, claims: Claims, connections: Collection[Connection]) -> None:
         self._claims = claims
         self._connections = connections
-        self._couriers: dict[Connection, Courier] = {}
+        self._workers: dict[Connection, Worker] = {}
         self._running: list[asyncio.Task[None]] | None = None
 
     async def start(self) -> None:
@@ -111,25 +111,25 @@ class Couriers:
         if self._running is None:
             return
         for connection in self._connections:
-            if connection not in self._couriers:
-                self._couriers[connection] = courier = Courier(self._claims, connection)
-                self._running.append(asyncio.create_task(courier.run()))
-        for courier in self._couriers.values():
-            courier.wake()
+            if connection not in self._workers:
+                self._workers[connection] = worker = Worker(self._claims, connection)
+                self._running.append(asyncio.create_task(worker.run()))
+        for worker in self._workers.values():
+            worker.wake()
 
     async def round(self) -> None:
         """Delivers everything that can go now on all connections, once."""
         for failed in await asyncio.gather(
-            *(Courier(self._claims, connection).round() for connection in self._connections),
+            *(Worker(self._claims, connection).round() for connection in self._connections),
             return_exceptions=True,
         ):
             if failed:
                 log_failure(log, "delivering failed", failed)
 
     async def stop(self) -> None:
-        """Stops all couriers and waits for messages under way, so that their outcome is known."""
+        """Stops all workers and waits for messages under way, so that their outcome is known."""
         running, self._running = self._running, None
-        for courier in self._couriers.values():
-            courier.stop()
+        for worker in self._workers.values():
+            worker.stop()
         await asyncio.gather(*(running or ()))
         await self._claims.release()

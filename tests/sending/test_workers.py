@@ -1,4 +1,4 @@
-"""Couriers: messages and connections do not wait for each other, and only a few messages are in memory."""
+"""Workers: messages and connections do not wait for each other, and only a few messages are in memory."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ import pytest
 from bot.domain.people.people import Platform
 from bot.ports import Overloaded
 from bot.ports.messenger import Connection
-from bot.sending import Couriers, log_failure
-from bot.sending.courier import CONCURRENT, Job
+from bot.sending import Workers, log_failure
+from bot.sending.workers import CONCURRENT, Job
 from tests.rigs.waiting import comes
 
 pytestmark = pytest.mark.usefixtures("looks_only_when_woken")
@@ -67,14 +67,14 @@ class Queue:
 def test_one_that_hangs_keeps_neither_its_own_connection_waiting_nor_another() -> None:
     async def work() -> None:
         queue = Queue(T1=["hangs", *"abc"], T2=["x"])
-        couriers = Couriers(queue, (ONE, OTHER))
-        await couriers.start()
+        workers = Workers(queue, (ONE, OTHER))
+        await workers.start()
         await queue.until("a", "b", "c", "x")
         queue.waiting["T1"] += "d"
-        couriers.wake()
+        workers.wake()
         await queue.until("d")
         queue.free.set()
-        await couriers.stop()
+        await workers.stop()
 
         assert sorted(queue.done) == ["a", "b", "c", "d", "hangs", "x"]
         assert queue.calls == ["begin", "release"]
@@ -86,10 +86,10 @@ def test_a_thousand_that_wait_are_claimed_a_few_at_a_time() -> None:
     async def work() -> None:
         names = [str(number) for number in range(1000)]
         queue = Queue(T1=names)
-        couriers = Couriers(queue, (ONE,))
-        await couriers.start()
+        workers = Workers(queue, (ONE,))
+        await workers.start()
         await queue.until(*names)
-        await couriers.stop()
+        await workers.stop()
 
         assert sorted(queue.done) == sorted(names)
         assert queue.most == CONCURRENT
@@ -100,13 +100,13 @@ def test_a_thousand_that_wait_are_claimed_a_few_at_a_time() -> None:
 def test_when_all_hang_nothing_more_is_taken_and_stopping_waits_for_them() -> None:
     async def work() -> None:
         queue = Queue(T1=["hangs"] * (CONCURRENT + 5))
-        couriers = Couriers(queue, (ONE,))
-        await couriers.start()
+        workers = Workers(queue, (ONE,))
+        await workers.start()
         await comes(lambda: queue.under_way >= CONCURRENT)
-        couriers.wake()
+        workers.wake()
         await asyncio.sleep(0.05)
         assert (queue.under_way, len(queue.waiting["T1"])) == (CONCURRENT, 5)
-        stopping = asyncio.create_task(couriers.stop())
+        stopping = asyncio.create_task(workers.stop())
         await asyncio.sleep(0.05)
         assert not stopping.done()
         queue.free.set()
@@ -127,14 +127,14 @@ def test_when_more_came_than_there_was_room_for_nothing_is_claimed_until_there_i
 
     async def work() -> None:
         queue = Generous(T1=["hangs"] * (CONCURRENT + 5))
-        couriers = Couriers(queue, (ONE,))
-        await couriers.start()
+        workers = Workers(queue, (ONE,))
+        await workers.start()
         await comes(lambda: queue.under_way >= CONCURRENT + 2)
-        couriers.wake()
+        workers.wake()
         await asyncio.sleep(0.05)
         assert (queue.under_way, rooms) == (CONCURRENT + 2, [CONCURRENT])
         queue.free.set()
-        await couriers.stop()
+        await workers.stop()
 
     asyncio.run(work())
 
@@ -143,12 +143,12 @@ def test_what_fails_is_logged_and_the_rest_goes_on(caplog: pytest.LogCaptureFixt
     async def work() -> None:
         queue = Queue(T1=["fails", "a"])
         queue.failures = 1
-        couriers = Couriers(queue, (ONE,))
-        await couriers.start()
+        workers = Workers(queue, (ONE,))
+        await workers.start()
         await comes(lambda: not queue.failures)
-        couriers.wake()
+        workers.wake()
         await queue.until("a")
-        await couriers.stop()
+        await workers.stop()
 
     asyncio.run(work())
 
@@ -158,7 +158,7 @@ def test_what_fails_is_logged_and_the_rest_goes_on(caplog: pytest.LogCaptureFixt
 def test_a_round_delivers_once_and_comes_back() -> None:
     async def work() -> None:
         queue = Queue(T1=["a"] * (CONCURRENT + 2), T2=["x", "fails"])
-        await Couriers(queue, (ONE, OTHER)).round()
+        await Workers(queue, (ONE, OTHER)).round()
 
         assert sorted(queue.done) == [*"a" * CONCURRENT, "x"]
 
