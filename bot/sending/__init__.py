@@ -1,7 +1,7 @@
 """Sends messages: within the platform's limits, and without sending anything twice."""
 
 from bot.sending.retrying_store import RetryingStore, log_failure
-from bot.sending.sender import BEGINS, LEASE, Messengers, Parcel, Sender
+from bot.sending.sender import BEGINS, LEASE, Messengers, OutgoingMessage, Sender
 from bot.sending.workers import Job, Workers
 
 __all__ = [
@@ -9,7 +9,7 @@ __all__ = [
     "LEASE",
     "Job",
     "Messengers",
-    "Parcel",
+    "OutgoingMessage",
     "RetryingStore",
     "Sender",
     "Workers",

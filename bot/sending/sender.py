@@ -47,7 +47,7 @@ class Late(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Parcel:
+class OutgoingMessage:
     """A message to send, and what to store when its outcome is known."""
 
     address: ports.Address
@@ -71,7 +71,7 @@ class Parcel:
 
 @dataclass(slots=True)
 class Sender:
-    """Sends parcels. `monotonic` returns seconds for budgets and leases."""
+    """Sends messages. `monotonic` returns seconds for budgets and leases."""
 
     store: RetryingStore
     messengers: Messengers
@@ -82,59 +82,59 @@ class Sender:
     _barred: dict[ConversationKey | IdentityKey, float] = field(default_factory=dict)
     """since when a rule blocks messages, by reader"""
 
-    async def send(self, parcel: Parcel, claimed: float) -> None:
-        """Sends a parcel if its budget allows it. `claimed` is the time before the claim."""
-        messenger = self.messengers.get(parcel.address.connection)
+    async def send(self, outgoing: OutgoingMessage, claimed: float) -> None:
+        """Sends an outgoing message if its budget allows it. `claimed` is the time before the claim."""
+        messenger = self.messengers.get(outgoing.address.connection)
         if messenger is None:
-            await self._postpone(parcel, LONGEST_RETRY.total_seconds())
-        elif wait := self._take_budget(parcel):
-            await self._postpone(parcel, wait)
+            await self._postpone(outgoing, LONGEST_RETRY.total_seconds())
+        elif wait := self._take_budget(outgoing):
+            await self._postpone(outgoing, wait)
         else:
-            await self._send(messenger, parcel, claimed)
+            await self._send(messenger, outgoing, claimed)
 
-    def _take_budget(self, parcel: Parcel) -> float:
+    def _take_budget(self, outgoing: OutgoingMessage) -> float:
         """Counts the call and returns 0, or returns the seconds until the budget allows it."""
-        call: Call = "edit" if parcel.reference else "post"
-        return self.budgets.take(parcel.address, self.monotonic(), call, awaited=parcel.awaited)
+        call: Call = "edit" if outgoing.reference else "post"
+        return self.budgets.take(outgoing.address, self.monotonic(), call, awaited=outgoing.awaited)
 
-    async def _send(self, messenger: ports.Messenger, parcel: Parcel, claimed: float) -> None:
+    async def _send(self, messenger: ports.Messenger, outgoing: OutgoingMessage, claimed: float) -> None:
         try:
-            reference = await self._deliver(messenger, parcel, claimed + BEGINS.total_seconds())
+            reference = await self._deliver(messenger, outgoing, claimed + BEGINS.total_seconds())
         except Late:
             log.warning("too late to send; left alone")
-            await self._postpone(parcel, 0)
+            await self._postpone(outgoing, 0)
         except ports.Throttled as throttled:
-            await self._handle_throttled(parcel, throttled)
+            await self._handle_throttled(outgoing, throttled)
         except ports.Deferred as deferred:
-            await self._postpone(parcel, deferred.seconds)
+            await self._postpone(outgoing, deferred.seconds)
         except ports.Severed as severed:
-            await self._handle_cut(parcel, str(severed))
+            await self._handle_cut(outgoing, str(severed))
         except ports.Barred as barred:
-            await self._handle_barred(parcel, barred)
+            await self._handle_barred(outgoing, barred)
         except (ports.Gone, ports.Missing, ports.Spoilt) as refused:
-            await self._park(parcel, refused)
+            await self._park(outgoing, refused)
         except ports.Uncertain as uncertain:
             log.warning("no clear answer; tried again later", extra={"reason": str(uncertain)[:200]})
-            await self._handle_failure(parcel, str(uncertain))
+            await self._handle_failure(outgoing, str(uncertain))
         except Exception as error:
             log.exception("sending failed")
-            await self._handle_failure(parcel, type(error).__name__)
+            await self._handle_failure(outgoing, type(error).__name__)
         else:
-            self._reached[parcel.address.connection] = self.monotonic()
-            self._barred.pop(_find_reader_key(parcel), None)
-            await self.store.run(lambda tx: _note_success(tx, parcel, reference))
+            self._reached[outgoing.address.connection] = self.monotonic()
+            self._barred.pop(_find_reader_key(outgoing), None)
+            await self.store.run(lambda tx: _note_success(tx, outgoing, reference))
 
-    async def _deliver(self, messenger: ports.Messenger, parcel: Parcel, until: float) -> str:
+    async def _deliver(self, messenger: ports.Messenger, outgoing: OutgoingMessage, until: float) -> str:
         """Edits or posts a message. If an earlier attempt may have worked, it looks for its message."""
-        address, card, mark = parcel.address, parcel.card, parcel.mark
-        if parcel.reference:
-            await self._call_in_time(until, lambda: messenger.edit(address, parcel.reference, card))
-            return parcel.reference
+        address, card, mark = outgoing.address, outgoing.card, outgoing.mark
+        if outgoing.reference:
+            await self._call_in_time(until, lambda: messenger.edit(address, outgoing.reference, card))
+            return outgoing.reference
         message_id: str | None = ""
-        if parcel.attempts > 1:
+        if outgoing.attempts > 1:
             message_id = await self._call_in_time(until, lambda: messenger.find(address, mark))
         if message_id:
-            if parcel.live:
+            if outgoing.live:
                 await self._call_in_time(until, lambda: messenger.edit(address, message_id, card))
             return message_id
         return await self._call_in_time(
@@ -151,66 +151,66 @@ class Sender:
         except TimeoutError:
             raise ports.Uncertain("no answer in time") from None
 
-    async def _postpone(self, parcel: Parcel, seconds: float) -> None:
+    async def _postpone(self, outgoing: OutgoingMessage, seconds: float) -> None:
         wait = timedelta(seconds=seconds)
-        await self.store.run(lambda tx: parcel.again(tx, tx.now + wait, False))
+        await self.store.run(lambda tx: outgoing.again(tx, tx.now + wait, False))
 
-    async def _park(self, parcel: Parcel, refused: ports.Undelivered) -> None:
+    async def _park(self, outgoing: OutgoingMessage, refused: ports.Undelivered) -> None:
         """A message refused for its content is our mistake."""
         level = logging.ERROR if isinstance(refused, ports.Spoilt) else logging.WARNING
         log.log(level, "a message was refused", extra={"reason": str(refused)[:200]})
-        await self.store.run(lambda tx: parcel.park(tx, refused))
+        await self.store.run(lambda tx: outgoing.park(tx, refused))
 
-    async def _handle_barred(self, parcel: Parcel, barred: ports.Barred) -> None:
+    async def _handle_barred(self, outgoing: OutgoingMessage, barred: ports.Barred) -> None:
         """Tries again in a minute. If others get messages by then, only this reader is blocked."""
         now, pause = self.monotonic(), SHORTEST_CUT.total_seconds()
-        since = self._barred.setdefault(_find_reader_key(parcel), now)
+        since = self._barred.setdefault(_find_reader_key(outgoing), now)
         if now - since < pause:
-            await self._postpone(parcel, pause)
-        elif self._reached.get(parcel.address.connection, since) > since:
-            self._barred.pop(_find_reader_key(parcel), None)
-            await self._park(parcel, barred)
+            await self._postpone(outgoing, pause)
+        elif self._reached.get(outgoing.address.connection, since) > since:
+            self._barred.pop(_find_reader_key(outgoing), None)
+            await self._park(outgoing, barred)
         else:
-            await self._handle_cut(parcel, str(barred))
+            await self._handle_cut(outgoing, str(barred))
 
-    async def _handle_cut(self, parcel: Parcel, reason: str) -> None:
+    async def _handle_cut(self, outgoing: OutgoingMessage, reason: str) -> None:
         """Pauses the whole connection, and tries again at longer intervals."""
-        connection = parcel.address.connection
+        connection = outgoing.address.connection
         log.warning("a connection is cut", extra={"connection": ":".join(connection), "reason": reason[:200]})
 
         def note(tx: ports.Transaction) -> timedelta:
             pause = min(max(tx.now - mark_cut(tx, connection, reason), SHORTEST_CUT), LONGEST_CUT)
             tx.senders.pause(connection, tx.now + pause, reason)
-            parcel.again(tx, tx.now + pause, False)
+            outgoing.again(tx, tx.now + pause, False)
             return pause
 
         pause = await self.store.run(note)
         self.budgets.pause(connection, min(pause, LOOKS_AGAIN).total_seconds(), self.monotonic())
 
-    async def _handle_throttled(self, parcel: Parcel, throttled: ports.Throttled) -> None:
+    async def _handle_throttled(self, outgoing: OutgoingMessage, throttled: ports.Throttled) -> None:
         """Pauses one method of the platform, or the whole connection."""
-        connection = parcel.address.connection
+        connection = outgoing.address.connection
         self.budgets.pause(connection, throttled.seconds, self.monotonic(), throttled.call)
         if throttled.call:
-            await self._postpone(parcel, throttled.seconds)
+            await self._postpone(outgoing, throttled.seconds)
             return
 
         def note(tx: ports.Transaction) -> None:
             until = tx.now + timedelta(seconds=throttled.seconds)
             if tx.now - tx.senders.pause(connection, until, throttled.reason) >= AS_GOOD_AS_CUT:
                 mark_cut(tx, connection, throttled.reason)
-            parcel.again(tx, until, False)
+            outgoing.again(tx, until, False)
 
         await self.store.run(note)
 
-    async def _handle_failure(self, parcel: Parcel, reason: str) -> None:
+    async def _handle_failure(self, outgoing: OutgoingMessage, reason: str) -> None:
         """Tries again at longer intervals, with a random part so that not all messages return at once."""
-        wait = min(RETRY * 2 ** min(parcel.attempts - 1, 10), LONGEST_RETRY)
+        wait = min(RETRY * 2 ** min(outgoing.attempts - 1, 10), LONGEST_RETRY)
         wait *= random.uniform(0.75, 1.25)  # noqa: S311 - no secret depends on it
 
         def note(tx: ports.Transaction) -> None:
-            tx.senders.mark_failed(parcel.address.connection, reason)
-            parcel.again(tx, tx.now + wait, True)
+            tx.senders.mark_failed(outgoing.address.connection, reason)
+            outgoing.again(tx, tx.now + wait, True)
 
         await self.store.run(note)
 
@@ -221,10 +221,10 @@ def mark_cut(tx: ports.Transaction, connection: Connection, reason: str) -> date
     return tx.senders.mark_broken(connection, reason)
 
 
-def _find_reader_key(parcel: Parcel) -> ConversationKey | IdentityKey:
-    return parcel.address.person or parcel.address.conversation
+def _find_reader_key(outgoing: OutgoingMessage) -> ConversationKey | IdentityKey:
+    return outgoing.address.person or outgoing.address.conversation
 
 
-def _note_success(tx: ports.Transaction, parcel: Parcel, reference: str) -> None:
-    parcel.sent(tx, reference)
-    tx.senders.mark_working(parcel.address.connection)
+def _note_success(tx: ports.Transaction, outgoing: OutgoingMessage, reference: str) -> None:
+    outgoing.sent(tx, reference)
+    tx.senders.mark_working(outgoing.address.connection)

@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.domain.people.people import Platform
 from bot.ports import Address, Messenger, Transaction
 from bot.requests import ConversationKey
-from bot.sending import Parcel, RetryingStore, Sender
+from bot.sending import OutgoingMessage, RetryingStore, Sender
 from bot.sending.rate_limits import Budgets
 from bot.views import Card
 from tests.rigs.recorder import Recorder
@@ -30,7 +30,7 @@ class Scene:
         def again(tx: Transaction, at: datetime, tried: bool) -> None:
             self.noted.append(((at - tx.now), tried))
 
-        parcel = Parcel(
+        outgoing = OutgoingMessage(
             Address(ConversationKey(*HERE, to, personal=False), "", "UTC"), Card("A title", (), "en"), "mark",
             attempts,
             sent=lambda tx, reference: self.noted.append(reference),
@@ -38,7 +38,7 @@ class Scene:
             park=lambda tx, refused: self.noted.append(f"parked: {refused}"),
         )  # fmt: skip
         self.sender.messengers, self.sender.budgets = {HERE: messenger or self.platform}, Budgets()
-        self.database._loop.run(self.sender.send(parcel, self.claimed))
+        self.database._loop.run(self.sender.send(outgoing, self.claimed))
 
     def troubles(self) -> list[str]:
         return [queue.trouble for queue in self.database.read(lambda tx: tx.senders.queues())]

@@ -17,7 +17,7 @@ from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import PromptState
 from bot.prompts.kinds import KINDS
-from bot.sending import Parcel
+from bot.sending import OutgoingMessage
 from bot.views import Card
 
 
@@ -34,19 +34,19 @@ class FreshInvitation:
         if any(member.mail == self.member.mail for member in tx.people.list_by_ids([self.member.id])):
             issue_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
 
-    def track(self, parcel: Parcel) -> Parcel:
-        """The parcel that also records its fate as that of an invitation, so that a bounce ends the mails."""
+    def track(self, outgoing: OutgoingMessage) -> OutgoingMessage:
+        """The outgoing message that also records its fate as that of an invitation, so that a bounce ends the mails."""
 
         def mark_sent(tx: Transaction, reference: str) -> None:
-            parcel.sent(tx, reference)
+            outgoing.sent(tx, reference)
             tx.deliveries.record(self.prompt, PromptState.SENT)
 
         def park(tx: Transaction, refused: Undelivered) -> None:
-            parcel.park(tx, refused)
+            outgoing.park(tx, refused)
             if isinstance(refused, Gone):
                 tx.deliveries.record(self.prompt, PromptState.PARKED, str(refused))
 
-        return replace(parcel, sent=mark_sent, park=park)
+        return replace(outgoing, sent=mark_sent, park=park)
 
 
 def write_invitation(
