@@ -14,7 +14,7 @@ import aiohttp
 import orjson
 from pydantic import BeforeValidator
 
-from bot.ports import Severed, Throttled
+from bot.ports import ConnectionBroken, Throttled
 
 TIMEOUT = aiohttp.ClientTimeout(total=5, sock_connect=2)
 EARLY = timedelta(minutes=5)
@@ -66,7 +66,7 @@ class Login:
         self._expires_at: datetime | None = None
 
     async def token(self) -> str:
-        """Returns a token valid for some minutes; raises `Throttled`, or `Severed` if we are refused."""
+        """Returns a token valid for some minutes; raises `Throttled`, or `ConnectionBroken` if we are refused."""
         if self._is_before(self._renew_at):
             return self._token
         async with self._lock:
@@ -86,11 +86,18 @@ class Login:
         try:
             granted = await self._request_token()
             token, lifetime = str(granted["access_token"]), timedelta(seconds=int(granted["expires_in"]))
-        except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError, Severed) as error:
+        except (
+            aiohttp.ClientError,
+            TimeoutError,
+            ValueError,
+            KeyError,
+            TypeError,
+            ConnectionBroken,
+        ) as error:
             log.warning("no token from Microsoft: %s", type(error).__name__)
             if self._is_before(self._expires_at):
                 return  # the old one is still valid
-            if isinstance(error, Severed):
+            if isinstance(error, ConnectionBroken):
                 raise
             raise Throttled(PAUSE, "Microsoft’s login does not answer") from error
         self._token = token
@@ -111,7 +118,7 @@ class Login:
         ) as response:
             body = await response.read()
         if response.status in (400, 401, 403):
-            raise Severed(_explain_refusal(body))
+            raise ConnectionBroken(_explain_refusal(body))
         if response.status != 200:
             raise ValueError(f"status {response.status}")
         granted: dict[str, Any] = orjson.loads(body)

@@ -15,7 +15,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.people import workspaces
 from bot.people.cards.workspaces import render_greeting
 from bot.phrases import Localizers
-from bot.ports import Address, Messenger, Severed, Store, Transaction, Undelivered
+from bot.ports import Address, ConnectionBroken, Messenger, Store, Transaction, Undelivered
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
 from bot.requests import ConversationKey
@@ -77,13 +77,13 @@ class Removed:
     """Replaces the messenger of a workspace that has removed our app, so that its messages wait."""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        raise Severed(workspaces.REMOVED)
+        raise ConnectionBroken(workspaces.REMOVED)
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:  # noqa: ARG002
-        raise Severed(workspaces.REMOVED)
+        raise ConnectionBroken(workspaces.REMOVED)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        raise Severed(workspaces.REMOVED)
+        raise ConnectionBroken(workspaces.REMOVED)
 
 
 @dataclass(slots=True)

@@ -29,7 +29,7 @@ from bot.domain.calendar_events import Invitation
 from bot.domain.people.people import Unreachable
 from bot.domain.spelling import hash_text
 from bot.phrases import Localizers
-from bot.ports import Address, Barred, Deferred, Gone, Severed, Throttled, Uncertain, Undelivered
+from bot.ports import Address, ConnectionBroken, Deferred, Forbidden, Gone, Throttled, Uncertain, Undelivered
 from bot.views import Card
 
 LONGEST_CALL = 30.0  # seconds for a whole delivery, well within a sender's lease
@@ -129,7 +129,7 @@ class MailMessenger:
                 await self._set_recipient(client, self._server.address)
         except SMTPResponseException as answer:
             refusal = _explain_refusal(answer)
-            return str(refusal) if isinstance(refusal, Severed) else ""
+            return str(refusal) if isinstance(refusal, ConnectionBroken) else ""
         except (Undelivered, SMTPException, OSError, TimeoutError) as error:
             return str(error) or type(error).__name__
         return ""
@@ -250,10 +250,10 @@ def _explain_refusal(answer: SMTPResponseException) -> Undelivered:
     if answer.code == 421:  # the server is shutting down
         return Throttled(UNREACHABLE, reason)
     if answer.code == SIGN_IN_FIRST or _OURS.search(reason):
-        return Severed(reason)
+        return ConnectionBroken(reason)
     if answer.code < 500:
         return Deferred(GREYLISTED, reason)
-    return (Gone if _THEIRS.match(reason) else Barred)(reason, Unreachable.BOUNCED)
+    return (Gone if _THEIRS.match(reason) else Forbidden)(reason, Unreachable.BOUNCED)
 
 
 def _explain_failure(error: Exception) -> Undelivered:
@@ -261,7 +261,7 @@ def _explain_failure(error: Exception) -> Undelivered:
     reason = _describe_error(error)
     log.warning("mail server", extra={"reason": reason})
     refused = isinstance(error, SMTPResponseException) and error.code >= 500
-    return Severed(reason) if refused else Throttled(UNREACHABLE, reason)
+    return ConnectionBroken(reason) if refused else Throttled(UNREACHABLE, reason)
 
 
 def _describe_error(error: Exception) -> str:

@@ -8,7 +8,17 @@ from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
 from bot.domain.people.people import Unreachable
-from bot.ports import Barred, Deferred, Gone, Missing, Severed, Spoilt, Throttled, Uncertain, Undelivered
+from bot.ports import (
+    ConnectionBroken,
+    ContentRejected,
+    Deferred,
+    Forbidden,
+    Gone,
+    Missing,
+    Throttled,
+    Uncertain,
+    Undelivered,
+)
 from bot.ports.messenger import Call
 
 UNABLE = frozenset(
@@ -61,8 +71,14 @@ def explain_error_code(word: str) -> Undelivered:
         return Deferred(MINUTE, word)
     if word == CLOSED:
         return Gone(word, Unreachable.CLOSED)
-    kinds = ((SEVERED, Severed), (GONE, Gone), (BARRED, Barred), (MISSING, Missing), (UNSURE, Uncertain))
-    return next((kind(word) for words, kind in kinds if word in words), Spoilt(word))
+    kinds = (
+        (SEVERED, ConnectionBroken),
+        (GONE, Gone),
+        (BARRED, Forbidden),
+        (MISSING, Missing),
+        (UNSURE, Uncertain),
+    )
+    return next((kind(word) for words, kind in kinds if word in words), ContentRejected(word))
 
 
 PAUSE_SECONDS = 30.0  # if Slack asks for a pause without a duration

@@ -19,7 +19,7 @@ from adapters.text.card_text import mark_repeated
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Unreachable
 from bot.phrases import Localizers
-from bot.ports import Address, Gone, Severed, Spoilt, Undelivered
+from bot.ports import Address, ConnectionBroken, ContentRejected, Gone, Undelivered
 from bot.ports.rosters import Entrance, RosterPage
 from bot.requests import NO_PROFILE, Hints
 from bot.views import Card
@@ -93,8 +93,8 @@ class SlackMessenger:
                     channel=channel, limit=limit, include_all_metadata=True
                 )
             answer = await call_slack(looking)
-        except (Severed, Spoilt) as refused:
-            if isinstance(refused, Severed) and str(refused) not in UNABLE:
+        except (ConnectionBroken, ContentRejected) as refused:
+            if isinstance(refused, ConnectionBroken) and str(refused) not in UNABLE:
                 raise
             return None  # we may still be able to write
         for message in answer["messages"]:
@@ -157,7 +157,7 @@ class SlackMessenger:
         """Sends the card. If Slack refuses an account, finds out whether it is ours or the recipient's."""
         try:
             return await self._send_simplified(card, address.zone, send)
-        except (Gone, Severed) as refused:
+        except (Gone, ConnectionBroken) as refused:
             if address.person is None or str(refused) not in (AMBIGUOUS, LEFT):
                 raise
             if str(refused) == AMBIGUOUS:
@@ -174,6 +174,6 @@ class SlackMessenger:
         for content in (whole, worded):
             try:
                 return await call_slack(send(content))
-            except Spoilt as refused:
+            except ContentRejected as refused:
                 log.warning("a message is sent in a plainer form", extra={"reason": str(refused)})
         return await call_slack(send({"text": worded["text"], "blocks": []}))

@@ -12,7 +12,7 @@ from adapters.chat.fields import list_at
 from adapters.teams.api import Connector
 from adapters.teams.payloads import as_object, as_text
 from adapters.teams.reference import Reference
-from bot.ports import Gone, Spoilt
+from bot.ports import ContentRejected, Gone
 
 KEPT = timedelta(hours=1)
 STANDARD, PRIVATE, SHARED = "standard", "private", "shared"
@@ -39,7 +39,7 @@ async def fetch_team(connector: Connector, place: Reference, path: str = "") -> 
     """An app may be in a private or shared channel without being in its team."""
     try:
         return await connector.read_team(place, path)
-    except (Gone, Spoilt):
+    except (Gone, ContentRejected):
         return {}
 
 

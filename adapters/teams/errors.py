@@ -12,12 +12,12 @@ import orjson
 
 from bot.domain.people.people import Unreachable
 from bot.ports.messenger import (
-    Barred,
+    ConnectionBroken,
+    ContentRejected,
     Deferred,
+    Forbidden,
     Gone,
     Missing,
-    Severed,
-    Spoilt,
     Throttled,
     Uncertain,
     Undelivered,
@@ -27,22 +27,28 @@ PAUSE = 10.0  # seconds before we replace a refused token
 USUAL_WAIT = 2.0  # seconds to wait if Teams names no duration
 LONGEST_WAIT = 3600.0
 
-CODES: Mapping[str, type[Severed | Gone | Missing | Spoilt | Uncertain]] = {
+CODES: Mapping[str, type[ConnectionBroken | Gone | Missing | ContentRejected | Uncertain]] = {
     "ActivityNotFoundInConversation": Missing,
-    "Bad Argument": Spoilt,
-    "BadArgument": Spoilt,
-    "BotDisabledByAdmin": Barred,
+    "Bad Argument": ContentRejected,
+    "BadArgument": ContentRejected,
+    "BotDisabledByAdmin": Forbidden,
     "BotNotInConversationRoster": Gone,
-    "BotNotRegistered": Severed,
+    "BotNotRegistered": ConnectionBroken,
     "ConversationNotFound": Gone,
     "ForbiddenOperationException": Gone,
-    "InvalidBotApiHost": Severed,
-    "MessageSizeTooBig": Spoilt,
-    "NotEnoughPermissions": Spoilt,
+    "InvalidBotApiHost": ConnectionBroken,
+    "MessageSizeTooBig": ContentRejected,
+    "NotEnoughPermissions": ContentRejected,
 }
 BLOCKED = frozenset({"ConversationBlockedByUser", "MessageWritesBlocked"})
 """The person has blocked or removed the app."""
-STATUSES: Mapping[int, type[Gone | Spoilt]] = {400: Spoilt, 403: Gone, 404: Gone, 405: Spoilt, 413: Spoilt}
+STATUSES: Mapping[int, type[Gone | ContentRejected]] = {
+    400: ContentRejected,
+    403: Gone,
+    404: Gone,
+    405: ContentRejected,
+    413: ContentRejected,
+}
 """For answers without a code that we know."""
 ELSEWHERE = "InvalidBotApiHost"
 """The tenant is in the community cloud of the US government, which has another host."""

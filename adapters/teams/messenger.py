@@ -24,7 +24,7 @@ from adapters.text.card_text import mark_repeated
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Localizers
-from bot.ports import Address, Deferred, Gone, Spoilt, Uncertain, Undelivered
+from bot.ports import Address, ContentRejected, Deferred, Gone, Uncertain, Undelivered
 from bot.ports.rosters import Entrance, RosterPage
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
@@ -134,7 +134,7 @@ class TeamsMessenger:
         path = f"{_write_path(target.conversation)}?isTargetedActivity=true"
         try:
             await self._connector.call("POST", target, path, {**activity, "recipient": {"id": user}})
-        except Spoilt as refused:
+        except ContentRejected as refused:
             if "Argument" in str(refused):  # not known there; anything else is wrong with this message only
                 self._without_targeted.add(target.tenant)
             return False

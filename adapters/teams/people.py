@@ -14,7 +14,7 @@ from adapters.chat.fields import list_at
 from adapters.teams.api import Connector
 from adapters.teams.payloads import BOT, LONGEST_ID, as_object, as_text, make_contact
 from adapters.teams.reference import Reference
-from bot.ports import Gone, Spoilt, Undelivered
+from bot.ports import ContentRejected, Gone, Undelivered
 from bot.ports.rosters import RosterPage
 from bot.requests import NO_PROFILE, Hints
 
@@ -105,7 +105,7 @@ class People:
         teams_first = sorted(places, key=lambda place: not place.team)
         distinct = {place.team or place.root: place for place in teams_first}
         for conversation, place in list(distinct.items())[:MOST_PLACES]:
-            with suppress(Gone, Spoilt):
+            with suppress(Gone, ContentRejected):
                 member = await self._fetch_member(replace(place, conversation=conversation), user)
                 if known_as := as_text(member.get("id"), LONGEST_ID):
                     return known_as

@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Protocol, TypeVar
 from bot.ports.messenger import (
     MAIL,
     Address,
-    Barred,
+    ConnectionBroken,
+    ContentRejected,
     Deferred,
+    Forbidden,
     Gone,
     Messenger,
     Missing,
-    Severed,
-    Spoilt,
     Throttled,
     Uncertain,
     Undelivered,
@@ -26,8 +26,23 @@ else:
     Transaction = object  # the core needs the type, but must not import the store
 
 __all__ = [
-    "MAIL", "Address", "Barred", "CommitUnknown", "Deferred", "Gone", "Messenger", "Missing", "Overloaded",
-    "Severed", "Spoilt", "Store", "Throttled", "Transaction", "Uncertain", "Undelivered", "WouldWrite",
+    "MAIL",
+    "Address",
+    "CommitUnknown",
+    "ConnectionBroken",
+    "ContentRejected",
+    "Deferred",
+    "Forbidden",
+    "Gone",
+    "Messenger",
+    "Missing",
+    "Overloaded",
+    "Store",
+    "Throttled",
+    "Transaction",
+    "Uncertain",
+    "Undelivered",
+    "WouldWrite",
 ]  # fmt: skip
 
 T = TypeVar("T")

@@ -118,7 +118,7 @@ class RosterKeeper:
     async def _read_profile(self, connection: Connection, user: str) -> Hints:
         reader = self.messengers.get(connection)
         if isinstance(reader, ProfileReader):
-            with suppress(ports.Gone, ports.Spoilt):  # the platform does not show us this account
+            with suppress(ports.Gone, ports.ContentRejected):  # the platform does not show us this account
                 return await self._call(connection, partial(reader.read_profile, user))
         return NO_PROFILE
 

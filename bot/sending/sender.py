@@ -79,7 +79,7 @@ class Sender:
     budgets: Budgets = field(default_factory=Budgets)
     _reached: dict[Connection, float] = field(default_factory=dict)
     """when a message last got through"""
-    _barred: dict[ConversationKey | IdentityKey, float] = field(default_factory=dict)
+    _forbidden: dict[ConversationKey | IdentityKey, float] = field(default_factory=dict)
     """since when a rule blocks messages, by reader"""
 
     async def send(self, outgoing: OutgoingMessage, claimed: float) -> None:
@@ -107,11 +107,11 @@ class Sender:
             await self._handle_throttled(outgoing, throttled)
         except ports.Deferred as deferred:
             await self._postpone(outgoing, deferred.seconds)
-        except ports.Severed as severed:
-            await self._handle_cut(outgoing, str(severed))
-        except ports.Barred as barred:
-            await self._handle_barred(outgoing, barred)
-        except (ports.Gone, ports.Missing, ports.Spoilt) as refused:
+        except ports.ConnectionBroken as broken:
+            await self._handle_cut(outgoing, str(broken))
+        except ports.Forbidden as forbidden:
+            await self._handle_forbidden(outgoing, forbidden)
+        except (ports.Gone, ports.Missing, ports.ContentRejected) as refused:
             await self._park(outgoing, refused)
         except ports.Uncertain as uncertain:
             log.warning("no clear answer; tried again later", extra={"reason": str(uncertain)[:200]})
@@ -121,7 +121,7 @@ class Sender:
             await self._handle_failure(outgoing, type(error).__name__)
         else:
             self._reached[outgoing.address.connection] = self.monotonic()
-            self._barred.pop(_find_reader_key(outgoing), None)
+            self._forbidden.pop(_find_reader_key(outgoing), None)
             await self.store.run(lambda tx: _note_success(tx, outgoing, reference))
 
     async def _deliver(self, messenger: ports.Messenger, outgoing: OutgoingMessage, until: float) -> str:
@@ -157,21 +157,21 @@ class Sender:
 
     async def _park(self, outgoing: OutgoingMessage, refused: ports.Undelivered) -> None:
         """A message refused for its content is our mistake."""
-        level = logging.ERROR if isinstance(refused, ports.Spoilt) else logging.WARNING
+        level = logging.ERROR if isinstance(refused, ports.ContentRejected) else logging.WARNING
         log.log(level, "a message was refused", extra={"reason": str(refused)[:200]})
         await self.store.run(lambda tx: outgoing.park(tx, refused))
 
-    async def _handle_barred(self, outgoing: OutgoingMessage, barred: ports.Barred) -> None:
+    async def _handle_forbidden(self, outgoing: OutgoingMessage, forbidden: ports.Forbidden) -> None:
         """Tries again in a minute. If others get messages by then, only this reader is blocked."""
         now, pause = self.monotonic(), SHORTEST_CUT.total_seconds()
-        since = self._barred.setdefault(_find_reader_key(outgoing), now)
+        since = self._forbidden.setdefault(_find_reader_key(outgoing), now)
         if now - since < pause:
             await self._postpone(outgoing, pause)
         elif self._reached.get(outgoing.address.connection, since) > since:
-            self._barred.pop(_find_reader_key(outgoing), None)
-            await self._park(outgoing, barred)
+            self._forbidden.pop(_find_reader_key(outgoing), None)
+            await self._park(outgoing, forbidden)
         else:
-            await self._handle_cut(outgoing, str(barred))
+            await self._handle_cut(outgoing, str(forbidden))
 
     async def _handle_cut(self, outgoing: OutgoingMessage, reason: str) -> None:
         """Pauses the whole connection, and tries again at longer intervals."""

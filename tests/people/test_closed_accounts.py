@@ -21,7 +21,7 @@ from bot.people.code_mails import send_sign_in_link
 from bot.people.prompts import CONFIRMED
 from bot.people.signing_in import sign_in
 from bot.people.workspaces import leave_conversation
-from bot.ports import Address, Gone, Severed, Transaction, Uncertain
+from bot.ports import Address, ConnectionBroken, Gone, Transaction, Uncertain
 from bot.ports.messenger import BY_MAIL
 from bot.requests import ConversationKey, Hints
 from bot.views import Card, Form, Person
@@ -357,7 +357,7 @@ def test_a_closed_account_is_found_within_a_day_without_any_message(scene: Scene
 
 
 @pytest.mark.parametrize(
-    "trouble", [Severed("token_revoked"), Gone("user_not_found"), Uncertain("status 503")]
+    "trouble", [ConnectionBroken("token_revoked"), Gone("user_not_found"), Uncertain("status 503")]
 )
 def test_a_platform_that_does_not_answer_closes_no_account(scene: Scene, trouble: Exception) -> None:
     scene.slack.trouble = trouble

@@ -18,7 +18,7 @@ from adapters.program.connection_checks import check_connections
 from adapters.program.settings import read_settings
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.people import Platform
-from bot.ports import MAIL, Address, Gone, Severed
+from bot.ports import MAIL, Address, ConnectionBroken, Gone
 from bot.requests import ConversationKey
 from bot.views import Card
 from tests.adapters.web.rig import Browser
@@ -107,7 +107,7 @@ def test_the_refusals_of_postfix_are_understood(postfix: Postfix) -> None:
     assert "Must issue a STARTTLS" in check(f"smtp://127.0.0.1:{postfix.port}", ACCOUNT)
     assert f'refuses the sender {stranger}: "553 5.7.1' in check(postfix.write_url(), stranger)
     with pytest.raises(
-        Severed, match="not owned by user"
+        ConnectionBroken, match="not owned by user"
     ):  # all mail waits, and nobody counts as unreachable
         send(stranger, MAILBOX)
     with pytest.raises(Gone, match="User unknown") as bounce:

@@ -13,7 +13,7 @@ import pytest
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.channels import list_outside_channels
 from bot.facts.prompts import replan_prompts
-from bot.ports import Address, Deferred, Gone, Severed, Transaction, Uncertain, Undelivered
+from bot.ports import Address, ConnectionBroken, Deferred, Gone, Transaction, Uncertain, Undelivered
 from bot.ports.rosters import RENEWED_EVERY, Entrance, RosterPage
 from bot.requests import ConversationKey, Hints
 from bot.sending import rate_limits
@@ -128,7 +128,7 @@ def test_an_account_that_comes_later_is_recognised_without_asking(office: Follow
     assert office.do(_list_outside) == set()
 
 
-@pytest.mark.parametrize("refusal", [Gone("is_archived"), Severed("missing_scope")])
+@pytest.mark.parametrize("refusal", [Gone("is_archived"), ConnectionBroken("missing_scope")])
 def test_after_a_refusal_the_channel_reaches_nobody_until_it_answers(
     office: Followed, refusal: Undelivered
 ) -> None:

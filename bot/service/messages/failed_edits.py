@@ -11,7 +11,7 @@ from datetime import timedelta
 from bot.domain.elections.elections import is_nominating
 from bot.domain.keys import Key, split_key
 from bot.domain.votes.votes import VoteState
-from bot.ports import Barred, Missing, Spoilt, Transaction, Undelivered
+from bot.ports import ContentRejected, Forbidden, Missing, Transaction, Undelivered
 from bot.ports.outgoing import Delivery, Slot
 
 PAUSES = (timedelta(seconds=2), timedelta(seconds=10), timedelta(minutes=10), timedelta(hours=6))
@@ -21,7 +21,7 @@ QUICK_RETRIES = 2
 
 
 def handle_private_failure(tx: Transaction, error: Undelivered, edit: Delivery) -> None:
-    if isinstance(error, Spoilt):
+    if isinstance(error, ContentRejected):
         tx.deliveries.park(edit, str(error))
     elif edit.misses < len(PAUSES):
         tx.deliveries.note_miss(edit, tx.now + PAUSES[edit.misses])
@@ -33,7 +33,7 @@ def handle_channel_failure(tx: Transaction, error: Undelivered, slot: Slot) -> N
     """`doctor` reports a parked message. It need not report one that has only expired."""
     is_deleted = isinstance(error, Missing)
     is_needed = is_deleted and _is_still_needed(tx, slot.key)
-    if isinstance(error, Spoilt | Barred):
+    if isinstance(error, ContentRejected | Forbidden):
         tx.slots.park(slot, str(error))
     elif is_needed and slot.misses >= QUICK_RETRIES and not slot.is_reposted:
         tx.slots.repost_once(slot)

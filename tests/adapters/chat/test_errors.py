@@ -9,10 +9,19 @@ from adapters.slack.errors import explain_error_code
 from adapters.slack.installation import explain_refusal
 from adapters.teams import errors as teams
 from bot.domain.people.people import Unreachable
-from bot.ports import Barred, Deferred, Gone, Missing, Severed, Spoilt, Throttled, Uncertain
+from bot.ports import (
+    ConnectionBroken,
+    ContentRejected,
+    Deferred,
+    Forbidden,
+    Gone,
+    Missing,
+    Throttled,
+    Uncertain,
+)
 
 SLACK = {
-    Severed: "account_inactive token_revoked invalid_auth not_authed token_expired accesslimited "
+    ConnectionBroken: "account_inactive token_revoked invalid_auth not_authed token_expired accesslimited "
     "two_factor_setup_required missing_scope not_allowed_token_type is_bot enterprise_is_restricted "
     "deprecated_endpoint method_deprecated unknown_method team_added_to_org org_login_required "
     "messages_tab_disabled team_access_not_granted",
@@ -22,9 +31,9 @@ SLACK = {
     "restricted_action_read_only_channel restricted_action_thread_only_channel "
     "restricted_action_non_threadable_channel restricted_action_thread_locked user_not_found "
     "user_disabled user_not_visible invalid_user_combination method_not_supported_for_channel_type",
-    Barred: "no_permission access_denied ekm_access_denied app_access_restricted",
+    Forbidden: "no_permission access_denied ekm_access_denied app_access_restricted",
     Missing: "message_not_found cant_update_message edit_window_closed block_mismatch",
-    Spoilt: "invalid_blocks invalid_blocks_format msg_blocks_too_long msg_too_long no_text "
+    ContentRejected: "invalid_blocks invalid_blocks_format msg_blocks_too_long msg_too_long no_text "
     "markdown_text_conflict too_many_attachments invalid_attachments attachment_payload_limit_exceeded "
     "metadata_too_large invalid_metadata_format invalid_metadata_schema metadata_must_be_sent_from_app "
     "invalid_arguments invalid_arg_name invalid_array_arg invalid_charset invalid_form_data "
@@ -33,22 +42,22 @@ SLACK = {
     "fatal_error internal_error service_unavailable",
 }
 TEAMS = [
-    (400, "Bad Argument", Spoilt),
-    (400, "BadArgument", Spoilt),
-    (401, "BotNotRegistered", Severed),
+    (400, "Bad Argument", ContentRejected),
+    (400, "BadArgument", ContentRejected),
+    (401, "BotNotRegistered", ConnectionBroken),
     (401, "", Throttled),
-    (403, "BotDisabledByAdmin", Barred),
+    (403, "BotDisabledByAdmin", Forbidden),
     (403, "BotNotInConversationRoster", Gone),
     (403, "ConversationBlockedByUser", Gone),
     (403, "ForbiddenOperationException", Gone),
-    (403, "InvalidBotApiHost", Severed),
+    (403, "InvalidBotApiHost", ConnectionBroken),
     (403, "MessageWritesBlocked", Gone),
-    (403, "NotEnoughPermissions", Spoilt),
+    (403, "NotEnoughPermissions", ContentRejected),
     (403, "NobodyKnows", Gone),
     (404, "ActivityNotFoundInConversation", Missing),
     (404, "ConversationNotFound", Gone),
     (412, "PreconditionFailed", Deferred),
-    (413, "MessageSizeTooBig", Spoilt),
+    (413, "MessageSizeTooBig", ContentRejected),
     (429, "Throttled", Deferred),
     (500, "ServiceError", Uncertain),
     (502, "", Uncertain),

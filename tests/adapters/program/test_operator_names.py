@@ -17,12 +17,12 @@ from bot.domain.people.people import Platform
 from tests.rigs.server import ROOT
 
 OUTCOMES = {
-    "barred": ports.Barred("a policy"),
+    "barred": ports.Forbidden("a policy"),
     "deferred": ports.Deferred(1, "later"),
     "gone": ports.Gone("archived"),
     "missing": ports.Missing("deleted"),
-    "severed": ports.Severed("revoked"),
-    "spoilt": ports.Spoilt("invalid blocks"),
+    "severed": ports.ConnectionBroken("revoked"),
+    "spoilt": ports.ContentRejected("invalid blocks"),
     "throttled": ports.Throttled(1),
     "uncertain": ports.Uncertain("time-out"),
     "undelivered": ports.Undelivered("unknown"),

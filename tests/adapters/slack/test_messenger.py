@@ -9,7 +9,16 @@ from typing import Any
 import pytest
 
 from bot.domain.people.people import IdentityKey, Platform, Unreachable
-from bot.ports import Address, Deferred, Gone, Missing, Severed, Spoilt, Throttled, Uncertain
+from bot.ports import (
+    Address,
+    ConnectionBroken,
+    ContentRejected,
+    Deferred,
+    Gone,
+    Missing,
+    Throttled,
+    Uncertain,
+)
 from bot.requests import ConversationKey
 from bot.views import Card, Table
 from tests.adapters.blocking import BlockingMessenger
@@ -76,9 +85,9 @@ def test_a_repeat_says_that_it_is_one(slack: FakeSlack, messenger: BlockingMesse
         ({"error": "channel_not_found"}, Gone),
         ({"error": "is_archived"}, Gone),
         ({"error": "not_in_channel"}, Gone),
-        ({"error": "account_inactive"}, Severed),
-        ({"error": "token_revoked"}, Severed),
-        ({"error": "missing_scope"}, Severed),
+        ({"error": "account_inactive"}, ConnectionBroken),
+        ({"error": "token_revoked"}, ConnectionBroken),
+        ({"error": "missing_scope"}, ConnectionBroken),
         ({"error": "message_not_found"}, Missing),
     ],
 )
@@ -125,7 +134,7 @@ def test_a_message_that_is_refused_in_every_form_is_a_fault_of_ours(
 ) -> None:
     slack.fail("chat.postMessage", times=3, error="msg_too_long")
 
-    with pytest.raises(Spoilt, match="msg_too_long"):
+    with pytest.raises(ContentRejected, match="msg_too_long"):
         messenger.post(CHANNEL)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.people.people import Platform
-from bot.ports import Address, Deferred, Gone, Severed, Uncertain
+from bot.ports import Address, ConnectionBroken, Deferred, Gone, Uncertain
 from bot.requests import ConversationKey
 from tests.adapters.blocking import BlockingMessenger
 from tests.standins.slack import FakeSlack
@@ -29,7 +29,7 @@ def test_a_failure_says_whether_it_will_pass(slack: FakeSlack, messenger: Blocki
     slack.fail("conversations.members", error="fetch_members_failed")
     slack.fail("conversations.members", error="missing_scope")
 
-    for expected in (Deferred, Uncertain, Severed):
+    for expected in (Deferred, Uncertain, ConnectionBroken):
         with pytest.raises(expected):
             messenger.list_members(HALL, "")
     assert "UANN" in messenger.list_members(HALL, "").users

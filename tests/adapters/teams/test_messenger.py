@@ -13,7 +13,16 @@ import pytest
 from adapters.teams.clouds import CLOUDS, GCC, PUBLIC
 from adapters.teams.reference import Reference
 from bot.domain.people.people import IdentityKey, Platform, Unreachable
-from bot.ports import Address, Deferred, Gone, Missing, Severed, Spoilt, Throttled, Uncertain
+from bot.ports import (
+    Address,
+    ConnectionBroken,
+    ContentRejected,
+    Deferred,
+    Gone,
+    Missing,
+    Throttled,
+    Uncertain,
+)
 from bot.requests import ConversationKey
 from bot.views import Card, Moment, Person, Text
 from tests.adapters.blocking import HELLO
@@ -136,7 +145,7 @@ def test_a_tenant_in_the_governments_community_cloud_is_written_to_there(
     assert len(world.fake.channel(world.customs)) == 1
 
     world.fake.fail(403, "send", code="InvalidBotApiHost", times=2)
-    with pytest.raises(Severed):
+    with pytest.raises(ConnectionBroken):
         world.messenger.post(world.channel())
 
 
@@ -172,8 +181,8 @@ def test_instants_are_in_the_conversations_zone_and_people_of_its_tenant_are_men
         (502, Uncertain),
         (503, Uncertain),
         (504, Uncertain),
-        (413, Spoilt),
-        (400, Spoilt),
+        (413, ContentRejected),
+        (400, ContentRejected),
         (302, Uncertain),
     ],
 )
@@ -315,7 +324,7 @@ def test_a_login_that_fails_early_leaves_the_old_token_in_use(world: World) -> N
 
 
 def test_a_wrong_secret_cuts_the_connection(fake: FakeTeams) -> None:
-    with open_world(fake, app_password="a wrong secret") as world, pytest.raises(Severed):
+    with open_world(fake, app_password="a wrong secret") as world, pytest.raises(ConnectionBroken):
         world.messenger.post(world.channel())
     assert fake.hits["send"] == 0
 
