@@ -32,7 +32,7 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import MAIL
-from bot.ports.outgoing import Drawing, Message, Notice, Redrawn, Shown
+from bot.ports.outgoing import Message, Notice, Redrawn, Rendering, Shown
 from store.deliveries import read_prompt
 from store.messages import NUMBER
 from store.schema.outgoing import SENT, SUSPECT, UNKNOWN, deliveries, drawings, slots, writes
@@ -53,7 +53,7 @@ JUST_BEFORE = timedelta(minutes=10)
 SOONEST = timedelta(seconds=1)
 """A card that is drawn at the very instant of a deadline may only change after it."""
 
-# Drawings are checked in the order of their due times. A head start lets some pass those that already wait.
+# Renderings are checked in the order of their due times. A head start lets some pass those that already wait.
 FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
 
 TAKING_BACK = frozenset(
@@ -72,7 +72,7 @@ def forget_digests() -> Update:
     return update(drawings).values(digest=UNKNOWN, sources="")
 
 
-class Drawings(Subject):
+class Renderings(Subject):
     # What a change is about. This decides only which messages come first, and whether old ones are included.
 
     def note_event(self, kind: str, subject: str) -> None:
@@ -153,7 +153,7 @@ class Drawings(Subject):
         now = self._sql.now
         return {"first": now + FIRST, "early": now + EARLY, "now": now, "late": now + LATE}
 
-    def claim(self, limit: int) -> Sequence[Drawing]:
+    def claim(self, limit: int) -> Sequence[Rendering]:
         """The most urgent drawings. Until they are settled, every change makes them due again."""
         self._sql.run(_wake, **self._name_due_times())
         rows = self._sql.rows(_due, limit=limit)
@@ -162,7 +162,7 @@ class Drawings(Subject):
             self._sql.run(_lease, claimed=[row.drawing for row in rows], now=now, until=now + LEASE)
         return [_read_drawing(row, self._sql.now) for row in rows]
 
-    def trace(self, claimed: Sequence[Drawing], draw: Callable[[Drawing], Shown | None]) -> list[Redrawn]:
+    def trace(self, claimed: Sequence[Rendering], draw: Callable[[Rendering], Shown | None]) -> list[Redrawn]:
         """What each drawing would show now, and what that depends on."""
         now = self._sql.watch_clock()
         checked = []
@@ -180,7 +180,7 @@ class Drawings(Subject):
         ]
         self._sql.run_each(_settle, rows)
 
-    def replace(self, drawing: Drawing, shown: Shown) -> bool:
+    def replace(self, drawing: Rendering, shown: Shown) -> bool:
         """Stores another digest. False if a sender or another replica has done so since the claim."""
         unchanged = update_row(drawings, drawing.id).where(drawings.c.digest == drawing.digest)
         words = func.coalesce(func.nullif(drawings.c.words, ""), shown.words)
@@ -233,7 +233,7 @@ def _reads(written: Collection[str]) -> ColumnElement[bool]:
     return or_(literal(False), *map(drawings.c.sources.contains, sorted(patterns)))
 
 
-def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> datetime | None:
+def _find_wake(drawing: Rendering, sources: Collection[Source], now: datetime) -> datetime | None:
     """When the clock may change a card next."""
     spans = [max(source, SOONEST) for source in sources if isinstance(source, timedelta)]
     if None in sources and now < drawing.recent_until:
@@ -241,14 +241,14 @@ def _find_wake(drawing: Drawing, sources: Collection[Source], now: datetime) -> 
     return now + min(spans) if spans else None
 
 
-def _read_drawing(row: Any, now: datetime) -> Drawing:  # noqa: ANN401 - a row
+def _read_drawing(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a row
     of: Notice | Message
     if row.slot_id:
         of = Notice(row.slot_id, row.slot_key, tuple(row.languages))
     else:
         connection = Platform(row.platform), row.tenant
         of = Message(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
-    return Drawing(row.drawing, of, row.digest, row.checked_by <= now, row.recent_until)
+    return Rendering(row.drawing, of, row.digest, row.checked_by <= now, row.recent_until)
 
 
 def _note_slot() -> Insert:

@@ -25,7 +25,7 @@ from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.people import codes, conversations, erasures, identities, mailboxes, members, organisations
 from store.schema.record import requests
 from store.schema.votes import rolls
-from store.slots import Slots
+from store.slots import ChannelMessages
 from store.statements.queries import read_row
 from store.statements.sql import Sql
 from store.statements.subject import Subject
@@ -96,7 +96,7 @@ class Erasures(Subject):
         accounts = select(identities.c.id).where(identities.c.member_id == member_id)
         for account in self._sql.execute(accounts).scalars().all():
             self._sql.execute(delete(requests).where(requests.c.id.startswith(f"{account}:")))
-            Slots(self._sql).forget_answers_to(account)
+            ChannelMessages(self._sql).forget_answers_to(account)
         self._sql.execute(delete(codes).where(names_member(codes.c.payload, member_id)))
         drop_counts(self._sql, member_id)
         Rosters(self._sql).forget_member(member_id)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from sqlalchemy import delete
 
 from bot.ports.timers import TimerKind
-from store.drawings import Drawings, join_names
+from store.drawings import Renderings, join_names
 from store.reminder_sources import affects_reminders, has_unplanned_writes
 from store.schema.outgoing import writes
 from store.statements.sql import Sql
@@ -40,4 +40,4 @@ class Writes(Subject):
             with self._sql.unnoticed():  # otherwise emptying the log would add an entry to it
                 Timers(self._sql).hasten(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, self._sql.now)
         if tables:
-            Drawings(self._sql).mark_outdated(tables, subjects)
+            Renderings(self._sql).mark_outdated(tables, subjects)

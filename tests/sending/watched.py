@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.people.people import Platform
 from bot.ports import Address, Transaction
-from bot.ports.outgoing import Drawing, Shown
+from bot.ports.outgoing import Rendering, Shown
 from bot.service.messages.redrawing import Redrawer
 from bot.views import Card
 from tests.crowd.screens import read_view
@@ -23,14 +23,14 @@ class Watched(Coming):
     def __init__(self, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         super().__init__(folder)
         self.edits: list[str] = []
-        self.drawn: list[Drawing] = []
+        self.drawn: list[Rendering] = []
         edit, redraw = self.platform.edit, Redrawer._redraw
 
         async def note_edit(address: Address, reference: str, card: Card) -> None:
             self.edits.append(reference)
             await edit(address, reference, card)
 
-        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Drawing) -> Shown | None:
+        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Rendering) -> Shown | None:
             self.drawn.append(drawing)
             return redraw(redrawer, tx, drawing)
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import Transaction
-from bot.ports.outgoing import ParkedMessage, Slot
+from bot.ports.outgoing import ChannelMessage, ParkedMessage
 from bot.requests import Hints
 from tests.rigs.outgoing import HERE, route
 from tests.rigs.waiting import PATIENCE
@@ -18,7 +18,7 @@ LEASE = timedelta(seconds=60)
 SECOND = timedelta(seconds=1)
 
 
-def claim(database: Database) -> list[Slot]:
+def claim(database: Database) -> list[ChannelMessage]:
     return list(database.run(lambda tx: tx.slots.claim(HERE, 10, LEASE)))
 
 
@@ -26,7 +26,7 @@ def show(database: Database, where: int, key: str = "vote:1", urgency: int = 1) 
     database.run(lambda tx: tx.slots.show(key, where, urgency))
 
 
-def sent(database: Database, slot: Slot, reference: str = "m1") -> None:
+def sent(database: Database, slot: ChannelMessage, reference: str = "m1") -> None:
     database.run(lambda tx: tx.slots.mark_sent(slot, reference, tx.now + SECOND))
 
 

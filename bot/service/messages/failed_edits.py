@@ -12,7 +12,7 @@ from bot.domain.elections.elections import is_nominating
 from bot.domain.keys import Key, split_key
 from bot.domain.votes.votes import VoteState
 from bot.ports import ContentRejected, Forbidden, Missing, Transaction, Undelivered
-from bot.ports.outgoing import Delivery, Slot
+from bot.ports.outgoing import ChannelMessage, Delivery
 
 PAUSES = (timedelta(seconds=2), timedelta(seconds=10), timedelta(minutes=10), timedelta(hours=6))
 """The time before each retry."""
@@ -29,7 +29,7 @@ def handle_private_failure(tx: Transaction, error: Undelivered, edit: Delivery) 
         tx.deliveries.skip(edit, str(error))
 
 
-def handle_channel_failure(tx: Transaction, error: Undelivered, slot: Slot) -> None:
+def handle_channel_failure(tx: Transaction, error: Undelivered, slot: ChannelMessage) -> None:
     """`doctor` reports a parked message. It need not report one that has only expired."""
     is_deleted = isinstance(error, Missing)
     is_needed = is_deleted and _is_still_needed(tx, slot.key)
