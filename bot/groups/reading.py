@@ -16,8 +16,8 @@ from bot.groups.cards.replies import REPLY
 from bot.groups.cards.update_lists import PAGE
 from bot.groups.cards.updates import shorten_update
 from bot.groups.unposted import ATTENDING, OTHER_USES
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.requests import Args
 from bot.views import Button
 from bot.votes.remarks import find_discussed
@@ -26,23 +26,23 @@ _FIRST_WORDS = 24
 """Characters of an update on a button."""
 
 
-def read_schedule_line(line: Line) -> Reading | None:
+def read_schedule_line(line: Line) -> Intent | None:
     """“ask for news every Friday 10:00” leaves out the group, whose place the rhythm would take."""
     attempt = line.attempt
     if attempt is None or attempt.fits or attempt.command.name != "ask for news":
         return None
     if split_schedule(attempt.args.source, line.vocabulary) is None:
         return None
-    return Reading(attempt.command.name, Args.from_names({"text": attempt.args.source}), is_certain=True)
+    return Intent(attempt.command.name, Args.from_names({"text": attempt.args.source}), is_certain=True)
 
 
-def read_under_update(typed: str, ctx: Context) -> Reading | None:
+def read_under_update(typed: str, ctx: Context) -> Intent | None:
     """A reply, if somebody mentions Plenary in the thread of an update and writes no command."""
     kind, number = split_key(find_discussed(ctx))
-    return Reading(REPLY, Args.from_button(number, typed), is_certain=True) if kind == Key.UPDATE else None
+    return Intent(REPLY, Args.from_button(number, typed), is_certain=True) if kind == Key.UPDATE else None
 
 
-def read_under_notice(typed: str, ctx: Context) -> Reading | None:
+def read_under_notice(typed: str, ctx: Context) -> Intent | None:
     """Proposes any words that quote the private message about a reply: “Thanks” is then not for Plenary."""
     asked = ctx.question.text if ctx.request.answers and not ctx.request.is_addressed else None
     if (
@@ -51,16 +51,16 @@ def read_under_notice(typed: str, ctx: Context) -> Reading | None:
         or not ctx.tx.messages.find(ctx.request.answers, ctx.member.id)
     ):
         return None
-    return Reading(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
+    return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
 
 
-def offer_as_reply(reading: Reading, ctx: Context) -> Reading:
+def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
     """Adds buttons that send a proposed update as a reply to one in the message that it follows."""
-    if reading.command != "preview-update" or not ctx.is_allowed(Action.SEE):
-        return reading
-    text = shape_words(ctx, reading.args.by_name.get("text", ""))
+    if intent.command != "preview-update" or not ctx.is_allowed(Action.SEE):
+        return intent
+    text = shape_words(ctx, intent.args.by_name.get("text", ""))
     if not 0 < len(text) <= LONGEST_ARGUMENT:
-        return reading
+        return intent
     updates = _list_answerable(ctx)
     buttons = (
         Button(
@@ -70,15 +70,15 @@ def offer_as_reply(reading: Reading, ctx: Context) -> Reading:
         )
         for update in updates
     )
-    return replace(reading, others=(*buttons, *reading.others))
+    return replace(intent, others=(*buttons, *intent.others))
 
 
-def note_other_uses(reading: Reading) -> Reading:
+def note_other_uses(intent: Intent) -> Intent:
     """Tells the preview of an update that its words may also sign their writer up, or excuse them."""
-    uses = ATTENDING.intersection(button.command for button in reading.others)
-    if reading.command != "preview-update" or not (uses and reading.args.named):
-        return reading
-    return replace(reading, args=Args.from_names({**reading.args.named, OTHER_USES: ",".join(sorted(uses))}))
+    uses = ATTENDING.intersection(button.command for button in intent.others)
+    if intent.command != "preview-update" or not (uses and intent.args.named):
+        return intent
+    return replace(intent, args=Args.from_names({**intent.args.named, OTHER_USES: ",".join(sorted(uses))}))
 
 
 def _list_answerable(ctx: Context) -> list[Update]:

@@ -6,13 +6,13 @@ from bot.domain.instants import is_by
 from bot.domain.policy import Action
 from bot.domain.typed_words import split_texts
 from bot.meetings.course import find_led_item
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.reading.wishes import find_wished
 from bot.requests import Args
 
 
-def read_new_date(line: Line) -> Reading | None:
+def read_new_date(line: Line) -> Intent | None:
     """A secretary gives a meeting another date without the keyword: “meeting 1 by 2 weeks”."""
     known = line.vocabulary
     if line.is_unclear or not line.ctx.is_allowed(Action.ADMINISTER):
@@ -35,10 +35,10 @@ def read_new_date(line: Line) -> Reading | None:
         return None
     later = line.fitter.find_dates(f"by {when}")  # “postpone it a week” counts from its date
     needs_by = later and is_by(later[0]) and later != line.fitter.find_dates(when)
-    return Reading("meeting", Args.from_button(number, "date", f"by {when}" if needs_by else when))
+    return Intent("meeting", Args.from_button(number, "date", f"by {when}" if needs_by else when))
 
 
-def read_note(typed: str, line: Line) -> Reading | None:
+def read_note(typed: str, line: Line) -> Intent | None:
     """Proposes the private words of the person who runs a meeting as a note on the current item."""
     ctx = line.ctx
     if not ctx.request.conversation.personal or find_led_item(ctx) is None:
@@ -46,7 +46,7 @@ def read_note(typed: str, line: Line) -> Reading | None:
     marked = find_marked_note(typed, line)
     if line.is_addressed and not marked:
         return None
-    return Reading("discussion", Args.from_names({"text": marked or typed}))
+    return Intent("discussion", Args.from_names({"text": marked or typed}))
 
 
 def find_marked_note(typed: str, line: Line) -> str:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from bot.reading.commands import strip_courtesy
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.requests import Args
 
 
-def read_invitation(line: Line) -> Reading | None:
+def read_invitation(line: Line) -> Intent | None:
     """An invitation in which the organisation does not come first: “invite Ana Reyes from Harbour Aid”."""
     attempt = line.fitter.try_command(strip_courtesy(line))
     if attempt is None or attempt.command.name != "invite" or len(line.organisations) != 1:
@@ -24,4 +24,4 @@ def read_invitation(line: Line) -> Reading | None:
     if not parts or (len(parts) > 1 and all(" " in part or "@" not in part for part in parts)):
         return None  # “Ana from Harbour Aid, her address is …”
     values = {"organisation": organisation.value, "name": " ".join(parts)}
-    return Reading("invite", Args.from_names(values), line.is_addressed)
+    return Intent("invite", Args.from_names(values), line.is_addressed)

@@ -11,8 +11,8 @@ from bot.commands.proposals import EDIT, SAID
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.reading.commands import has_marks
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.reading.wishes import read_text
 from bot.requests import Args
 
@@ -21,7 +21,7 @@ FLAG = re.compile(r"(?:--|[–—])(?=[^\W\d_])")
 _ANY_FLAG = re.compile(rf"(?<!\S)(?:{FLAG.pattern}|-[a-z](?!\S))")
 
 
-def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Reading:
+def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Intent:
     """The form with these values, and the typed line above it if a button can carry both."""
     filled = {name: value for name, value in values.items() if value}
     if "options" in filled and len(typed) < LONGEST_ARGUMENT // 2:  # the line above the form shows the rest
@@ -30,7 +30,7 @@ def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Reading
         )
     has_room = len(typed) + sum(map(len, filled.values())) <= LONGEST_ARGUMENT
     said = {SAID: typed} if has_room else {}
-    return Reading(command, Args.from_names({**filled, **said, EDIT: "yes"}), is_certain=True)
+    return Intent(command, Args.from_names({**filled, **said, EDIT: "yes"}), is_certain=True)
 
 
 def list_unknown_flags(command: Command, args: Args, keywords: Mapping[str, str]) -> list[int]:
@@ -40,7 +40,7 @@ def list_unknown_flags(command: Command, args: Args, keywords: Mapping[str, str]
     return [at for at in flags if keywords.get(fold_text(args.tokens[at])) not in own]
 
 
-def read_unknown_flag(line: Line) -> Reading | None:
+def read_unknown_flag(line: Line) -> Intent | None:
     """The form for a line such as “update --group procurement …”, whose flag would become text."""
     if line.ctx.request.is_edit or not _ANY_FLAG.search(line.text):
         return None

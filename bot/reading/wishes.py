@@ -8,8 +8,8 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.forms import ask_for_one_group
 from bot.domain.vocabulary import Wish
 from bot.reading.dates import TypedDates
+from bot.reading.intents import Intent
 from bot.reading.line import Line, Named
-from bot.reading.readings import Reading
 from bot.requests import Args
 
 _LONGEST_VALUE = 8
@@ -42,7 +42,7 @@ def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> d
     return wished
 
 
-def read_wish(line: Line) -> Reading | None:
+def read_wish(line: Line) -> Intent | None:
     """The command in which every word has a meaning. A question changes nothing."""
     wished = find_wished(line, line.vocabulary.wants).items()
     wishes = ((line.ctx.commands[name], places) for name, several in wished for places in several)
@@ -54,7 +54,7 @@ def read_wish(line: Line) -> Reading | None:
         is_complete = all(param.name in values for param in command.required)
         if is_complete if command.answers_questions and not command.searches else not line.is_unclear:
             # “Ana is the delegate” may only be a remark.
-            return Reading(command.name, Args.from_names(values), line.is_addressed and not line.people)
+            return Intent(command.name, Args.from_names(values), line.is_addressed and not line.people)
     return None
 
 
@@ -136,7 +136,7 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
             return ()
 
 
-def read_text(line: Line) -> Reading | None:
+def read_text(line: Line) -> Intent | None:
     """A command with a text for others, which follows a colon, a dash, a quotation mark or “that”."""
     at, text = line.split_text()
     if not text:
@@ -149,7 +149,7 @@ def read_text(line: Line) -> Reading | None:
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):
             values = {"group": group.value, **line.fitter.place_text(name, text)}
             values |= {flag.value: flag.value for flag in ticked}
-            return Reading(name, Args.from_names(values), line.is_addressed)
+            return Intent(name, Args.from_names(values), line.is_addressed)
     return None
 
 
@@ -166,11 +166,11 @@ def _find_flags(line: Line, command: Command) -> list[Named]:
     return [Named(flags[found.value], found.places) for found in line.find_complete(flags)]
 
 
-def read_question(line: Line) -> Reading | None:
+def read_question(line: Line) -> Intent | None:
     """A question to a group that the line does not name: “motion Adopt the list?”."""
     if not line.attempt or not line.attempt.command.takes_question or line.groups or len(line.words) < 2:
         return None
     name = line.attempt.command.name
     values = line.fitter.place_text(name, line.text[line.words[1].start :])
     is_marked = line.is_addressed or line.is_separated(1) or line.attempt.args.is_quoted(0)
-    return Reading(name, Args.from_names(values), is_marked)
+    return Intent(name, Args.from_names(values), is_marked)

@@ -29,8 +29,8 @@ from bot.home.cards.offers import (
 )
 from bot.home.reading.sentence import Sentence
 from bot.reading.commands import begins_with_command
+from bot.reading.intents import Intent, read_as_press
 from bot.reading.line import LONGEST_READ, Line
-from bot.reading.readings import Reading, read_as_press
 from bot.reading.wishes import find_names
 from bot.requests import Args, Reply
 from bot.views import Button
@@ -186,7 +186,7 @@ class Guess:
         is_news = "news" in self._chances or (is_long and not self.sure)
         return is_news and self.can_post and not line.text.endswith("?")
 
-    def find_unknown_name(self) -> Reading | None:
+    def find_unknown_name(self) -> Intent | None:
         """The command with a group or a language that does not exist, so that its refusal can say so."""
         line = self._line
         known = line.vocabulary
@@ -198,9 +198,9 @@ class Guess:
         if not param or param in self._values or len(odd) != 1 or line.is_unclear:
             return None
         group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
-        return None if group else Reading(name, Args.from_names({param: line.between(odd)}))
+        return None if group else Intent(name, Args.from_names({param: line.between(odd)}))
 
-    def read(self) -> Reading | None:
+    def read(self) -> Intent | None:
         """The best guess, if it only shows something or has all its values. Otherwise an update."""
         is_question = self._line.is_question
         intention = self._find_asked() if is_question else self.sure
@@ -225,7 +225,7 @@ class Guess:
             return self._find_first(_PLAUSIBLE)
         return self._find_first(_CERTAIN if self.has_topic else _LIKELY)
 
-    def _read_question(self) -> Reading | None:
+    def _read_question(self) -> Intent | None:
         """A question that is not about Plenary is for colleagues, unless it asks for a search."""
         secretariat = offer_secretariat(self._typed, self._ctx.l10n)
         if self.can_post and self._find_first(_LIKELY) not in SEARCHES:
@@ -233,10 +233,10 @@ class Guess:
             return replace(self.read_as_news(), others=(self._search, *other))
         if self._ctx.is_allowed(Action.SEE):
             guesses = self._build_buttons(self._list_offers(_POSSIBLE))[:_MOST_OTHERS]
-            return Reading("find", Args.from_button(self._typed), others=(*guesses, secretariat))
+            return Intent("find", Args.from_button(self._typed), others=(*guesses, secretariat))
         return None
 
-    def _read_statement(self) -> Reading | None:
+    def _read_statement(self) -> Intent | None:
         """A statement is for colleagues, unless it is likely to be for Plenary."""
         likely = self._find_first(_LIKELY)
         is_for_plenary = likely == "contact" or (likely not in TEXTS and self._choose_offers(likely))
@@ -265,16 +265,16 @@ class Guess:
         known = self._line.vocabulary
         return sum(word.isalpha() and len(word) > 4 and not known.is_known(word) for word in words) > 1
 
-    def _read_as_command(self, offer: Offer) -> Reading:
+    def _read_as_command(self, offer: Offer) -> Intent:
         labels = self._sentence.labels
         return read_as_press(build_button(offer, self._values, labels, self._ctx, opens_form=False))
 
-    def _read_as_shown(self, offer: Offer) -> Reading:
+    def _read_as_shown(self, offer: Offer) -> Intent:
         """An offer without arguments shows the meeting or group that the line names, not the usual one."""
         command = self._ctx.commands[offer.command]
         has_name = self._line.meetings or self._line.groups or self._line.organisations
         names = find_names(self._line, command) if has_name and not offer.args else {}
-        return Reading(command.name, Args.from_names(names)) if names else self._read_as_command(offer)
+        return Intent(command.name, Args.from_names(names)) if names else self._read_as_command(offer)
 
     def _only_shows(self, offer: Offer) -> bool:
         command = self._ctx.commands[offer.command]
@@ -336,8 +336,8 @@ class Guess:
         text = shape_words(self._ctx, self._typed)
         return (self._ctx.button(POST.label, POST.command, *self._name_update(text).to_button()),)
 
-    def read_as_news(self) -> Reading:
-        return Reading(POST.command, self._name_update(self._typed))
+    def read_as_news(self) -> Intent:
+        return Intent(POST.command, self._name_update(self._typed))
 
     def _name_update(self, text: str) -> Args:
         """A group that the writer is not in counts only if they ask to tell it."""

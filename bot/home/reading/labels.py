@@ -22,8 +22,8 @@ from bot.domain.typed_words import split_texts
 from bot.facts.meetings import find_current_meeting
 from bot.phrases import Label
 from bot.reading import commands, wishes
+from bot.reading.intents import Intent, Understood, read_as_press
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood, read_as_press
 from bot.requests import Args, Reply
 from bot.views import Button
 
@@ -50,7 +50,7 @@ def read_label(line: Line) -> Understood | None:
         return read_as_press(button)
     allowed = [label for label in labels if ctx.commands[label.command].is_open_to(ctx.actor)]
     if not allowed:
-        return Reading(labels[0].command, Args())  # its refusal says who may do it
+        return Intent(labels[0].command, Args())  # its refusal says who may do it
     asks = line.is_question and not all(ctx.commands[label.command].hidden for label in allowed)
     if len(allowed) > 1 and (line.has("personal") or asks):
         return None  # “I can’t come” is a sentence, and the guesses know which event is next
@@ -79,7 +79,7 @@ def _is_command(line: Line) -> bool:
 def _is_wish(line: Line, labels: Sequence[Label]) -> bool:
     """A wish has its words in any order, so that it may misread a longer label: “Record a vote”."""
     wish = wishes.read_wish(line)
-    if not isinstance(wish, Reading) or line.ctx.commands[wish.command].searches:
+    if not isinstance(wish, Intent) or line.ctx.commands[wish.command].searches:
         return False
     return len(line.words) == 1 or any(wish.command == label.command for label in labels)
 
@@ -142,7 +142,7 @@ def _choose(line: Line, labels: Sequence[Label]) -> Understood:
     if ctx.commands[first.command].only_shows and labels[0].values:  # it would run without a proposal
         act = line.text.strip(" ?")
         return Reply(ctx.l10n.card(ctx.l10n.words("{act}?", act=act), replace(first, label=act)))
-    return read_as_press(first) if first.args else Reading(first.command, Args())
+    return read_as_press(first) if first.args else Intent(first.command, Args())
 
 
 def _build_button(ctx: Context, label: Label) -> Button:

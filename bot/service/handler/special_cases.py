@@ -12,7 +12,7 @@ from bot.domain.votes import stamps
 from bot.meetings.course import lead_on
 from bot.meetings.room_questions import carries_question
 from bot.phrases import Localizer
-from bot.reading.readings import Reading, read_as_press
+from bot.reading.intents import Intent, read_as_press
 from bot.requests import Reply
 from bot.views import Button, Element
 from bot.votes.cards.ballots import render_ballot_options
@@ -56,7 +56,7 @@ def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
     return reply
 
 
-def explain_missing_access(ctx: Context, suggestions: Reply) -> Reading | None:
+def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
     """Somebody without any rights cannot use suggestions. The refusal of `contact` tells them why."""
     contact = next((button for button in suggestions.view.buttons if button.command == "contact"), None)
     if contact is None or ctx.is_allowed(Action.BASICS):

@@ -15,7 +15,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.votes import list_open_votes
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizers
-from bot.reading.readings import Reading, Understood
+from bot.reading.intents import Intent, Understood
 from bot.requests import PROPOSE, Args, Reply
 from bot.service.parser.message import Message
 from bot.views import Actions, Button, Form, Style
@@ -62,7 +62,7 @@ def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood
 
 def may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
     """No button may carry such a text, because the buttons of the last reply are stored."""
-    if isinstance(meaning, Reading):
+    if isinstance(meaning, Intent):
         names = {meaning.command}
     else:
         names = {button.command for button in meaning.view.buttons}
@@ -71,7 +71,7 @@ def may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
     return any(vote.rule.secrecy is not Secrecy.OPEN for vote in list_open_votes(ctx.tx))
 
 
-def offer_literal_command(preferred: Reading, message: Message, match: Attempt) -> Reading:
+def offer_literal_command(preferred: Intent, message: Message, match: Attempt) -> Intent:
     """Makes `preferred` a guess, and adds a button for the command that the line begins with."""
     ctx = message.ctx
     line = _restore_formatting(message, match)
@@ -93,19 +93,19 @@ def _restore_formatting(message: Message, match: Attempt) -> str:
     return line
 
 
-def offer_request(reading: Reading, ctx: Context) -> Button:
+def offer_request(intent: Intent, ctx: Context) -> Button:
     """A button that shows what the reading asks for, or else opens its form."""
-    command = ctx.commands[reading.command]
+    command = ctx.commands[intent.command]
     if not command.answers_questions:
-        return offer_form(reading, ctx)
-    return Button(name_form(command, ctx.l10n), command.name, reading.args.to_button())
+        return offer_form(intent, ctx)
+    return Button(name_form(command, ctx.l10n), command.name, intent.args.to_button())
 
 
-def offer_form(reading: Reading, ctx: Context) -> Button:
+def offer_form(intent: Intent, ctx: Context) -> Button:
     """A button that opens the form of the reading's command, with its values filled in."""
-    label = _label_command(ctx.commands[reading.command], ctx)
-    values = Args.from_names({**reading.args.named, EDIT: "yes"})
-    return Button(label, reading.command, values.to_button(), form=True)
+    label = _label_command(ctx.commands[intent.command], ctx)
+    values = Args.from_names({**intent.args.named, EDIT: "yes"})
+    return Button(label, intent.command, values.to_button(), form=True)
 
 
 def _label_command(command: Command, ctx: Context) -> str:

@@ -17,8 +17,8 @@ from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY
 from bot.groups.commands.thread_remarks import SHARE
 from bot.ports import Transaction
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply, Request
 from bot.service.parser.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader
@@ -30,28 +30,28 @@ _LONGEST_CHOICE = 2
 """In words. A longer line is for the other people."""
 
 
-def read_edit(typed: str, ctx: Context, registry: Registry) -> Reading:
+def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     """The command that changes the message's update, preview, comment or ballot. Refuses all other edits.
 
     The ballot is refused later, unless this message has cast the one that counts.
     """
     understood = _try_to_read(typed, ctx, registry)
-    reading = understood if isinstance(understood, Reading) else Reading("", Args())
+    intent = understood if isinstance(understood, Intent) else Intent("", Args())
     source = ctx.member.id, ctx.request.origin
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
-        if reading.command not in ("update", "preview-update"):
-            reading = Reading("preview-update", Args.from_names({"text": typed}))
-        return replace(reading, is_certain=True, others=())
+        if intent.command not in ("update", "preview-update"):
+            intent = Intent("preview-update", Args.from_names({"text": typed}))
+        return replace(intent, is_certain=True, others=())
     place = find_place(ctx)
     has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
-    if reading.command == "vote" or (has_remark and reading.command in ("comment", "unclear", REPLY)):
-        return replace(reading, is_certain=True, others=())
+    if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY)):
+        return replace(intent, is_certain=True, others=())
     if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
         return _share(typed)
     raise refuse_edit()
 
 
-def read_deletion(ctx: Context) -> Reading | None:
+def read_deletion(ctx: Context) -> Intent | None:
     """Withdraws the update of a deleted message, or drops its preview. A report stays."""
     if not ctx.request.is_deleted:
         return None
@@ -59,10 +59,10 @@ def read_deletion(ctx: Context) -> Reading | None:
     update = ctx.tx.updates.find_by_origin(*source)
     if update and update.withdrawn_at is None and not update.is_report:
         sure = Args.from_names({"update": str(update.id), SURE: CONFIRMED})
-        return Reading("withdraw", sure, is_certain=True)
+        return Intent("withdraw", sure, is_certain=True)
     draft = ctx.tx.update_drafts.find_by_origin(*source)
     if draft and draft.text:
-        return Reading("drop-preview", Args.from_button(str(draft.id)), is_certain=True)
+        return Intent("drop-preview", Args.from_button(str(draft.id)), is_certain=True)
     return None
 
 
@@ -77,7 +77,7 @@ def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood |
     place = find_place(ctx)
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
         if _is_empty(typed, ctx):
-            return Reading(
+            return Intent(
                 "unsay", Args.from_names({"remark": str(remark.id), SURE: CONFIRMED}), is_certain=True
             )
         return _share(typed)
@@ -92,8 +92,8 @@ def _is_empty(typed: str, ctx: Context) -> bool:
     return not (typed.strip() or (written and (written.lines or written.files)))
 
 
-def _share(typed: str) -> Reading:
-    return Reading(SHARE, Args.from_names({"text": typed}), is_certain=True)
+def _share(typed: str) -> Intent:
+    return Intent(SHARE, Args.from_names({"text": typed}), is_certain=True)
 
 
 def _read_ballot(line: Line) -> Understood | None:

@@ -13,8 +13,8 @@ from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
 from bot.meetings.reading import find_marked_note
 from bot.reading import commands, wishes
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply
 from bot.service.parser.alternatives import POSTING, offer_literal_command
 from bot.service.parser.conversations import read_awaited_reply, read_in_conversation
@@ -40,7 +40,7 @@ def read_command_line(message: Message, match: Attempt) -> Understood | None:
     if introduced := _read_introduced_text(message, match):
         return introduced
 
-    literal = Reading(match.command.name, match.args, is_certain=commands.is_marked(line, match))
+    literal = Intent(match.command.name, match.args, is_certain=commands.is_marked(line, match))
     if doubted := _weigh_guess(message, match, literal):
         return doubted
     has_all_arguments = set(match.command.required) <= set(match.given)
@@ -87,26 +87,26 @@ def _takes_precedence(message: Message, match: Attempt) -> bool:
     return is_explicit and not message.guess.has_usual_first_word
 
 
-def _propose_command(message: Message, match: Attempt) -> Reading:
+def _propose_command(message: Message, match: Attempt) -> Intent:
     """Asks before it runs the command, and offers the guess next to it."""
-    return Reading(match.command.name, match.args, others=message.guess.offer_instead_of(match.command))
+    return Intent(match.command.name, match.args, others=message.guess.offer_instead_of(match.command))
 
 
-def _read_introduced_text(message: Message, match: Attempt) -> Reading | None:
+def _read_introduced_text(message: Message, match: Attempt) -> Intent | None:
     """Reads a text that follows a few opening words: “poll in Training: Where do we meet?”."""
     line = message.line
-    reading = None if line.has_quotes else wishes.read_text(line)
-    if reading is None:
+    intent = None if line.has_quotes else wishes.read_text(line)
+    if intent is None:
         return None
-    is_same_command = reading.command == match.command.name
+    is_same_command = intent.command == match.command.name
     if is_same_command and commands.is_marked(line, match):
-        return replace(reading, is_certain=True)
+        return replace(intent, is_certain=True)
     if is_same_command or match.is_only_text:
-        return keep_whole_text(reading, message.text, line)
+        return keep_whole_text(intent, message.text, line)
     return None
 
 
-def _weigh_guess(message: Message, match: Attempt, literal: Reading) -> Understood | None:
+def _weigh_guess(message: Message, match: Attempt, literal: Intent) -> Understood | None:
     """Returns None if the classifier gives no reason to doubt the command."""
     if _is_contradicted(message, match):
         return _read_as_other_request(message, match, literal)
@@ -140,7 +140,7 @@ def _sounds_like_other_request(message: Message, match: Attempt) -> bool:
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
 
 
-def _read_as_other_request(message: Message, match: Attempt, literal: Reading) -> Understood:
+def _read_as_other_request(message: Message, match: Attempt, literal: Intent) -> Understood:
     likelier = read_sentence(message, may_be_command=False)
     if isinstance(likelier, Reply):
         return likelier
@@ -167,7 +167,7 @@ def _is_statement(message: Message, match: Attempt) -> bool:
     )
 
 
-def _read_as_news(message: Message) -> Reading | None:
+def _read_as_news(message: Message) -> Intent | None:
     """Takes the line as the text that the bot has just asked for, as a note, or as an update."""
     if continued := read_in_conversation(message.text, message.line):
         return continued
@@ -176,7 +176,7 @@ def _read_as_news(message: Message) -> Reading | None:
     return message.guess.read_as_news() if message.guess.can_post else None
 
 
-def _keep_first_word(message: Message, match: Attempt, literal: Reading) -> Reading:
+def _keep_first_word(message: Message, match: Attempt, literal: Intent) -> Intent:
     """“Update on the course” keeps its first word. If that is in lower case, a button can drop it."""
     is_lower_case = message.line.text[:1].islower()
     if is_lower_case and literal.command == "announce":  # no announcement begins with this verb

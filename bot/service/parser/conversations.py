@@ -7,25 +7,25 @@ from bot.commands.rich_text import shape_words
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.cards.replies import REPLY
 from bot.meetings.reading import read_note
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.requests import Args
 from bot.views import Button
 
 
-def read_in_conversation(typed: str, line: Line) -> Reading | None:
+def read_in_conversation(typed: str, line: Line) -> Intent | None:
     """If the last message asks for a text, that comes before the meeting."""
     if line.ctx.question.awaits_text:
         return read_awaited_reply(typed, line.ctx)
     return read_note(typed, line)
 
 
-def read_awaited_reply(typed: str, ctx: Context) -> Reading | None:
+def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
     """Proposes the words after “Ana replied to your update”. Those after `/wg` are for Plenary."""
     asked = ctx.question.text
     if asked is None or asked.command != REPLY or ctx.request.is_addressed:
         return None
-    return Reading(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
+    return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
 
 
 def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:

@@ -12,8 +12,8 @@ from bot.home.grammar import NOUNS, Verb
 from bot.home.reading.guesses import offer_without_opening
 from bot.home.reading.sentence import Sentence
 from bot.reading.forms import list_unknown_flags, read_as_form, read_unknown_flag
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.requests import Args, split_command
 from bot.service.parser.pairs import Pair
 from bot.views import Button
@@ -31,9 +31,9 @@ _IN_SENTENCE = {
 """What `Sentence` calls the value for each kind of parameter."""
 
 
-def read_new_thing(command: Command, rest: Args, line: Line) -> Reading:
+def read_new_thing(command: Command, rest: Args, line: Line) -> Intent:
     if not rest.tokens:
-        return Reading(command.name, rest)
+        return Intent(command.name, rest)
     if command.name == "motion":
         return read_motion(rest, line)
     if command.name == "poll" and (poll := read_poll(rest, line)):
@@ -46,7 +46,7 @@ def read_new_thing(command: Command, rest: Args, line: Line) -> Reading:
     has_flags = bool(list_unknown_flags(command, rest, line.fitter.registry.keywords))
     has_choices_only = not any(param.takes in FREE for param in command.params)
     if (is_complete or has_choices_only) and not has_flags:
-        return Reading(command.name, rest)
+        return Intent(command.name, rest)
     return read_as_form(command.name, _pick_values(command, rest, line), line.text)
 
 
@@ -74,7 +74,7 @@ def _pick_values(command: Command, rest: Args, line: Line) -> dict[str, str]:
     return values
 
 
-def read_whole_update(pair: Pair, line: Line) -> Reading:
+def read_whole_update(pair: Pair, line: Line) -> Intent:
     """Previews “update new trucks have arrived” with its first word. A button takes that word as the verb."""
     if form := read_unknown_flag(line):
         return form
@@ -82,10 +82,10 @@ def read_whole_update(pair: Pair, line: Line) -> Reading:
     whole = Args.from_names({"text": args.source})
     if pair.verb is Verb.NEW:
         text = Line(args.source, line.fitter)
-        return Reading("update", whole, others=offer_without_opening(text, "", pair.rest.source))
+        return Intent("update", whole, others=offer_without_opening(text, "", pair.rest.source))
     route = NOUNS["update"].get(pair.verb)
     if route is None:
-        return Reading("update", whole)
+        return Intent("update", whole)
     command = line.ctx.commands[route.command]
     label = name_form(command, line.ctx.l10n)
-    return Reading("update", whole, others=(Button(label, command.name),))
+    return Intent("update", whole, others=(Button(label, command.name),))

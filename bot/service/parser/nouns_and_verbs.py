@@ -18,8 +18,8 @@ from bot.home.cards.help import render_noun_help
 from bot.home.grammar import NOUNS, Route, Verb, list_usable
 from bot.reading import wishes
 from bot.reading.forms import FLAG
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply, split_command
 from bot.service.parser.new_things import read_new_thing, read_whole_update
 from bot.service.parser.pairs import Pair, count_naming_words, find_pair, find_verb
@@ -41,14 +41,14 @@ def read_noun_and_verb(line: Line) -> Understood | None:
     return _follow_route(pair, line) or _explain_rest(pair, line)
 
 
-def _read_verb_without_noun(line: Line) -> Reading | None:
+def _read_verb_without_noun(line: Line) -> Intent | None:
     """`list` alone lists the groups, and `help` works after every command: `join --help`."""
     registry = line.fitter.registry
     verb = find_verb(line.text.strip(), registry)
     if verb is Verb.LIST:
-        return Reading("groups", Args(), is_certain=True)
+        return Intent("groups", Args(), is_certain=True)
     if verb is Verb.HELP and not line.text.strip().isalpha() and line.is_addressed:
-        return Reading("help", Args(), is_certain=True)
+        return Intent("help", Args(), is_certain=True)
     command, args = registry.resolve(*split_command(line.text))
     if command is None or args.follows_colon or args.source == "?":
         return None
@@ -147,7 +147,7 @@ def _list_things(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tupl
     return first.options(ctx) if ctx.command.is_open_to(ctx.actor) else ()
 
 
-def _run(route: Route, pair: Pair, words: str, line: Line) -> Reading | None:
+def _run(route: Route, pair: Pair, words: str, line: Line) -> Intent | None:
     """The command with these words, if they fit it."""
     command = line.ctx.commands[route.command]
     args = Args.from_text(f"{words} {route.suffix}".strip(), line.text)
@@ -158,7 +158,7 @@ def _run(route: Route, pair: Pair, words: str, line: Line) -> Reading | None:
     if not attempt.fits or lacks_thing or (only_shows and says_more and not command.reads):
         return None
     opens_form = any(param not in attempt.given and not param.key for param in command.required)
-    return Reading(command.name, args, is_certain=only_shows or opens_form)
+    return Intent(command.name, args, is_certain=only_shows or opens_form)
 
 
 def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
@@ -172,7 +172,7 @@ def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
     flags = {
         param.name: param.after for param in command.params if route.suffix and param.after == route.suffix
     }
-    return Reading(command.name, Args.from_names(flags) if flags else Args(line=line.text), command.reads)
+    return Intent(command.name, Args.from_names(flags) if flags else Args(line=line.text), command.reads)
 
 
 def _explain_rest(pair: Pair, line: Line) -> Understood | None:
@@ -191,5 +191,5 @@ def _explain_rest(pair: Pair, line: Line) -> Understood | None:
     return Reply(l10n.card(card.title, notice, *card.body), refused=True)
 
 
-def _read_as_help(topic: str) -> Reading:
-    return Reading("help", Args.from_button(topic), is_certain=True)
+def _read_as_help(topic: str) -> Intent:
+    return Intent("help", Args.from_button(topic), is_certain=True)

@@ -15,8 +15,8 @@ from bot.home.reading.guesses import offer_without_opening
 from bot.meetings.reading import find_marked_note
 from bot.people.reading import read_invitation
 from bot.reading import commands, wishes
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import LONGEST_READ, Line
-from bot.reading.readings import Reading, Understood
 from bot.requests import Args, Reply, split_command
 from bot.service.parser.alternatives import POSTING, may_be_secret_ballot, offer_form, offer_request
 from bot.service.parser.conversations import offer_awaited_reply, read_in_conversation
@@ -55,7 +55,7 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> Understoo
 
 
 def _put_conversation_first(
-    message: Message, continued: Reading, by_keywords: Understood | None
+    message: Message, continued: Intent, by_keywords: Understood | None
 ) -> Understood:
     """Proposes the line as a reply or a note, and offers the guesses next to it."""
     ctx = message.ctx
@@ -74,7 +74,7 @@ def _put_conversation_first(
     return replace(continued, others=message.guess.offer_commands())
 
 
-def _weigh_request(message: Message, continued: Reading, request: Reading) -> Reading:
+def _weigh_request(message: Message, continued: Intent, request: Intent) -> Intent:
     """If every word of a request is known, it wins if it votes or says where its text goes.
 
     The person who runs a meeting can also ask to see something.
@@ -90,7 +90,7 @@ def _weigh_request(message: Message, continued: Reading, request: Reading) -> Re
     return replace(continued, others=(offer_request(request, ctx),))
 
 
-def _read_near_command(message: Message) -> Reading | None:
+def _read_near_command(message: Message) -> Intent | None:
     """A command in which only a date or a name is wrong, or a motion that names no group."""
     line = message.line
     guess = message.guess
@@ -109,7 +109,7 @@ def _read_by_keywords(message: Message) -> Understood | None:
     if meaning is None:
         spell_checked = Line(line.text, line.fitter, mended=True)
         meaning = _apply_keyword_rules(message.text, spell_checked)
-    if isinstance(meaning, Reading) and _is_overruled(meaning, message):
+    if isinstance(meaning, Intent) and _is_overruled(meaning, message):
         return None
     return meaning
 
@@ -124,28 +124,28 @@ def _apply_keyword_rules(text: str, line: Line) -> Understood | None:
     )
 
 
-def _read_text_for_others(text: str, line: Line) -> Reading | None:
-    reading = wishes.read_text(line)
-    return keep_whole_text(reading, text, line) if reading else None
+def _read_text_for_others(text: str, line: Line) -> Intent | None:
+    intent = wishes.read_text(line)
+    return keep_whole_text(intent, text, line) if intent else None
 
 
-def keep_whole_text(reading: Reading, text: str, line: Line) -> Reading:
+def keep_whole_text(intent: Intent, text: str, line: Line) -> Intent:
     """A guess drops no words: “tell Training that we met” is shown whole, with a button to shorten it."""
-    if reading.is_certain or "text" not in reading.args.named:
-        return reading
-    whole = Args.from_names({**reading.args.named, "text": text})
-    if reading.command in POSTING:
+    if intent.is_certain or "text" not in intent.args.named:
+        return intent
+    whole = Args.from_names({**intent.args.named, "text": text})
+    if intent.command in POSTING:
         _, after_opening = line.split_text()
-        shorter = offer_without_opening(line, reading.args.named["group"], after_opening)
-        return replace(reading, args=whole, others=shorter)
+        shorter = offer_without_opening(line, intent.args.named["group"], after_opening)
+        return replace(intent, args=whole, others=shorter)
     if line.is_separated(1):  # in “decision: …”, the first word only names the command
-        return reading
-    return replace(reading, args=whole, others=())
+        return intent
+    return replace(intent, args=whole, others=())
 
 
-def _is_overruled(reading: Reading, message: Message) -> bool:
+def _is_overruled(intent: Intent, message: Message) -> bool:
     """Whether the community lacks the command, or the classifier knows better than the keyword rules."""
-    command = message.ctx.commands.get(reading.command)
+    command = message.ctx.commands.get(intent.command)
     if command is None:
         return False
     if not is_in_use(message.ctx.tx, command):
@@ -158,7 +158,7 @@ def _is_overruled(reading: Reading, message: Message) -> bool:
     return is_about_meeting and guess.means_call and guess.contradicts(command.name)
 
 
-def _read_awaited_text(message: Message, by_keywords: Understood | None) -> Reading | None:
+def _read_awaited_text(message: Message, by_keywords: Understood | None) -> Intent | None:
     """Takes the line as the text that the bot has just asked for, unless it is clearly something else."""
     line = message.line
     if by_keywords and (line.is_addressed or line.is_unclear):
@@ -195,18 +195,18 @@ def _read_faulty_command(message: Message) -> Understood | None:
     return None if means_something_else else _convert_attempt(line, faulty)
 
 
-def _convert_attempt(line: Line, attempt: Attempt) -> Reading:
+def _convert_attempt(line: Line, attempt: Attempt) -> Intent:
     """If the first word is no known group, a button offers to take it as part of the text."""
-    reading = Reading(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
+    intent = Intent(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
     has_unknown_group = any(param.leads_text for param in attempt.wrong)
     if not has_unknown_group:
-        return reading
+        return intent
     text = shape_words(line.ctx, attempt.args.source)
     if len(text) > LONGEST_ARGUMENT:
-        return reading
+        return intent
     args = Args.from_names({"text": text}).to_button()
-    previewing = "preview-update" if reading.command in POSTING else reading.command
-    return replace(reading, others=(line.ctx.button("It is all text", previewing, *args),))
+    previewing = "preview-update" if intent.command in POSTING else intent.command
+    return replace(intent, others=(line.ctx.button("It is all text", previewing, *args),))
 
 
 def _looks_like_prose(line: Line) -> bool:
@@ -237,10 +237,10 @@ def _guess(message: Message) -> Understood:
     )
 
 
-def _read_unknown_command(message: Message) -> Reading | None:
+def _read_unknown_command(message: Message) -> Intent | None:
     """One or two unknown words are probably a mistyped command. Its refusal suggests similar ones."""
     line = message.line
     has_known_word = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
     if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_unclear:
         return None
-    return Reading(*split_command(message.text))
+    return Intent(*split_command(message.text))

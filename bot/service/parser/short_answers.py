@@ -12,8 +12,8 @@ from bot.commands.context import Context
 from bot.domain.typed_words import split_texts
 from bot.facts.questions import NEVER_MIND, Question, find_question
 from bot.prompts.kinds import list_open_questions
+from bot.reading.intents import Intent, Understood, answer_proposal, read_as_press
 from bot.reading.line import LONGEST_READ, Line
-from bot.reading.readings import Reading, Understood, answer_proposal, read_as_press
 from bot.requests import Args, Reply
 from bot.service.parser.conversations import offer_awaited_reply, read_awaited_reply
 from bot.service.parser.last_questions import find_replied_card
@@ -50,8 +50,8 @@ def read_courtesy(line: Line) -> Understood | None:
         return _read_yes_or_no(line, word)
     greets = None in known.blank_phrases("greeting", line.texts)
     if greets or not _SAYS_SOMETHING.search(line.text):
-        return Reading("home", Args())
-    return Reading("thanks", Args(), others=offer_awaited_reply(line.text, ctx))
+        return Intent("home", Args())
+    return Intent("thanks", Args(), others=offer_awaited_reply(line.text, ctx))
 
 
 def _are_addressees(line: Line, words: Sequence[str]) -> bool:
@@ -61,7 +61,7 @@ def _are_addressees(line: Line, words: Sequence[str]) -> bool:
     return greets and known.words("everything").issuperset(words)
 
 
-def read_thanks(line: Line) -> Reading | None:
+def read_thanks(line: Line) -> Intent | None:
     """A few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
     begins = "".join(line.texts[:1])
     thanks = any(
@@ -71,7 +71,7 @@ def read_thanks(line: Line) -> Reading | None:
     is_short = sum(map(bool, line.plain)) <= _LONGEST_THANKS and not (
         line.groups or line.numbers or line.votes
     )
-    return Reading("thanks", Args()) if thanks and is_short and not asks else None
+    return Intent("thanks", Args()) if thanks and is_short and not asks else None
 
 
 def read_short_answer(line: Line) -> Understood | None:
@@ -165,7 +165,7 @@ def _list_questions(ctx: Context) -> list[Card]:
     return list_open_questions(ctx.tx, ctx.member, ctx.l10n, ctx.url)
 
 
-def _read_label(line: Line) -> Reading | None:
+def _read_label(line: Line) -> Intent | None:
     """The button with this label. It is pressed only if no other question is open; otherwise it proposes."""
     ctx = line.ctx
     latest = _find_labelled(line, ctx.question)
@@ -179,7 +179,7 @@ def _read_label(line: Line) -> Reading | None:
     return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
 
 
-def read_spoken_label(line: Line) -> Reading | None:
+def read_spoken_label(line: Line) -> Intent | None:
     """Proposes the button of an open question that the line names: “Yes, I accept. I have run a fleet”.
 
     If the line says more than that, the whole line becomes the text, except for a label before a colon.
@@ -210,7 +210,7 @@ def _names_button(clause: str, button: Button, line: Line) -> bool:
     return (words[:-2] if has_object else words) in _list_names(button, line.ctx)
 
 
-def _add_text(button: Button, text: str, ctx: Context) -> Reading | None:
+def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
     """None if its command has no place for the text."""
     if not text:
         return read_as_press(button)
@@ -245,11 +245,11 @@ def _list_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
     return {split_texts(name) for name in (button.label, *ways)} - {("no",), ("in",)}
 
 
-def read_text_answer(typed: str, line: Line) -> Reading | None:
+def read_text_answer(typed: str, line: Line) -> Intent | None:
     """Any statement, if the last question asks for a text."""
     asked = line.ctx.question.text
     if asked is None or (len(line.words) < _LONGEST_QUESTION and line.text.endswith("?")):
         return None
     if len(line.words) < _LONGEST_LABEL and _find_yes_or_no(line):
         return None
-    return Reading(asked.command, Args.from_names({**dict(asked.args), asked.field: typed}))
+    return Intent(asked.command, Args.from_names({**dict(asked.args), asked.field: typed}))

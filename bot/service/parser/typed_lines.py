@@ -1,6 +1,6 @@
 """Finds out what a typed line means. It tries several parsers in turn, and the first result wins.
 
-A parser returns a `Reading` (a command with its arguments), a `Reply` that asks back, or None if the line is
+A parser returns an `Intent` (a command with its arguments), a `Reply` that asks back, or None if the line is
 not its kind. Only a reading that `is_certain` may change something at once. Any other needs confirmation.
 """
 
@@ -19,8 +19,8 @@ from bot.meetings.reading import read_new_date
 from bot.people.start_codes import START_LINE
 from bot.reading.commands import read_command
 from bot.reading.forms import read_unknown_flag
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood
 from bot.requests import Args
 from bot.service.parser.alternatives import offer_to_post_or_search
 from bot.service.parser.command_lines import read_command_line
@@ -46,7 +46,7 @@ def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
     if as_reply is None and (slash_command := _read_slash_command(message)):
         return slash_command
     meaning = as_reply or _read_special_line(message) or _read_ordinary_line(message)
-    if isinstance(meaning, Reading) and meaning.is_certain:
+    if isinstance(meaning, Intent) and meaning.is_certain:
         if not _has_stray_question_mark(meaning, message.line):
             return meaning
         meaning = replace(meaning, is_certain=False)  # “leave training?”
@@ -102,21 +102,21 @@ def _read_reply_to_vote(message: Message) -> Understood | None:
     return read_reply(message.text, message.ctx)
 
 
-def _read_pasted_code(text: str) -> Reading | None:
+def _read_pasted_code(text: str) -> Intent | None:
     for command, pattern in _CODES.items():
         if found := pattern.fullmatch(text):
             code = re.sub(r"[–—]", "-", found[1]).upper()
-            return Reading(command, Args.from_button(code), is_certain=True)
+            return Intent(command, Args.from_button(code), is_certain=True)
     return None
 
 
-def _read_name_alone(message: Message, match: Attempt | None) -> Reading | None:
+def _read_name_alone(message: Message, match: Attempt | None) -> Intent | None:
     is_one_word = len(message.text.split()) == len(message.line.words) == 1
     if match is None or match.args.tokens or not is_one_word:
         return None
     if message.ctx.question.awaits_confirmation:  # “join” may then mean the question's *Join* button
         return None
-    return Reading(match.command.name, match.args, is_certain=True)
+    return Intent(match.command.name, match.args, is_certain=True)
 
 
 def _read_answer(message: Message, match: Attempt | None) -> Understood | None:
@@ -124,11 +124,11 @@ def _read_answer(message: Message, match: Attempt | None) -> Understood | None:
     return None if is_complete_command else read_short_answer(message.line)
 
 
-def _has_stray_question_mark(reading: Reading, line: Line) -> bool:
+def _has_stray_question_mark(intent: Intent, line: Line) -> bool:
     """Whether a command that writes has a question mark outside its texts and links."""
-    command = line.ctx.commands.get(reading.command)
+    command = line.ctx.commands.get(intent.command)
     if "?" not in line.text or command is None or command.reads:
         return False
-    values, _ = line.fitter.place(command, reading.args)
+    values, _ = line.fitter.place(command, intent.args)
     texts = [param for param in command.params if param.takes in (*FREE, Takes.LINK) and not param.options]
     return not any("?" in values.get(param.name, "") for param in texts)

@@ -12,8 +12,8 @@ from bot.domain.typed_words import cache_names
 from bot.domain.votes.stamps import parse_vote_number, stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.votes import find_open_vote, list_open_votes
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
-from bot.reading.readings import Reading, Understood
 from bot.requests import Args
 from bot.votes.choices import build_ballot_reader, build_motion_reader, guess_choice
 from bot.votes.reading.replies import (
@@ -47,7 +47,7 @@ def read_ballot(line: Line) -> Understood | None:
         return None
     if vote and not line.is_addressed:
         return offer_ballots([(vote, choice)], line.ctx)
-    return Reading("vote", Args.from_button(stamp_number(vote) if vote else line.vote.value, choice), True)
+    return Intent("vote", Args.from_button(stamp_number(vote) if vote else line.vote.value, choice), True)
 
 
 def _begins_a_text(line: Line) -> bool:
@@ -75,9 +75,9 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
     is_short = line.vote and len(line.words) < 5 and intention in _NO_WISH and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
-        return Reading("vote", Args.from_button(stamp_number(named)))
+        return Intent("vote", Args.from_button(stamp_number(named)))
     return (
-        Reading("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
+        Intent("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
     )
 
 
@@ -110,13 +110,13 @@ def find_likely_vote(line: Line, *, may_be_only: bool = True) -> Vote | None:
     return votes[0] if len(votes) == 1 else None
 
 
-def _read_only_result(line: Line) -> Reading:
+def _read_only_result(line: Line) -> Intent:
     """“Did it pass?” may mean an open or a closed vote. If there are several, the reader chooses."""
     searched = _list_searched(line)
     votes = _match_questions(line, line.texts, searched) or searched
     if len(votes) == 1:
-        return Reading("result", Args.from_button(stamp_number(votes[0])))
-    return Reading("votes", Args.from_button())
+        return Intent("result", Args.from_button(stamp_number(votes[0])))
+    return Intent("votes", Args.from_button())
 
 
 def _find_numbered(line: Line) -> Vote | None:

@@ -11,8 +11,8 @@ from bot.domain.text_limits import LONGEST_OPTIONS
 from bot.domain.votes.poll_lines import split_poll
 from bot.reading.commands import read_command
 from bot.reading.forms import FLAG, list_unknown_flags, read_as_form
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.reading.wishes import read_text
 from bot.requests import Args
 
@@ -23,7 +23,7 @@ _SET_OFF = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
 _AROUND_SETTING = "()[]{}*_,;.:!?¿"
 
 
-def read_poll_line(line: Line) -> Reading | None:
+def read_poll_line(line: Line) -> Intent | None:
     """`read_poll` for a line that begins with the command, or with a few opening words: “new poll: …”."""
     attempt = line.attempt or read_command(line)
     is_poll = attempt is not None and attempt.command.name == "poll"
@@ -36,7 +36,7 @@ def read_poll_line(line: Line) -> Reading | None:
     return read_poll(attempt.args, line) if attempt and is_poll else None
 
 
-def read_poll(args: Args, line: Line) -> Reading | None:
+def read_poll(args: Args, line: Line) -> Intent | None:
     """The poll with its settings, or its form if a word is doubtful. None if the line has neither."""
     if len(args.source) > LONGEST_OPTIONS:
         return None
@@ -66,7 +66,7 @@ def read_poll(args: Args, line: Line) -> Reading | None:
     if is_doubtful:
         kept = "\n".join(option for option in options if option in quoted)
         return _open_form(values | settings | {"options": kept}, line)
-    return Reading("poll", Args.from_names(values | settings), is_certain=True) if settings else None
+    return Intent("poll", Args.from_names(values | settings), is_certain=True) if settings else None
 
 
 def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
@@ -123,7 +123,7 @@ def _is_in_question(args: Args, places: set[int], values: Mapping[str, str], quo
     return is_asked or (bool(before) and values.get("question") not in quoted)
 
 
-def _open_form(values: dict[str, str], line: Line) -> Reading:
+def _open_form(values: dict[str, str], line: Line) -> Intent:
     if not values.get("options"):
         question, options = split_poll(values.get("question", ""), line.vocabulary.words("or"))
         values = values | {"question": question, "options": "\n".join(options)}

@@ -8,8 +8,8 @@ from bot.commands.command import Takes
 from bot.commands.proposals import EDIT
 from bot.domain.typed_words import split_texts
 from bot.reading.forms import list_unknown_flags, read_as_form, read_choices
+from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.readings import Reading
 from bot.reading.wishes import find_wished, read_text
 from bot.requests import Args, split_command
 from bot.views import NO_OPINION
@@ -20,7 +20,7 @@ from bot.votes.reading.ballots import read_ballot
 _ASKS = re.compile(r"\S\s?\?")
 
 
-def read_new_question(line: Line) -> Reading | None:
+def read_new_question(line: Line) -> Intent | None:
     """The form of a new vote, unless the line is a ballot or only names a vote."""
     word, args = split_command(line.text)
     if not _ASKS.search(args.source) or not _is_vote(word, line):
@@ -31,7 +31,7 @@ def read_new_question(line: Line) -> Reading | None:
     return read_motion(args, line)
 
 
-def read_motion(args: Args, line: Line) -> Reading:
+def read_motion(args: Args, line: Line) -> Intent:
     """The form of a new vote, with the group, the question and the settings in `args`."""
     count = line.fitter.names[Takes.GROUP].measure(args.tokens) if args.tokens[0].islower() else 0
     values = _read_values(args.join(range(count, len(args.tokens))), line)
@@ -39,7 +39,7 @@ def read_motion(args: Args, line: Line) -> Reading:
     if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
         choices = read_choices(line.ctx.commands["motion"], args, line)
         return read_as_form("motion", {**values, "group": group, **choices}, line.text)
-    return Reading("motion", Args.from_names({**values, "group": group, EDIT: "yes"}), line.is_addressed)
+    return Intent("motion", Args.from_names({**values, "group": group, EDIT: "yes"}), line.is_addressed)
 
 
 def _read_values(text: str, line: Line) -> dict[str, str]:

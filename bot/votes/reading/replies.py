@@ -12,7 +12,7 @@ from bot.domain.text_limits import LONGEST_PHRASE
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
-from bot.reading.readings import Reading, Understood
+from bot.reading.intents import Intent, Understood
 from bot.requests import Args
 from bot.votes.cards.proposals import propose_ballots
 from bot.votes.choices import build_ballot_reader
@@ -48,7 +48,7 @@ def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str
         return propose_ballots(ctx, own, reason)
     vote, choice = choices[0]
     # An edit can change only the ballot that its own message has cast.
-    return Reading("vote", Args.from_button(stamp_number(vote), choice), is_certain=ctx.request.is_edit)
+    return Intent("vote", Args.from_button(stamp_number(vote), choice), is_certain=ctx.request.is_edit)
 
 
 def read_reply(typed: str, ctx: Context) -> Understood | None:
@@ -61,10 +61,10 @@ def read_reply(typed: str, ctx: Context) -> Understood | None:
     return offer_ballots([(vote, choice)], ctx) if vote and choice else None
 
 
-def read_comment(typed: str, ctx: Context) -> Reading | None:
+def read_comment(typed: str, ctx: Context) -> Intent | None:
     """A comment, if somebody writes something under a vote that is no command."""
     vote = find_discussed_vote(ctx)
-    return Reading("comment", Args.from_button(stamp_number(vote), typed), is_certain=True) if vote else None
+    return Intent("comment", Args.from_button(stamp_number(vote), typed), is_certain=True) if vote else None
 
 
 def find_matching(
@@ -88,13 +88,13 @@ def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
         return choice if letter in (choice, "") else ""
     if _GOES_ON.search(words) and not is_private:
         return ""  # “Yes, that is what Ana told me too” is said to the others
-    reading = reader.read(words, mended=False, plain=is_private and is_motion)
-    if reading.choice or reading.unsure or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
-        return reading.choice
+    intent = reader.read(words, mended=False, plain=is_private and is_motion)
+    if intent.choice or intent.unsure or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
+        return intent.choice
     return _pick(words, [option.key for option in vote.rule.options])
 
 
-def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Reading | None:
+def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Intent | None:
     poll = ctx.tx.quick_polls.get(poll_id)
     if poll is None or not poll.is_open(ctx.now):
         return None
@@ -108,7 +108,7 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Reading | None:
             number = next((place for name, place in by_name.items() if name in spoken), "")
     if not number:
         return None
-    return Reading("answer", Args.from_button(*poll.write_answer(int(number))), is_certain=True)
+    return Intent("answer", Args.from_button(*poll.write_answer(int(number))), is_certain=True)
 
 
 def _pick(words: str, keys: Sequence[str]) -> str:

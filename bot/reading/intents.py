@@ -9,7 +9,7 @@ from bot.views import Button
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class Intent:
     """A command that words may mean. Unless it `is_certain`, it only proposes its change."""
 
     command: str
@@ -21,13 +21,13 @@ class Reading:
     """whether the words press a button of the proposal that the writer's last line has got"""
 
 
-Understood = Reading | Reply
+Understood = Intent | Reply
 """The command to run, or the question to ask instead."""
 
 
-def answer_proposal(button: Button) -> Reading:
-    return Reading(button.command, Args.from_button(*button.args), is_certain=True, ends_proposal=True)
+def answer_proposal(button: Button) -> Intent:
+    return Intent(button.command, Args.from_button(*button.args), is_certain=True, ends_proposal=True)
 
 
-def read_as_press(button: Button, *, is_certain: bool = False) -> Reading:
-    return Reading(button.command, Args.from_button(*button.args), is_certain)
+def read_as_press(button: Button, *, is_certain: bool = False) -> Intent:
+    return Intent(button.command, Args.from_button(*button.args), is_certain)
