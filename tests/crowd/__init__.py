@@ -1,1 +1,1 @@
-"""A simulated crowd lives in Plenary, and a few laws find the faults. See README.md."""
+"""A simulated crowd lives in Plenary, and a few invariants find the faults. See README.md."""

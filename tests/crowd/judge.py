@@ -1,4 +1,4 @@
-"""Checks the laws during a run, and keeps the first breach of each name."""
+"""Checks the invariants during a run, and keeps the first breach of each name."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import TypeVar
 
 from bot.domain.people.people import Platform
 from bot.views import Button
-from tests.crowd import laws, witnesses
+from tests.crowd import invariants, witnesses
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
 from tests.crowd.reminders import Reminders
@@ -23,7 +23,7 @@ SAMPLE = 6
 
 @dataclass(frozen=True)
 class Breach:
-    law: int
+    invariant: int
     name: str
     evidence: str = field(compare=False)
     move: int = field(compare=False)
@@ -31,7 +31,7 @@ class Breach:
     """how many lines the story of its run had by then"""
 
     def __str__(self) -> str:
-        return f"law {self.law}: {self.name}"
+        return f"invariant {self.invariant}: {self.name}"
 
 
 class Judge:
@@ -50,20 +50,20 @@ class Judge:
         self._messages_seen = 0
         self._file = ""
 
-    def report(self, law: int, name: str, evidence: str) -> None:
-        breach = Breach(law, name, evidence, self.move, self.acts)
+    def report(self, invariant: int, name: str, evidence: str) -> None:
+        breach = Breach(invariant, name, evidence, self.move, self.acts)
         if breach not in self._breaches and self._only in (None, breach):
             self._breaches.append(breach)
 
     def _check(self, checks: Mapping, *about: object) -> None:
-        for check, law in checks.items():
-            if self._only is None or self._only.law == law:
+        for check, invariant in checks.items():
+            if self._only is None or self._only.invariant == invariant:
                 for name, evidence in check(self, *about):
-                    self.report(law, name, evidence)
+                    self.report(invariant, name, evidence)
 
     def check_act(self, act: Act) -> None:
         self.ledger.note_act(act)
-        self._check(laws.ON_ACT, act)
+        self._check(invariants.ON_ACT, act)
 
     def check_round(self) -> None:
         """Checks the messages that are new after a round of Plenary's duties, and those that are missing."""
@@ -72,24 +72,24 @@ class Judge:
         new = [*self.world.messages.values()][self._messages_seen :]
         self._messages_seen += len(new)
         for message in new:
-            self._check(laws.ON_MESSAGE, message)
-        self._check(laws.ON_ROUND)
+            self._check(invariants.ON_MESSAGE, message)
+        self._check(invariants.ON_ROUND)
 
     def check_move(self) -> None:
-        self._check(laws.ON_MOVE)
+        self._check(invariants.ON_MOVE)
 
     def check_pause(self) -> None:
         """Checks when Plenary has planned what follows from a burst of moves, and has sent nothing yet."""
         self.world.fire()
-        self._check(laws.AT_PAUSE)
+        self._check(invariants.AT_PAUSE)
 
     def check_rest(self, *, is_last: bool = False) -> None:
         """Checks now and then. The last check of a run looks at more."""
         self._is_thorough = is_last
         if (is_last or self.move % 3 == 0) and not self.world.has_work():
-            self._check(laws.AT_REST)
+            self._check(invariants.AT_REST)
 
-    # What the laws use
+    # What the invariants use
 
     def sample(self, things: Sequence[T], most: int = SAMPLE) -> Sequence[T]:
         """Some of the latest, and some of all."""

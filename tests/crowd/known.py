@@ -8,20 +8,20 @@ from tests.crowd.judge import Breach
 from tests.crowd.life import Life
 
 EXCEPTIONS = {
-    "law 3: offered by /sign-in, then refused: *": "It leads on to the address that somebody has opened.",
-    "law 3: offered by a choice, *": "It only sends what its reader has asked for, which may be wrong.",
-    "law 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
-    "law 3: offered by cast, then refused: fill": "Only a form sends this command, and that has a vote.",
-    "law 3: offered by a vote that lacks its key, *": "Cards see no keys. An operator can bring one back.",
-    "law 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
-    "law 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
-    "law 7: removed after *: /notes/*": "A version of the minutes cannot change: its hash is fixed.",
-    "law 7: removed after *: read-minutes": "It shows the same version in a chat.",
-    "law 7: reply to a removed update: /my-data*": "People can download all that they have written.",
-    "law 9: despite “fewer”: briefing": "It prepares a meeting at which its reader is expected.",
-    "law 9: despite “fewer”: eve": "Its reader has signed up.",
-    "law 9: despite “fewer”: session": "Its reader has signed up, and needs the link.",
-    "law 9: despite “fewer”: call-over": "It asks a lead what came of the call.",
+    "invariant 3: offered by /sign-in, then refused: *": "It leads on to the address that somebody has opened.",
+    "invariant 3: offered by a choice, *": "It only sends what its reader has asked for, which may be wrong.",
+    "invariant 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
+    "invariant 3: offered by cast, then refused: fill": "Only a form sends this command, and that has a vote.",
+    "invariant 3: offered by a vote that lacks its key, *": "Cards see no keys. An operator can bring one back.",
+    "invariant 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
+    "invariant 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
+    "invariant 7: removed after *: /notes/*": "A version of the minutes cannot change: its hash is fixed.",
+    "invariant 7: removed after *: read-minutes": "It shows the same version in a chat.",
+    "invariant 7: reply to a removed update: /my-data*": "People can download all that they have written.",
+    "invariant 9: despite “fewer”: briefing": "It prepares a meeting at which its reader is expected.",
+    "invariant 9: despite “fewer”: eve": "Its reader has signed up.",
+    "invariant 9: despite “fewer”: session": "Its reader has signed up, and needs the link.",
+    "invariant 9: despite “fewer”: call-over": "It asks a lead what came of the call.",
 }
 """What is meant to be so, with the reason."""
 

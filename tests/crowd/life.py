@@ -1,4 +1,4 @@
-"""One half-year: who moves when, and when the laws are checked. A seed decides everything."""
+"""One half-year: who moves when, and when the invariants are checked. A seed decides everything."""
 
 from __future__ import annotations
 
@@ -107,7 +107,7 @@ def count_buttons(lives: Sequence[Life]) -> float:
 
 
 def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None = None) -> Life:
-    """Lives a half-year, or repeats some `moves` of it until they break the law of `only`."""
+    """Lives a half-year, or repeats some `moves` of it until they break the invariant of `only`."""
     with ExitStack() as stack:
         secrets = stack.enter_context(seed_secrets())
         secrets.seed(plan.seed)
@@ -195,7 +195,7 @@ class _Run:
         try:
             with suppress(NoChoice):
                 step()
-        except Exception as error:  # noqa: BLE001 - it is a breach of the first law
+        except Exception as error:  # noqa: BLE001 - it is a breach of the first invariant
             self._judge.report(1, f"crash: {type(error).__name__}", traceback.format_exc())
             return False
         return True

@@ -1,4 +1,4 @@
-"""Plays a written scene instead of the crowd's own moves, while the laws are checked."""
+"""Plays a written scene instead of the crowd's own moves, while the invariants are checked."""
 
 from __future__ import annotations
 

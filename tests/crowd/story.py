@@ -1,4 +1,4 @@
-"""Shortens the run in which a law was broken, and tells it."""
+"""Shortens the run in which an invariant was broken, and tells it."""
 
 from __future__ import annotations
 

@@ -8,7 +8,7 @@ from tests.crowd import known
 from tests.crowd.life import Plan, live
 
 
-def test_the_first_days_of_a_club_break_no_law() -> None:
+def test_the_first_days_of_a_club_break_no_invariant() -> None:
     life = live(Plan(2, timedelta(days=10)))
 
     assert known.describe_new(life) == ""

@@ -1,4 +1,4 @@
-"""The laws find a wrong answer to a failed edit, and accept the right one."""
+"""The invariants find a wrong answer to a failed edit, and accept the right one."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def plant_faults(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(message_builder, "handle_private_failure", give_up_reader)
 
 
-def test_deleted_messages_break_no_law() -> None:
+def test_deleted_messages_break_no_invariant() -> None:
     assert list_breaches(change_deleted_messages) == []
 
 

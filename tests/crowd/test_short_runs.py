@@ -37,7 +37,7 @@ def test_a_crowd_passes_a_meeting_with_its_reminders(plan: Plan) -> None:
     assert life.meetings_held > 0
 
 
-def test_the_first_days_in_slack_and_teams_break_no_law() -> None:
+def test_the_first_days_in_slack_and_teams_break_no_invariant() -> None:
     assert known.describe_new(live(Plan(4, timedelta(days=3)))) == ""
 
 
@@ -87,7 +87,7 @@ def test_a_crash_is_found_and_told_in_a_few_lines(monkeypatch: pytest.MonkeyPatc
     break_command(name, monkeypatch)
 
     life = live(plan)
-    (crash,) = (breach for breach in life.breaches if breach.law == 1)
+    (crash,) = (breach for breach in life.breaches if breach.invariant == 1)
     shortest = shorten(life, crash, seconds=600)
 
     assert len(shortest.moves) <= 4 < len(life.moves)

@@ -43,7 +43,7 @@ AT_PAUSE: dict[Callable[[Judge], Found], int] = {}
 AT_REST: dict[Callable[[Judge], Found], int] = {}
 
 
-def law(number: int, when: dict) -> Callable:
+def invariant(number: int, when: dict) -> Callable:
     def register(check: Callable[..., Found]) -> Callable[..., Found]:
         when[check] = number
         return check
@@ -59,7 +59,7 @@ def _name_tables(act: Act) -> str:
     return f"It has changed: {', '.join(sorted({change.table for change in act.facts}))}."
 
 
-@law(1, ON_MOVE)
+@invariant(1, ON_MOVE)
 def nothing_logs_an_error(judge: Judge) -> Found:
     while judge.world.errors.records:
         record = judge.world.errors.records.pop()
@@ -69,13 +69,13 @@ def nothing_logs_an_error(judge: Judge) -> Found:
         yield blur(f"the platform complains: {complaint[:60]}"), complaint
 
 
-@law(1, AT_PAUSE)
+@invariant(1, AT_PAUSE)
 def no_timer_is_refused(judge: Judge) -> Found:
     for (reason,) in judge.world.query("SELECT payload FROM events WHERE kind = 'timer-refused'"):
         yield f"a timer is refused: {reason}", reason
 
 
-@law(1, ON_ACT)
+@invariant(1, ON_ACT)
 def a_refusal_changes_nothing(_: Judge, act: Act) -> Found:
     if act.screen.status >= 500:
         yield f"status {act.screen.status}: {act.command}", act.screen.text
@@ -83,7 +83,7 @@ def a_refusal_changes_nothing(_: Judge, act: Act) -> Found:
         yield f"refused with a change: {act.command}", _name_tables(act)
 
 
-@law(2, AT_REST)
+@invariant(2, AT_REST)
 def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
     for message in judge.sample(judge.list_editable()):
         card = witnesses.is_recent(judge.world, message) and witnesses.draw_again(judge.world, message)
@@ -103,7 +103,7 @@ def _read_current_part(card: Card, kind: str) -> str:
     return read_view(replace(card, body=body))
 
 
-@law(2, AT_REST)
+@invariant(2, AT_REST)
 def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
     """On one day, the clock may change a card when its event comes near, begins and ends."""
     for message in judge.list_editable():
@@ -112,7 +112,7 @@ def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
             yield f"edited again and again: {witnesses.name_kind(judge.world, message)}", message.card.title
 
 
-@law(2, AT_REST)
+@invariant(2, AT_REST)
 def the_store_knows_when_the_clock_changes_a_card(judge: Judge) -> Found:
     """Otherwise the card is outdated for up to a day, which the check above meets only by luck."""
     while judge.world.unknown_uses:
@@ -120,7 +120,7 @@ def the_store_knows_when_the_clock_changes_a_card(judge: Judge) -> Found:
         yield f"unknown use of the time: {frames[-1].name}", "".join(traceback.format_list(frames[-3:]))
 
 
-@law(3, ON_ACT)
+@invariant(3, ON_ACT)
 def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
     """An answer that asks which of several is meant, such as two sessions at one hour, leads on."""
     leads_on = any(one.reply.offers_choices(act.command) for one in act.exchanges)
@@ -140,7 +140,7 @@ def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
     yield f"offered by {source}, then refused: {act.command}", act.screen.text[:300]
 
 
-@law(3, ON_ACT)
+@invariant(3, ON_ACT)
 def a_form_is_not_refused_for_a_right_or_a_state(_: Judge, act: Act) -> Found:
     """Plenary knew both when it showed the form, a second ago."""
     if not (act.is_fresh and act.is_refused and act.offer.boxes) or act.source.is_shared:
@@ -149,7 +149,7 @@ def a_form_is_not_refused_for_a_right_or_a_state(_: Judge, act: Act) -> Found:
         yield f"form refused for {cause}: {act.command}", act.screen.text[:300]
 
 
-@law(3, ON_ACT)
+@invariant(3, ON_ACT)
 def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
     """If its card now has the same label for something else, the old button no longer does what it says.
 
@@ -164,7 +164,7 @@ def an_old_button_does_what_it_says_or_nothing(_: Judge, act: Act) -> Found:
             yield f"old button of {act.cause.place}: {act.command}", f"It sends {act.offer.args}: {alike[0]}"
 
 
-@law(4, ON_ACT)
+@invariant(4, ON_ACT)
 def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
     """An old button may repeat words that somebody has taken back since, or has edited and sent."""
     if not (act.touched or act.facts) and witnesses.repeats_answer(judge.crowd, act):
@@ -187,14 +187,14 @@ def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
         )
 
 
-@law(4, ON_ACT)
+@invariant(4, ON_ACT)
 def a_text_from_an_ended_session_can_still_be_sent(_judge: Judge, act: Act) -> Found:
     is_returned = (act.screen.path, act.screen.status) == ("/chat", 403) and act.touched
     if is_returned and (lost := act.places - find_places(act.screen.offers)):
         yield f"cannot be sent again: {act.offer.command}", f"Only shown: {sorted(lost)}"
 
 
-@law(4, ON_ACT)
+@invariant(4, ON_ACT)
 def a_refusal_passes_on_a_text_with_its_date(_judge: Judge, act: Act) -> Found:
     """A button for the same command may have corrected the date."""
     for one in act.exchanges:
@@ -206,7 +206,7 @@ def a_refusal_passes_on_a_text_with_its_date(_judge: Judge, act: Act) -> Found:
                 yield f"date lost: from {one.command} to {button.command}", f"Lost: {lost}"
 
 
-@law(5, ON_ACT)
+@invariant(5, ON_ACT)
 def an_edit_changes_only_what_was_edited(judge: Judge, act: Act) -> Found:
     """A form that does not show the new word afterwards has made a new thing, and was no edit."""
     if act.edit is None or not act.edit.places <= find_places(act.screen.text, act.screen.offers):
@@ -230,7 +230,7 @@ def an_edit_changes_only_what_was_edited(judge: Judge, act: Act) -> Found:
         yield f"another input changed: {act.edit.command}", str(changed)
 
 
-@law(6, ON_ACT)
+@invariant(6, ON_ACT)
 def looking_changes_nothing_and_neither_does_a_question(judge: Judge, act: Act) -> Found:
     if not act.facts:
         return
@@ -246,7 +246,7 @@ def looking_changes_nothing_and_neither_does_a_question(judge: Judge, act: Act) 
         yield f"a title acts: {act.command}", _name_tables(act)
 
 
-@law(7, ON_ACT)
+@invariant(7, ON_ACT)
 def nobody_reads_without_the_right(judge: Judge, act: Act) -> Found:
     """Messages have their own checks, because Plenary cannot edit a mail."""
     boxes = (box.value for offer in act.screen.offers for box in offer.boxes)
@@ -257,14 +257,14 @@ def nobody_reads_without_the_right(judge: Judge, act: Act) -> Found:
             yield f"{reason}: {act.place}", witnesses.quote(text, word)
 
 
-@law(7, ON_MESSAGE)
+@invariant(7, ON_MESSAGE)
 def no_message_shows_what_its_reader_must_not_read(judge: Judge, message: Message) -> Found:
     for word, reason in judge.ledger.list_forbidden(message.text, *judge.find_reader(message)):
         kind = witnesses.name_kind(judge.world, message)
         yield f"{reason}: message {kind}", witnesses.quote(message.text, word)
 
 
-@law(7, AT_REST)
+@invariant(7, AT_REST)
 def what_is_gone_leaves_every_message(judge: Judge) -> Found:
     for message in judge.list_editable():
         for word, reason in judge.ledger.list_gone(message.text, *judge.find_reader(message)):
@@ -272,7 +272,7 @@ def what_is_gone_leaves_every_message(judge: Judge) -> Found:
             yield f"{reason}: old message {kind}", witnesses.quote(message.text, word)
 
 
-@law(8, AT_REST)
+@invariant(8, AT_REST)
 def a_fact_is_the_same_everywhere(judge: Judge) -> Found:
     for ask in judge.sample(auditor.list_questions(judge.crowd), most=1):
         fact, answers = ask()
@@ -281,7 +281,7 @@ def a_fact_is_the_same_everywhere(judge: Judge) -> Found:
                 yield f"{blur(fact)} differs: {place}", f"{fact}: {answers}"
 
 
-@law(8, ON_ACT)
+@invariant(8, ON_ACT)
 def only_those_who_are_shown_as_voters_vote(judge: Judge, act: Act) -> Found:
     for ballot in (one.new for one in act.facts if one.table == "ballots" and one.new.get("identity_id")):
         roles = witnesses.list_roles(judge.world, ballot["vote_id"], ballot["member_id"])
@@ -289,7 +289,7 @@ def only_those_who_are_shown_as_voters_vote(judge: Judge, act: Act) -> Found:
             yield "an observer or guest votes", f"Their roles in the group: {sorted(roles)}"
 
 
-@law(8, ON_MESSAGE)
+@invariant(8, ON_MESSAGE)
 def a_calendar_gets_the_title_of_its_event(judge: Judge, message: Message) -> Found:
     """Outlook names an appointment after the subject of its mail."""
     invitation = message.address.envelope.invitation
@@ -301,25 +301,25 @@ def a_calendar_gets_the_title_of_its_event(judge: Judge, message: Message) -> Fo
             yield "subject of an invitation", f"“{subject}” for “{invitation.event.title}”"
 
 
-@law(9, AT_PAUSE)
+@invariant(9, AT_PAUSE)
 def nothing_is_late_while_plenary_runs(judge: Judge) -> Found:
     for problem in judge.world.read(lambda tx: find_problems(tx, None)):
         if problem.code == "late":
             yield "the doctor finds something late", str(problem)
 
 
-@law(9, ON_ROUND)
+@invariant(9, ON_ROUND)
 def the_reminders_before_a_meeting_come_in_time(judge: Judge) -> Found:
     yield from judge.reminders.check_hourly()
 
 
-@law(9, ON_ACT)
+@invariant(9, ON_ACT)
 def the_reminders_before_a_meeting_follow_each_change(judge: Judge, act: Act) -> Found:
     if act.facts:
         yield from judge.reminders.check(cause=act.command)
 
 
-@law(9, AT_REST)
+@invariant(9, AT_REST)
 def whoever_must_vote_is_asked(judge: Judge) -> Found:
     for vote, people in judge.sample(witnesses.list_unasked(judge.crowd)):
         ways = sorted(
@@ -328,7 +328,7 @@ def whoever_must_vote_is_asked(judge: Judge) -> Found:
         yield f"voter not asked: {'; '.join(ways)}", f"Vote {vote}: {[one.name for one in people]}"
 
 
-@law(9, ON_ACT)
+@invariant(9, ON_ACT)
 def a_secretary_who_empties_a_seat_learns_how_to_fill_it(judge: Judge, act: Act) -> Found:
     """Leaving empties a seat in passing, so the answer says nothing about a successor."""
     member_id = witnesses.find_removing_secretary(judge.world, act)
@@ -339,7 +339,7 @@ def a_secretary_who_empties_a_seat_learns_how_to_fill_it(judge: Judge, act: Act)
             yield f"vacancy not told: {act.command}", act.screen.text[:300]
 
 
-@law(9, ON_MESSAGE)
+@invariant(9, ON_MESSAGE)
 def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
     for kind in (KINDS[prompt.kind] for prompt in witnesses.list_prompts(judge.world, message)):
@@ -349,7 +349,7 @@ def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> F
             yield f"despite “Stop all mails”: {kind.name}", message.text
 
 
-@law(9, ON_MESSAGE)
+@invariant(9, ON_MESSAGE)
 def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
     for prompt in witnesses.list_prompts(judge.world, message):
@@ -359,7 +359,7 @@ def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: M
             yield f"outside the reader's hours: {prompt.kind}", f"{message.at}, {member.zone}, {member.hours}"
 
 
-@law(9, ON_MESSAGE)
+@invariant(9, ON_MESSAGE)
 def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Message) -> Found:
     rules = judge.world.read(lambda tx: tx.community.prompts)
     for prompt in witnesses.list_prompts(judge.world, message):
@@ -371,14 +371,14 @@ def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Messag
             yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
 
 
-@law(9, ON_MESSAGE)
+@invariant(9, ON_MESSAGE)
 def only_what_is_still_open_is_posted_again(judge: Judge, message: Message) -> Found:
     copies = sum(one.mark == message.mark for one in judge.world.messages.values())
     if copies > 2 or (copies == 2 and not witnesses.is_still_open(judge.world, message)):
         yield f"posted again: {witnesses.name_kind(judge.world, message)}", message.text
 
 
-@law(9, AT_PAUSE)
+@invariant(9, AT_PAUSE)
 def nobody_with_a_working_account_counts_as_unreachable(judge: Judge) -> Found:
     refused = judge.world.query("SELECT external FROM identities WHERE unreachable = 'refused'")
     for person in judge.crowd.people:
@@ -386,7 +386,7 @@ def nobody_with_a_working_account_counts_as_unreachable(judge: Judge) -> Found:
             yield f"counts as unreachable: {person.platform}", person.name
 
 
-@law(10, ON_MOVE)
+@invariant(10, ON_MOVE)
 def an_edited_file_gives_the_same_future_as_a_fresh_one(judge: Judge) -> Found:
     if judge.notice_new_file():
         edited, fresh = witnesses.compare_futures(judge.world)
@@ -395,7 +395,7 @@ def an_edited_file_gives_the_same_future_as_a_fresh_one(judge: Judge) -> Found:
                 yield f"other {subject}", f"edited: {edited[subject]}\nfresh: {fresh[subject]}"
 
 
-@law(11, AT_REST)
+@invariant(11, AT_REST)
 def publishing_adds_nothing_to_the_agreed_minutes(judge: Judge) -> Found:
     for part, words in judge.world.read(lambda tx: [*publishing.list_additions(tx)]):
         yield f"published without agreement: {part}", f"Added: {words}"

@@ -1,4 +1,4 @@
-"""Each law finds a fault that is planted in Plenary, and finds nothing in the same scene without it."""
+"""Each invariant finds a fault that is planted in Plenary, and finds nothing in the same scene without it."""
 
 from __future__ import annotations
 
@@ -343,37 +343,39 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (10, change_day_in_chat, cancel_instead_of_moving),
     (11, publish_after_changing_chair, publish_fresh_draft),
 ]
-"""`test_short_runs.py` plants the crashes of law 1."""
+"""`test_short_runs.py` plants the crashes of invariant 1."""
 REMINDERS = ("registration", "any-news", "update", "briefing")
 
 
-def list_broken_laws(scene: Scene, fault: Fault = lambda _: None) -> set[int]:
-    return {breach.law for breach in list_breaches(scene, fault)}
+def list_broken_invariants(scene: Scene, fault: Fault = lambda _: None) -> set[int]:
+    return {breach.invariant for breach in list_breaches(scene, fault)}
 
 
-@pytest.mark.parametrize(("law", "scene", "fault"), FAULTS)
-def test_a_law_finds_its_fault(law: int, scene: Scene, fault: Fault) -> None:
-    assert law in list_broken_laws(scene, fault)
+@pytest.mark.parametrize(("invariant", "scene", "fault"), FAULTS)
+def test_an_invariant_finds_its_fault(invariant: int, scene: Scene, fault: Fault) -> None:
+    assert invariant in list_broken_invariants(scene, fault)
 
 
 @pytest.mark.lab
 @pytest.mark.parametrize("scene", list(dict.fromkeys(scene for _, scene, _ in FAULTS)))
-def test_a_scene_without_its_fault_breaks_no_law(scene: Scene) -> None:
+def test_a_scene_without_its_fault_breaks_no_invariant(scene: Scene) -> None:
     assert list_breaches(scene) == []
 
 
 @pytest.mark.parametrize("kind", REMINDERS)
-def test_law_9_names_the_reminder_that_nobody_gets(kind: str) -> None:
+def test_invariant_9_names_the_reminder_that_nobody_gets(kind: str) -> None:
     breaches = list_breaches(wait_for_meeting, partial(remind_nobody, kind=kind))
 
-    assert [str(breach) for breach in breaches] == [f"law 9: reminder missing: {kind}"]
+    assert [str(breach) for breach in breaches] == [f"invariant 9: reminder missing: {kind}"]
 
 
 @pytest.mark.parametrize("plan", [CLUB, CLUSTER], ids=str)
-def test_law_9_misses_each_reminder_if_none_is_planned(plan: Plan) -> None:
+def test_invariant_9_misses_each_reminder_if_none_is_planned(plan: Plan) -> None:
     breaches = list_breaches(wait_for_meeting, plan_no_prompt, plan)
 
-    assert {str(breach) for breach in breaches} >= {f"law 9: reminder missing: {kind}" for kind in REMINDERS}
+    assert {str(breach) for breach in breaches} >= {
+        f"invariant 9: reminder missing: {kind}" for kind in REMINDERS
+    }
 
 
 def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
@@ -384,11 +386,11 @@ def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
         assert lead.type(f"update woodwork: We have met {name}").facts
         assert name in remove_member(lead).type("groups").screen.text
 
-    assert list_broken_laws(quote_group) == set()
+    assert list_broken_invariants(quote_group) == set()
 
 
 def test_a_role_takes_no_vote_in_the_meeting() -> None:
-    assert list_broken_laws(partial(vote_as_guest, group="assembly")) == set()
+    assert list_broken_invariants(partial(vote_as_guest, group="assembly")) == set()
 
 
 def test_a_second_press_need_not_show_the_words_that_were_edited_since() -> None:
@@ -399,4 +401,4 @@ def test_a_second_press_need_not_show_the_words_that_were_edited_since() -> None
         assert lead.take(shown, shown.screen.offers[0], {"text": "We met at home"}).facts
         lead.take(question, question.screen.offers[0])
 
-    assert list_broken_laws(post_twice) == set()
+    assert list_broken_invariants(post_twice) == set()
