@@ -6,7 +6,7 @@ import codecs
 import re
 from dataclasses import dataclass
 
-from adapters import spreadsheets
+from adapters.formats import spreadsheets
 from bot.domain import tables
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.tables import ListRefused

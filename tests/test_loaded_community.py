@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters import community
+from adapters.formats import community
 from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
 from adapters.program.startup import load_named_community

@@ -7,8 +7,8 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import TypeVar
 
-from adapters import community
 from adapters.clock import Clock
+from adapters.formats import community
 from adapters.program import highwater
 from adapters.program.settings import Settings
 from bot.ports import Store, Transaction

@@ -7,7 +7,7 @@ from textwrap import shorten
 from typing import Any
 
 from adapters.clock import list_occurrences
-from adapters.community.writing import build_tree
+from adapters.formats.community.writing import build_tree
 from bot.domain.community import Community, GroupKind, Succession
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import orjson
 
-from adapters.community.values import write_duration
+from adapters.formats.community.values import write_duration
 from bot.people.erasure import ErasureForecast
 from bot.prompts.forecast import ForecastPrompt
 

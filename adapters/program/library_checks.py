@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
 
-from adapters.documents import Document, write_document
+from adapters.formats.documents import Document, write_document
 from adapters.text.prose import find_addresses, parse_runs
 from adapters.web.pages.screen import draw_qr_code
 from bot.domain.calendar_events import Event

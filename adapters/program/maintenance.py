@@ -5,9 +5,10 @@ from __future__ import annotations
 from datetime import timedelta
 from pathlib import Path
 
-from adapters import community
 from adapters.clock import Clock, list_occurrences
 from adapters.encryption.key_folder import KeyFolder
+from adapters.formats import community
+from adapters.formats.record.files import Files, find_scope, sign_files, write_record
 from adapters.program import highwater
 from adapters.program.counts import summarise_community
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
@@ -16,7 +17,6 @@ from adapters.program.file_changes import describe_loading
 from adapters.program.organisation_lists import ListOptions, describe_plan, list_warnings, plan_list
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
-from adapters.record.files import Files, find_scope, sign_files, write_record
 from adapters.text_files import read_all_sheets, read_table_text
 from bot.domain.people.list_plans import Plan
 from bot.domain.people.list_tables import LARGEST, TOO_LARGE

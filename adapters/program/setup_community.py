@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from adapters.community.values import find_first_day
+from adapters.formats.community.values import find_first_day
 from bot.domain import zones
 from bot.domain.rhythms import LAST
 from bot.domain.spelling import fold_text

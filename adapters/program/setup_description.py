@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 
 from adapters.clock import Clock
-from adapters.community import CommunityErrors, read_community
+from adapters.formats.community import CommunityErrors, read_community
 from adapters.program.settings import SettingsErrors
 from adapters.program.setup_community import FILE, IRREGULAR, MEETINGS, RHYTHMS, NewCommunity, write_day
 from adapters.program.setup_terminal import WrongAnswer, read_choice

@@ -5,9 +5,9 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass
 
-from adapters import community
 from adapters.chat.http_client import new_session
 from adapters.encryption.key_folder import KeyFolder
+from adapters.formats import community
 from adapters.program.database import run_in_store
 from adapters.program.maintenance import SECRETARY_CODE
 from adapters.program.settings import Settings

@@ -7,8 +7,8 @@ from datetime import UTC, date, datetime, time, timedelta
 from itertools import islice
 from zoneinfo import available_timezones
 
-from adapters import community
 from adapters.clock import list_occurrences
+from adapters.formats import community
 from bot.domain.community import CalendarRule, Community
 from bot.domain.meetings.sessions import Occurrence
 from tests.domain.clocks import read_by_hand

@@ -15,8 +15,8 @@ from unittest.mock import patch
 
 from icalendar import Calendar
 
-from adapters.documents import write_document
-from adapters.documents.workshop import Order
+from adapters.formats.documents import write_document
+from adapters.formats.documents.workshop import Order
 from adapters.web import session as web_session
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.counting.figures import Contest
@@ -112,7 +112,7 @@ def _rehearse(world: World) -> Iterator[None]:
     with (
         seed_secrets() as secrets,
         patch("adapters.web.api.routes.Limits.take", lambda *_: 0),
-        patch("adapters.documents.workshop.write_file", write_file),  # a process takes too long
+        patch("adapters.formats.documents.workshop.write_file", write_file),  # a process takes too long
         connection.begin() as transaction,
         patch.object(connection, "begin", connection.begin_nested),
     ):

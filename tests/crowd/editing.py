@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 from random import Random
 
-from adapters.community.document import parse_document
-from adapters.community.values import find_first_day
+from adapters.formats.community.document import parse_document
+from adapters.formats.community.values import find_first_day
 
 Edit = Callable[[str, Random, datetime], str]
 _SEATS = """

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from unittest.mock import patch
 
-from adapters import community
+from adapters.formats import community
 from adapters.program.settings import Settings
 from adapters.program.setup_community import NewCommunity
 from bot.domain.people.people import Platform

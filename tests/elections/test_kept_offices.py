@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.community import read_stored, write_community
+from adapters.formats.community import read_stored, write_community
 from adapters.program.file_changes import describe_changes
 from bot.people.enrolment import enrol
 from bot.ports import Transaction

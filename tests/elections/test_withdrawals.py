@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from adapters.encryption.signer import Signer
-from adapters.record import files
+from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote
 from bot.minutes.content import read_content

@@ -15,7 +15,7 @@ from multiprocessing import get_context
 from pathlib import Path
 from random import Random
 
-from adapters import community
+from adapters.formats import community
 from store import open_store
 from tests.faults.disk import Disk
 from tests.faults.recording import Promise, Recording

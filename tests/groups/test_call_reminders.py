@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.groups.groups import Role
 from bot.views import Card
 from tests.groups.steps import receive

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.record import files
+from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.community import find, read_community
+from adapters.formats.community import find, read_community
 from adapters.program.file_changes import describe_changes
 from adapters.program.setup_community import NewCommunity
 from bot.domain.expecting import expect

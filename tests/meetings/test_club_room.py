@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.community import read_stored, write_community
+from adapters.formats.community import read_stored, write_community
 from adapters.web.parts.hall import describe_gathering
 from bot.domain.profiles import Roll, Secrecy
 from bot.domain.votes.votes import Result, Vote, VoteState

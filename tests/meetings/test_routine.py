@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.meetings import Attendance

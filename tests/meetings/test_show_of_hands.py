@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.record import files
+from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import VoteState
 from manifest import verify

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
-from adapters.record import files
+from adapters.formats.record import files
 from adapters.text.catalogues import languages
 from bot.commands.params import write_example
 from bot.domain.expecting import expect

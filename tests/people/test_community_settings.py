@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.community import read_stored
+from adapters.formats.community import read_stored
 from adapters.program.file_changes import describe_loading
 from adapters.program.setup_community import NewCommunity
 from bot.domain.community import Setting

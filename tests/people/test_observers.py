@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from adapters.community import read_community
+from adapters.formats.community import read_community
 from bot.domain.people.delegations import Rank
 from tests.rigs.timely import Timely
 

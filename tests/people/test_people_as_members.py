@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.community import CommunityErrors, read_community, write_community
+from adapters.formats.community import CommunityErrors, read_community, write_community
 from bot.domain.community import FileRefused
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import load_community

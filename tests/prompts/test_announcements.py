@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from adapters import community
-from adapters.community import read_community, write_community
+from adapters.formats import community
+from adapters.formats.community import read_community, write_community
 from bot.ports import Uncertain
 from bot.prompts.upcoming import list_sendings
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.community import read_stored, write_community
+from adapters.formats.community import read_stored, write_community
 from adapters.program.file_changes import describe_changes
 from adapters.program.maintenance import Maintenance
 from bot.domain.expecting import expect

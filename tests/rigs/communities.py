@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.community import Community
 from bot.domain.settings import Settings
 

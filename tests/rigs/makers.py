@@ -6,7 +6,7 @@ import re
 from datetime import datetime
 from pathlib import Path
 
-from adapters.community import read_community
+from adapters.formats.community import read_community
 from adapters.program.setup_community import NewCommunity
 from adapters.program.startup import list_occurrences
 from bot.domain.expecting import expect

@@ -11,7 +11,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from adapters.community import find
+from adapters.formats.community import find
 from tests.rigs.databases import libpq_url
 from tests.rigs.finding import code_in
 from tests.rigs.server import Server

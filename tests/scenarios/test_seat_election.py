@@ -8,8 +8,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from adapters import community
 from adapters.clock import list_occurrences
+from adapters.formats import community
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.names import MINISTRIES

@@ -11,7 +11,7 @@ from typing import Any
 import docx
 import pytest
 
-from adapters.documents import Document, write_document
+from adapters.formats.documents import Document, write_document
 from adapters.mail.render import Writer
 from adapters.text.catalogues import load_localizers
 from tests.rigs.waiting import until

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.community import read_community
+from adapters.formats.community import read_community
 from bot.domain.expecting import expect
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote, VoteState

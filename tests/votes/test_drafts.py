@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import VoteState

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.reply_json import decode_reply
 from bot.views import Actions, Card, Choice, Text, plain

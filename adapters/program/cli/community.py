@@ -20,7 +20,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 
         If there is a database, it also says what loading the file would change.
         """
-        from adapters.community import find, list_warnings, read_community, require_spoken
+        from adapters.formats.community import find, list_warnings, read_community, require_spoken
         from adapters.program.counts import summarise_community
 
         source, label = find(file)
@@ -33,7 +33,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     @community.command("load")
     def load(file: str) -> None:
         """Load a file into the database. This never changes people, roles and the state of groups."""
-        from adapters.community import find, require_spoken
+        from adapters.formats.community import find, require_spoken
 
         source, label = find(file)
         require_spoken(source, label)
@@ -42,6 +42,6 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     @community.command("export")
     def export_(file: str) -> None:
         """Print a file with every default written out."""
-        from adapters.community import find, read_community, write_community
+        from adapters.formats.community import find, read_community, write_community
 
         typer.echo(write_community(read_community(*find(file), may_be_unclear=True)), nl=False)

@@ -30,8 +30,8 @@ def add_commands(app: typer.Typer) -> None:
         lot: LotOption = None,
     ) -> None:
         """Count each file of ballots. Exit code 2 if one has mistakes; the others are still counted."""
-        from adapters.ballot_files import BallotErrors
-        from adapters.ballot_files.counts import count_file, write_json, write_text
+        from adapters.formats.ballot_files import BallotErrors
+        from adapters.formats.ballot_files.counts import count_file, write_json, write_text
 
         if lot and not lots.is_key(lot):
             raise typer.BadParameter("write numbers, each with a full stop, a slash after each source")

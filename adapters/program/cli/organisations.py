@@ -98,7 +98,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     @organisations.command("sample")
     def sample(people: PeopleOption = False) -> None:
         """Print a list to fill in. It has a line for each class of your community."""
-        from adapters.community import find, read_community
+        from adapters.formats.community import find, read_community
         from adapters.program.settings import read_settings
         from bot.domain.people.list_samples import write_people_sample, write_sample
 

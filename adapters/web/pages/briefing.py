@@ -8,8 +8,8 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.documents import MEDIA, Document
-from adapters.documents.workshop import Order, make_order
+from adapters.formats.documents import MEDIA, Document
+from adapters.formats.documents.workshop import Order, make_order
 from adapters.text.times import format_weekday
 from adapters.web.downloads import attach_file, say_missing_font
 from adapters.web.pages.meeting import build_own_part

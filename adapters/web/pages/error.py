@@ -14,7 +14,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 
 from adapters.chat.asgi import Disconnected, Refused
-from adapters.documents.workshop import NotReady, NotWritten
+from adapters.formats.documents.workshop import NotReady, NotWritten
 from adapters.web import forms, session
 from adapters.web.site import Site
 from adapters.web.stored_answers import DONE

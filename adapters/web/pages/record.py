@@ -10,8 +10,8 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from adapters.files import write_zip
-from adapters.record import files
-from adapters.record.proofs import prove_receipt
+from adapters.formats.record import files
+from adapters.formats.record.proofs import prove_receipt
 from adapters.web.downloads import attach_file
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.ballot_files import BallotErrors, BallotFile, read_ballots
+from adapters.formats.ballot_files import BallotErrors, BallotFile, read_ballots
 from bot.domain.counting.count import Ranking
 
 BLT = """\

@@ -2,7 +2,7 @@
 
 import pytest
 
-from adapters.community import find, read_community
+from adapters.formats.community import find, read_community
 from bot.domain.community import Community
 from tests.rigs.server import ROOT
 

@@ -15,8 +15,8 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.community import CommunityErrors, find, read_community, write_community
 from adapters.file_problems import Problem
+from adapters.formats.community import CommunityErrors, find, read_community, write_community
 from bot.domain.community import Community, GroupKind, Milestone
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, find_group

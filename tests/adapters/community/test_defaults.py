@@ -9,7 +9,7 @@ import pytest
 import yaml
 from typer.testing import CliRunner
 
-from adapters.community import CommunityErrors, read_community, read_stored, write_community
+from adapters.formats.community import CommunityErrors, read_community, read_stored, write_community
 from adapters.program import cli
 from bot.domain.community import Community
 from bot.domain.expecting import expect

@@ -8,9 +8,9 @@ import re
 import pytest
 import yaml
 
-from adapters.community import find, read_community
-from adapters.community.document import parse_document
-from adapters.community.errors import list_known_keys
+from adapters.formats.community import find, read_community
+from adapters.formats.community.document import parse_document
+from adapters.formats.community.errors import list_known_keys
 from manifest import list_communities
 from tests.rigs.server import ROOT
 

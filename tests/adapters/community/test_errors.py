@@ -7,9 +7,9 @@ from itertools import pairwise
 
 import pytest
 
-from adapters.community import CommunityErrors, defaults, read_community
-from adapters.community.document import LARGEST
 from adapters.file_problems import Problem
+from adapters.formats.community import CommunityErrors, defaults, read_community
+from adapters.formats.community.document import LARGEST
 from bot.domain.profiles import Share
 
 SOUND = """\

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.community import CommunityErrors, find, read_community, read_stored, write_community
+from adapters.formats.community import CommunityErrors, find, read_community, read_stored, write_community
 from tests.rigs.images import make_png
 
 FILE = "community: club\nname: Club\nlogo: {logo}  # ours\ngroups:\n  all: {{kind: plenary, name: All}}\n"

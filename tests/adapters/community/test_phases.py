@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.community import read_community
+from adapters.formats.community import read_community
 
 FILE = "community: makers\nname: Makers\nmembers: {members}\ngroups: {{all: {{kind: plenary, name: All}}}}\n"
 CALENDAR = "calendar: {rule: FREQ=MONTHLY;BYDAY=1TH, first: 2026-09-03, at: 18:30, phases: {%s}}\n"

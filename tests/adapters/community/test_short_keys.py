@@ -7,8 +7,8 @@ from itertools import product
 
 import pytest
 
-from adapters.community import CommunityErrors, find, list_warnings, read_stored, write_community
-from adapters.community.values import find_first_day, parse_rule
+from adapters.formats.community import CommunityErrors, find, list_warnings, read_stored, write_community
+from adapters.formats.community.values import find_first_day, parse_rule
 from bot.domain.meetings.meeting_days import MeetingDays, read_meeting_days
 from bot.domain.settings import TIMED_PROFILES
 

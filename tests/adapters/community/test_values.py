@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pydantic_core import PydanticCustomError
 
-from adapters.community import values
+from adapters.formats.community import values
 from bot.domain.profiles import Share
 
 WEEKDAYS = st.sampled_from(["MO", "3TU", "-1SU", "+5FR", "+SA", "0TH", "9WE", "XX"])

@@ -8,7 +8,7 @@ from fractions import Fraction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.community import read_community, write_community
+from adapters.formats.community import read_community, write_community
 from bot.domain.community import (
     CalendarRule,
     Charter,

@@ -16,8 +16,8 @@ from docx.oxml.ns import qn
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from adapters.documents import Document, markdown, pdf
-from adapters.documents import docx as word
+from adapters.formats.documents import Document, markdown, pdf
+from adapters.formats.documents import docx as word
 from adapters.text.prose import read_markdown
 from adapters.text.prose_html import Look, write_html
 from bot.views import (

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from adapters.documents import Document, pdf
+from adapters.formats.documents import Document, pdf
 from tests.rigs.office import WORDS
 from tests.rigs.skipping import skip_outside_ci
 

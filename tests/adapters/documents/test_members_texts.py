@@ -12,8 +12,8 @@ import typst
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml.ns import qn
 
-from adapters.documents import Document, markdown, pdf, typesetter
-from adapters.documents import docx as word
+from adapters.formats.documents import Document, markdown, pdf, typesetter
+from adapters.formats.documents import docx as word
 from tests.rigs.office import WORDS
 
 REPORT = "## Stock\nDepot\tTents\nGoma\t120\nDakar\t\n- [x] Count\n    - [ ] Order\n- Rest"

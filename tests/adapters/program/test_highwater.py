@@ -11,8 +11,8 @@ from typing import TypeVar
 
 import pytest
 
-from adapters import community
 from adapters.clock import Clock
+from adapters.formats import community
 from adapters.program import maintenance
 from adapters.program.database import open_checked_store, run_in_store
 from adapters.program.doctor import diagnose

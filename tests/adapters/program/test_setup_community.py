@@ -6,7 +6,7 @@ from datetime import date, time
 
 import pytest
 
-from adapters.community import read_community
+from adapters.formats.community import read_community
 from adapters.program.settings import SettingsErrors
 from adapters.program.setup_community import IRREGULAR, RHYTHMS, NewCommunity, find_local_zone
 from adapters.program.setup_description import read_day, read_description, read_hour

@@ -3,8 +3,8 @@
 import asyncio
 from pathlib import Path
 
-from adapters import community
 from adapters.clock import Clock
+from adapters.formats import community
 from adapters.program.database import read_from_store, run_in_store
 from adapters.program.settings import Settings
 from adapters.program.startup import tick

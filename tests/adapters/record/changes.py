@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from adapters.encryption.signer import Signer
-from adapters.record import files
+from adapters.formats.record import files
 from manifest import verify
 
 Exported = dict[str, bytes]

@@ -7,7 +7,7 @@ import hashlib
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.record.proofs import list_covering_subtrees, prove_inclusion
+from adapters.formats.record.proofs import list_covering_subtrees, prove_inclusion
 from manifest import verify
 
 

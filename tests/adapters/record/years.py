@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from adapters.encryption.signer import Signer
-from adapters.record import files
+from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState

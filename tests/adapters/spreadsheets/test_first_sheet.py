@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.ballot_files import read_ballots
+from adapters.formats.ballot_files import read_ballots
 from adapters.text_files import Saved, read_table_text
 from bot.domain.tables import ListRefused
 from tests.adapters.spreadsheets.writers import packed, xlsx

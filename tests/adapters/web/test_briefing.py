@@ -7,7 +7,7 @@ from io import BytesIO
 
 import docx
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result

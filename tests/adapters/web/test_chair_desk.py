@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import func, select
 
-from adapters import community
+from adapters.formats import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Source, SourceKind
 from bot.domain.meetings.notes import LONGEST_NOTES

@@ -16,8 +16,8 @@ from unittest import mock
 
 import pytest
 
-from adapters.documents import Document, workshop, write_document
-from adapters.documents.workshop import NotReady, Order, Workshop, make_order
+from adapters.formats.documents import Document, workshop, write_document
+from adapters.formats.documents.workshop import NotReady, Order, Workshop, make_order
 from adapters.web.parts.minutes_sheet import MinutesPage
 from adapters.web.render import Keys, Reader, Renderer
 from adapters.web.slow_lane import SlowLane

@@ -10,7 +10,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from adapters.community import read_stored, write_community
+from adapters.formats.community import read_stored, write_community
 from bot.domain.community import Logo
 from bot.domain.meetings.agenda import ItemKind
 from bot.facts.people import name_with_organisation

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.community import find, read_community
+from adapters.formats.community import find, read_community
 from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_table_text
 from bot.domain import spelling

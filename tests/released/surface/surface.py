@@ -31,7 +31,7 @@ from typer.main import get_command
 from typer.testing import CliRunner
 
 import bot.__main__ as root
-from adapters.community.schema import CommunityShape
+from adapters.formats.community.schema import CommunityShape
 from adapters.program import startup
 from adapters.program.settings import SettingsErrors, read_settings
 from bot.commands.context import Context

@@ -8,8 +8,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, islice, takewhile, zip_longest
 from typing import NoReturn
 
-from adapters.ballot_files.columns import Form, says_sum, separate_votes
-from adapters.ballot_files.content import (
+from adapters.file_problems import Problem
+from adapters.formats.ballot_files.columns import Form, says_sum, separate_votes
+from adapters.formats.ballot_files.content import (
     MOST_CANDIDATES,
     MOST_ERRORS,
     BallotErrors,
@@ -17,8 +18,7 @@ from adapters.ballot_files.content import (
     check_names,
     make_printable,
 )
-from adapters.ballot_files.ranks import parse_rank, read_place
-from adapters.file_problems import Problem
+from adapters.formats.ballot_files.ranks import parse_rank, read_place
 from bot.domain.counting.count import Ranking, build_ranking, gather_ballots
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Row, clean_cell, read_rows

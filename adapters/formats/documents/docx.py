@@ -22,9 +22,9 @@ from docx.shared import Cm, Emu, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
-from adapters.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
-from adapters.documents.tables import Column, fit_table, share_width
 from adapters.files import write_zip
+from adapters.formats.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
+from adapters.formats.documents.tables import Column, fit_table, share_width
 from adapters.text.blocks import Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views

@@ -11,9 +11,9 @@ import struct
 import zlib
 from pathlib import Path
 
-from adapters.community.document import CommunityErrors, locate_value
-from adapters.community.values import make_single_error
 from adapters.file_problems import Problem
+from adapters.formats.community.document import CommunityErrors, locate_value
+from adapters.formats.community.values import make_single_error
 from bot.domain.community import Logo
 from bot.domain.spelling import quote_text
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from adapters import spreadsheets
-from adapters.ballot_files import blt, table
-from adapters.ballot_files.content import BallotErrors, BallotFile
 from adapters.file_problems import Problem, place_problem
+from adapters.formats import spreadsheets
+from adapters.formats.ballot_files import blt, table
+from adapters.formats.ballot_files.content import BallotErrors, BallotFile
 from adapters.text_files import read_table_text
 from bot.domain.tables import ListRefused
 

@@ -8,9 +8,9 @@ from importlib.resources import files
 from itertools import chain, count
 from typing import Any
 
-from adapters.community.document import Document, list_mappings, parse_document
-from adapters.community.profile_schema import Voters
 from adapters.file_problems import Problem
+from adapters.formats.community.document import Document, list_mappings, parse_document
+from adapters.formats.community.profile_schema import Voters
 from bot.domain.community import GroupKind, Members
 from bot.domain.profiles import Body
 from bot.domain.spelling import LANGUAGE

@@ -11,7 +11,7 @@ from string import ascii_uppercase
 from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
-from adapters.spreadsheets.parts import WIDEST, NeverCalculated, Row, Sheet, read_elements
+from adapters.formats.spreadsheets.parts import WIDEST, NeverCalculated, Row, Sheet, read_elements
 
 _ESCAPED = re.compile(r"_x([0-9A-Fa-f]{4})_")
 _FIRST_DAY = datetime(1899, 12, 30)  # noqa: DTZ001 - a spreadsheet's dates know no zone

@@ -9,15 +9,15 @@ from collections.abc import Iterable, Sequence
 from importlib.resources import files
 from typing import assert_never
 
-from adapters.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
-from adapters.documents.tables import Column, fit_table, share_width
-from adapters.documents.typesetter import meets_standard, typeset
+from adapters.formats.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
+from adapters.formats.documents.tables import Column, fit_table, share_width
+from adapters.formats.documents.typesetter import meets_standard, typeset
 from adapters.text.blocks import WIDE_SPACE, Block, Item, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views
 from bot.domain.prose import Run
 
-_STYLES = (files("adapters.documents") / "styles.typ").read_text("utf-8")
+_STYLES = (files("adapters.formats.documents") / "styles.typ").read_text("utf-8")
 _LEVELS = {views.Style.HEADING: 1, views.Style.SUBHEADING: 2}
 
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from itertools import count, islice, pairwise, starmap, zip_longest
 from operator import add, eq
 
-from adapters.ballot_files.content import MOST_ERRORS
-from adapters.ballot_files.ranks import parse_rank
+from adapters.formats.ballot_files.content import MOST_ERRORS
+from adapters.formats.ballot_files.ranks import parse_rank
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import DASH, Row, clean_cell
 from bot.domain.typed_words import split_texts

@@ -112,9 +112,9 @@ def write_document(document: Document, ending: str) -> bytes:
     """Writes a document, and loads only the library for its format. The server uses `Workshop` instead."""
     match ending:
         case "pdf":
-            from adapters.documents.pdf import write  # noqa: PLC0415
+            from adapters.formats.documents.pdf import write  # noqa: PLC0415
         case "docx":
-            from adapters.documents.docx import write  # noqa: PLC0415
+            from adapters.formats.documents.docx import write  # noqa: PLC0415
         case _:
-            from adapters.documents.markdown import write  # noqa: PLC0415
+            from adapters.formats.documents.markdown import write  # noqa: PLC0415
     return write(document)

@@ -16,8 +16,14 @@ import re
 from dataclasses import dataclass, field
 from io import StringIO
 
-from adapters.ballot_files.content import MOST_ERRORS, BallotErrors, BallotFile, check_names, make_printable
 from adapters.file_problems import Problem
+from adapters.formats.ballot_files.content import (
+    MOST_ERRORS,
+    BallotErrors,
+    BallotFile,
+    check_names,
+    make_printable,
+)
 from bot.domain.counting.count import Ranking, gather_ballots
 from bot.domain.spelling import quote_text
 

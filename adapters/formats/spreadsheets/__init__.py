@@ -11,8 +11,8 @@ from itertools import islice
 from xml.etree.ElementTree import ParseError
 from zipfile import BadZipFile, ZipFile
 
-from adapters.spreadsheets import ods, xlsx
-from adapters.spreadsheets.parts import LARGEST, NeverCalculated, Row, Sheet, TooLarge
+from adapters.formats.spreadsheets import ods, xlsx
+from adapters.formats.spreadsheets.parts import LARGEST, NeverCalculated, Row, Sheet, TooLarge
 from bot.domain.counting.choices import write_option_key
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import fold_text, quote_text

@@ -9,8 +9,8 @@ from typing import Annotated
 
 from pydantic import Field, PlainValidator
 
-from adapters.community import values
-from adapters.community.values import Duration, Entry, Fault, Name
+from adapters.formats.community import values
+from adapters.formats.community.values import Duration, Entry, Fault, Name
 from bot.domain.community import GroupKind
 from bot.domain.profiles import (
     BallotForm,

@@ -9,9 +9,9 @@ from typing import Any
 from pydantic import BaseModel, ValidationError
 from pydantic_core import ErrorDetails
 
-from adapters.community.document import Document, Path
-from adapters.community.schema import CommunityShape
 from adapters.file_problems import Problem, suggest_word
+from adapters.formats.community.document import Document, Path
+from adapters.formats.community.schema import CommunityShape
 from bot.domain.spelling import quote_text
 
 _QUOTED_WORD = re.compile(r"'([^']*)'")

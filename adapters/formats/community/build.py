@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from adapters.community import values
-from adapters.community.defaults import list_later_prompts, read_usual_phases
-from adapters.community.profile_schema import SHORTEST_CALL, ProfileShape, QuorumShape
-from adapters.community.schema import (
+from adapters.formats.community import values
+from adapters.formats.community.defaults import list_later_prompts, read_usual_phases
+from adapters.formats.community.profile_schema import SHORTEST_CALL, ProfileShape, QuorumShape
+from adapters.formats.community.schema import (
     CalendarShape,
     CommunityShape,
     GroupShape,

@@ -8,8 +8,8 @@ from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
-from adapters.ballot_files import BallotErrors, BallotFile, read_ballots
 from adapters.file_problems import Problem
+from adapters.formats.ballot_files import BallotErrors, BallotFile, read_ballots
 from bot.domain.counting import lots
 from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieOver, Transfer
 from bot.domain.counting.methods import Method, count_ballots

@@ -6,7 +6,15 @@ from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
-from adapters.spreadsheets.parts import TALLEST, WIDEST, NeverCalculated, Row, Sheet, TooLarge, read_events
+from adapters.formats.spreadsheets.parts import (
+    TALLEST,
+    WIDEST,
+    NeverCalculated,
+    Row,
+    Sheet,
+    TooLarge,
+    read_events,
+)
 
 _OFFICE = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 _STYLE = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"

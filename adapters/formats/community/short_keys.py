@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from adapters.community.document import Document
-from adapters.community.schema import CommunityShape, RemindersShape, VotesShape
-from adapters.community.values import write_duration
 from adapters.file_problems import Problem
+from adapters.formats.community.document import Document
+from adapters.formats.community.schema import CommunityShape, RemindersShape, VotesShape
+from adapters.formats.community.values import write_duration
 from bot.domain.community import Community, PromptRule, Setting
 from bot.domain.profiles import Profile
 from bot.domain.settings import Settings, collect_periods, find_invitation_rule, list_timed_profiles

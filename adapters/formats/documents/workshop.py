@@ -16,7 +16,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from adapters.documents import Document
+from adapters.formats.documents import Document
 
 log = logging.getLogger("plenary.documents")
 
@@ -28,7 +28,7 @@ LONGEST_WRITING = 180.0
 MOST_ORDERS = 32
 NICENESS = 10
 """The process gets a tenth of a core that the server also needs."""
-COMMAND = (sys.executable, "-P", "-m", "adapters.documents")
+COMMAND = (sys.executable, "-P", "-m", "adapters.formats.documents")
 TYPESETTER = (sys.executable, "-P", str(Path(__file__).with_name("typesetter.py")))
 _MALLOC = {"MALLOC_ARENA_MAX": "1", "MALLOC_MMAP_THRESHOLD_": "65536"}
 """With these settings, glibc reuses or returns the memory that Typst frees."""

@@ -8,11 +8,11 @@ from typing import Annotated, Literal
 
 from pydantic import AfterValidator, Field, PlainValidator, WithJsonSchema
 
-from adapters.community import values
-from adapters.community.logo import parse_logo
-from adapters.community.profile_schema import ProfileShape, Voters
-from adapters.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from adapters.file_problems import suggest_word
+from adapters.formats.community import values
+from adapters.formats.community.logo import parse_logo
+from adapters.formats.community.profile_schema import ProfileShape, Voters
+from adapters.formats.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from bot.domain.community import GroupKind, Logo, Members, Milestone, PhasePlan
 from bot.domain.people.retention import LEAST, PERIODS, Kept
 from bot.domain.profiles import Quorum

@@ -8,16 +8,16 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
-from adapters.community.build import build_community
-from adapters.community.checks import check_clear_voters, check_entries
-from adapters.community.defaults import fill_in_defaults, find_languages, list_omitted_prompts
-from adapters.community.document import LARGEST, CommunityErrors, Document, parse_document
-from adapters.community.errors import explain_errors
-from adapters.community.logo import embed_logo
-from adapters.community.schema import CommunityShape
-from adapters.community.short_keys import add_settings, apply_short_keys, check_short_keys
-from adapters.community.writing import write_community
 from adapters.file_problems import Problem
+from adapters.formats.community.build import build_community
+from adapters.formats.community.checks import check_clear_voters, check_entries
+from adapters.formats.community.defaults import fill_in_defaults, find_languages, list_omitted_prompts
+from adapters.formats.community.document import LARGEST, CommunityErrors, Document, parse_document
+from adapters.formats.community.errors import explain_errors
+from adapters.formats.community.logo import embed_logo
+from adapters.formats.community.schema import CommunityShape
+from adapters.formats.community.short_keys import add_settings, apply_short_keys, check_short_keys
+from adapters.formats.community.writing import write_community
 from adapters.text import catalogues
 from adapters.text_files import decode_text, line_of
 from bot.domain.community import Community, FileRefused, Setting

@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import chain
 
-from adapters.community.defaults import find_voters, list_plenary_seats
-from adapters.community.document import Document, Path, list_mappings
-from adapters.community.profile_schema import Voters
-from adapters.community.schema import number_seats
 from adapters.file_problems import Problem, suggest_word
+from adapters.formats.community.defaults import find_voters, list_plenary_seats
+from adapters.formats.community.document import Document, Path, list_mappings
+from adapters.formats.community.profile_schema import Voters
+from adapters.formats.community.schema import number_seats
 from bot.domain.community import GroupKind, Members
 from bot.domain.profiles import Body
 from bot.domain.spelling import clean_text, fold_text, quote_text

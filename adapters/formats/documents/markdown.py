@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from textwrap import indent
 from typing import assert_never
 
-from adapters.documents import Document, find_web_address
+from adapters.formats.documents import Document, find_web_address
 from adapters.text.blocks import Block, nest_blocks
 from bot import views
 from bot.domain.prose import BOX, TICKED, Run, find_figures, write_runs

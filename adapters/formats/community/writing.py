@@ -9,9 +9,9 @@ from typing import Any
 
 import yaml
 
-from adapters.community.defaults import list_later_prompts
-from adapters.community.logo import write_logo
-from adapters.community.values import write_duration, write_limit, write_share
+from adapters.formats.community.defaults import list_later_prompts
+from adapters.formats.community.logo import write_logo
+from adapters.formats.community.values import write_duration, write_limit, write_share
 from bot.domain.community import (
     CalendarRule,
     Charter,

@@ -8,9 +8,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from adapters.encryption.signer import Signer
-from adapters.record import votes
-from adapters.record.proofs import list_covering_subtrees
-from adapters.record.votes import VoteRecord
+from adapters.formats.record import votes
+from adapters.formats.record.proofs import list_covering_subtrees
+from adapters.formats.record.votes import VoteRecord
 from bot.domain import tables
 from bot.domain.keys import Key
 from bot.domain.spelling import canonical_json
