@@ -66,7 +66,7 @@ class Login:
         self._expires_at: datetime | None = None
 
     async def token(self) -> str:
-        """Returns a token valid for some minutes; raises `Throttled`, or `ConnectionBroken` if we are refused."""
+        """Returns a token valid for some minutes; raises `Throttled`, or `ConnectionBroken` if refused."""
         if self._is_before(self._renew_at):
             return self._token
         async with self._lock:

@@ -290,7 +290,7 @@ def _alternatives(words: str) -> tuple[str, ...]:
 
 
 Localizers = Callable[[views.Language], Localizer]
-"""Returns the l10n of a language, or of the most similar one that has a catalogue."""
+"""Returns the localizer of a language, or of the most similar one that has a catalogue."""
 
 
 def fit_localizers(localizers: Localizers, community: Community) -> Localizers:

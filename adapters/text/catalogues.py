@@ -32,7 +32,7 @@ def languages() -> tuple[Language, ...]:
 
 @cache
 def load_localizers() -> Localizers:
-    """Returns a function that finds the l10n for a language tag.
+    """Returns a function that finds the localizer for a language tag.
 
     If no language matches exactly, it ignores the region, and then falls back to English.
     """

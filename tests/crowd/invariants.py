@@ -1,8 +1,8 @@
 """What must always hold. A check names no command, and yields the name and the evidence of each breach.
 
 `ON_ACT` are checked after everything that somebody does, `ON_MESSAGE` for each message that Plenary sends,
-`ON_ROUND` after each round of its scheduled jobs, `ON_MOVE` after each sitting or event, `AT_PAUSE` after each burst
-of moves, and `AT_REST` when Plenary has had time to send everything.
+`ON_ROUND` after each round of its scheduled jobs, `ON_MOVE` after each sitting or event, `AT_PAUSE` after
+each burst of moves, and `AT_REST` when Plenary has had time to send everything.
 """
 
 from __future__ import annotations

@@ -8,13 +8,13 @@ from tests.crowd.judge import Breach
 from tests.crowd.life import Life
 
 EXCEPTIONS = {
-    "invariant 3: offered by /sign-in, then refused: *": "It leads on to the address that somebody has opened.",
+    "invariant 3: offered by /sign-in, then refused: *": "It leads on to the URL that somebody opened.",
     "invariant 3: offered by a choice, *": "It only sends what its reader has asked for, which may be wrong.",
-    "invariant 3: offered by speak, then refused: *": "It is the greeting in a channel, which everybody reads.",
-    "invariant 3: offered by cast, then refused: fill": "Only a form sends this command, and that has a vote.",
-    "invariant 3: offered by a vote that lacks its key, *": "Cards see no keys. An operator can bring one back.",
+    "invariant 3: offered by speak, then refused: *": "It is the greeting, which everybody reads.",
+    "invariant 3: offered by cast, then refused: fill": "Only a form sends it, and that has a vote.",
+    "invariant 3: offered by a vote that lacks its key, *": "Cards see no keys, which may come back.",
     "invariant 6: acts while it asks: *update": "A preview plans the message that asks about it again.",
-    "invariant 7: *: old message that Plenary has forgotten": "Its reader was erased, and with them its address.",
+    "invariant 7: *: old message that Plenary has forgotten": "Its reader and its address were erased.",
     "invariant 7: removed after *: /notes/*": "A version of the minutes cannot change: its hash is fixed.",
     "invariant 7: removed after *: read-minutes": "It shows the same version in a chat.",
     "invariant 7: reply to a removed update: /my-data*": "People can download all that they have written.",

@@ -132,7 +132,7 @@ def live(plan: Plan, moves: Sequence[Move] | None = None, *, only: Breach | None
 
 
 def _plan_moves(plan: Plan, world: World) -> Iterator[Move]:
-    """People come in bursts, more often during a session. Plenary does its scheduled jobs between two bursts."""
+    """People come in bursts, more often during a session. Scheduled jobs run between two bursts."""
     dice = Random(plan.seed)
     numbers = count(1)
     pause = MINUTES_BETWEEN_BURSTS * (CALM if plan.is_ordinary else 1)

@@ -1,6 +1,7 @@
 """What people type. They learn it from the commands' examples and from the sentences in the locales.
 
-Each text has invented names of places, such as Bakotuwick, which no other text has. The invariants follow them.
+Each text has invented names of places, such as Bakotuwick, which no other text has. The invariants
+follow them.
 """
 
 from __future__ import annotations

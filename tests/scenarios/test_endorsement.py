@@ -9,7 +9,8 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from babel.dates import format_date
 
-from adapters import clock, community
+from adapters import clock
+from adapters.formats import community
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, confirm, counted, do, find_draft
 from tests.scenarios.slack_person import labels

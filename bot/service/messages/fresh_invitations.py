@@ -35,7 +35,7 @@ class FreshInvitation:
             issue_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
 
     def track(self, outgoing: OutgoingMessage) -> OutgoingMessage:
-        """The outgoing message that also records its fate as that of an invitation, so that a bounce ends the mails."""
+        """Makes the message also record its fate as an invitation, so that a bounce ends the mails."""
 
         def mark_sent(tx: Transaction, reference: str) -> None:
             outgoing.sent(tx, reference)

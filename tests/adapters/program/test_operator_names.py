@@ -28,8 +28,8 @@ OUTCOMES = {
     "undelivered": ports.Undelivered("unknown"),
 }
 LOGGERS = """
-    answers api clock closing dispatch documents duties errands installing mail microsoft pages redrawing sending
-    server slack slack.sdk teams tools web
+    answers api clock closing dispatch documents duties errands installing mail microsoft pages redrawing
+    sending server slack slack.sdk teams tools web
 """
 
 
