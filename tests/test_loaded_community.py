@@ -11,8 +11,8 @@ from adapters.formats import community
 from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
 from adapters.program.startup import load_named_community
-from bot.facts.prompts import tell
 from bot.groups.prompts import REPORT_DUE
+from bot.notifications.legacy import tell
 from bot.people import founding
 from bot.ports import Transaction
 from tests.rigs.communities import described

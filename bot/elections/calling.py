@@ -21,9 +21,9 @@ from bot.elections.prompts import ELECTION_CALLED
 from bot.elections.stages import say_in_each
 from bot.elections.timing import plan_close
 from bot.facts.agenda import suggest_items
-from bot.facts.audience import list_people_in
 from bot.facts.elections import find_voting_group
-from bot.facts.prompts import tell
+from bot.notifications.audience import list_people_in
+from bot.notifications.legacy import tell
 from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.views import Spans

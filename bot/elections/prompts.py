@@ -8,9 +8,9 @@ from bot.domain.elections.elections import NOMINATING_FOR
 from bot.domain.expecting import expect
 from bot.domain.policy import Action
 from bot.elections.cards import notices, seats
-from bot.facts.audience import list_people_in
 from bot.facts.elections import find_voting_group
-from bot.facts.prompt_kinds import PromptKind
+from bot.notifications.audience import list_people_in
+from bot.notifications.legacy import PromptKind
 from bot.ports import Transaction
 
 

@@ -35,8 +35,9 @@ from bot.facts.elections import (
     list_current_votes,
     list_ranked,
 )
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
 from bot.facts.votes import find_shown_figures, find_withdrawals, read_vote
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes.opening import open_vote, read_profile

@@ -35,7 +35,8 @@ from bot.elections.seating import (
 from bot.elections.timing import close_with_meeting, find_close, list_elections_at_items, plan_close
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
+from bot.notifications.legacy import tell
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind

@@ -14,11 +14,11 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import find_next_decent
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.audience import Way, choose_audience, list_people_in, list_recipients
 from bot.facts.channels import list_outside_channels, show_in_channels
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import NEWS_FOR, tell
+from bot.facts.prompts import NEWS_FOR
 from bot.groups.cards.updates import render_announcement
+from bot.notifications.audience import Way, choose_audience, list_people_in, list_recipients
+from bot.notifications.legacy import PromptKind, tell
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card

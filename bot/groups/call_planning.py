@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
 from bot.domain.keys import Key, join_key, split_key
-from bot.facts.changes import CORRECTIONS, tell_change
+from bot.facts.changes import CORRECTIONS
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import replan_prompts
 from bot.groups.calls import (
     CALL_BEGINS,
     CALL_CHANGED,
@@ -18,6 +18,7 @@ from bot.groups.calls import (
 )
 from bot.groups.cards.call_news import list_call_facts
 from bot.groups.cards.calls import build_start_key
+from bot.notifications.legacy import tell, tell_change
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -72,7 +73,7 @@ def tell_of_change(tx: Transaction, before: Call, call: Call, actor_id: int | No
 
 def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
     """Who still awaits the first message about a call or series. It will show what is true then."""
-    news = tx.deliveries.list_about(CALL_NEWS.names, call_id)
+    news = tx.deliveries.list_about(CALL_NEWS.list_names(), call_id)
     return {one.prompt.member_id for one in news if one.fate is PromptState.NEW}
 
 

@@ -14,13 +14,14 @@ from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.rhythms import Rhythm
-from bot.facts.changes import Facts, tell_change
+from bot.facts.changes import Facts
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
 from bot.groups.call_planning import advance_call, list_unaware, record_call, store_change, tell_of_change
 from bot.groups.calls import SERIES_CHANGED
 from bot.groups.cards.call_news import list_series_facts
 from bot.groups.cards.call_series import list_coming
+from bot.notifications.legacy import tell_change
 from bot.ports import Transaction
 
 

@@ -10,9 +10,11 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import is_decent
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts.groups import list_lead_ids, list_member_ids
-from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
 from bot.groups.cards import call_news
 from bot.groups.cards import calls as cards
+from bot.notifications.audience import Recipient
+from bot.notifications.legacy import OldReminder, PromptKind
+from bot.notifications.reminder import History
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -179,7 +181,7 @@ CALL_REJOINED = PromptKind(
     waits=True,
     why=_explain,
 )
-CALL = Reminder(
+CALL = OldReminder(
     "call",
     cards.render_reminder,
     afterwards=cards.render_outcome,
@@ -193,7 +195,7 @@ CALL = Reminder(
     why=_explain,
     asks_nothing=True,
 )
-CALL_OVER = Reminder(
+CALL_OVER = OldReminder(
     "call-over",
     cards.render_follow_up,
     afterwards=cards.render_outcome,

@@ -8,8 +8,7 @@ from datetime import timedelta
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import tell
+from bot.notifications.legacy import PromptKind, tell
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.people import Conversation
@@ -53,14 +52,14 @@ def build_answer_key(prompt: Prompt) -> str:
 
 
 def _was_taken_back(tx: Transaction, prompt: Prompt) -> bool:
-    answers = tx.deliveries.list_about(CHANNEL_ALLOWED.names, prompt.subject_id)
+    answers = tx.deliveries.list_about(CHANNEL_ALLOWED.list_names(), prompt.subject_id)
     was_allowed = any(answer.prompt.key.startswith(build_answer_key(prompt)) for answer in answers)
     channel = _find_channel(tx, prompt)
     return was_allowed and channel is not None and channel.follows != prompt.subject_id
 
 
 def find_open_request(tx: Transaction, group_id: int, channel_id: int) -> Prompt | None:
-    prompts = (planned.prompt for planned in tx.deliveries.list_about(CHANNEL_ASKED.names, group_id))
+    prompts = (planned.prompt for planned in tx.deliveries.list_about(CHANNEL_ASKED.list_names(), group_id))
     about_channel = (prompt for prompt in prompts if ChannelRequest.load(prompt).channel_id == channel_id)
     return next((prompt for prompt in about_channel if find_asker(tx, prompt)), None)
 

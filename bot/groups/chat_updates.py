@@ -10,10 +10,9 @@ from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import list_postable_groups
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import tell
 from bot.facts.update_buttons import offer_update
 from bot.groups.cards.updates import name_update_topic, render_content, render_preview
+from bot.notifications.legacy import PromptKind, tell
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style

@@ -7,10 +7,10 @@ from bot.domain.groups.memberships import Membership
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import tell
 from bot.groups.lifecycle import activate_if_ready, plan_next_step
 from bot.groups.prompts import JOINED
 from bot.groups.unrepresented import start_unrepresented_terms
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 
 

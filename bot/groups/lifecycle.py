@@ -10,18 +10,19 @@ from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
 from bot.facts.agenda import suggest_to_coming
 from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
 from bot.groups.call_series import follow_group, take_call_step
 from bot.groups.prompts import COME_TO, REST, TOLD_WITHIN
 from bot.groups.standing import settle_standings, warn_organisations
 from bot.groups.unrepresented import remove_unrepresented
+from bot.notifications.legacy import tell
+from bot.notifications.notification import Notification
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
 
 def take_step(
-    tx: Transaction, group_id: int, step: GroupStep, kind: PromptKind | None = None, about: str = ""
+    tx: Transaction, group_id: int, step: GroupStep, kind: type[Notification] | None = None, about: str = ""
 ) -> None:
     """Takes a step and tells the group. `kind` replaces the usual message; `about` is its detail."""
     before = tx.groups.get(group_id)
@@ -38,7 +39,7 @@ def take_step(
 
 
 def tell_members(
-    tx: Transaction, group_id: int, kind: PromptKind, members: Iterable[int | None], about: str = ""
+    tx: Transaction, group_id: int, kind: type[Notification], members: Iterable[int | None], about: str = ""
 ) -> None:
     """Tells members about a step, but not at night."""
     key = join_key(kind.name, group_id, tx.now)

@@ -11,11 +11,11 @@ from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
 from bot.domain.instants import to_local
 from bot.domain.keys import join_key
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.audience import choose_audience, list_recipients
-from bot.facts.prompt_kinds import PromptKind
 from bot.groups.cards import news_schedules as cards
 from bot.groups.cards.news_requests import render_request_over
 from bot.groups.news_requests import REQUEST_KIND
+from bot.notifications.audience import choose_audience, list_recipients
+from bot.notifications.legacy import PromptKind
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 

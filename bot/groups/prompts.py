@@ -25,10 +25,7 @@ from bot.domain.prompts.prompts import (
 )
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
-from bot.facts.audience import list_recipients
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
-from bot.facts.prompt_kinds import History, PromptKind, Recipient, Reminder
-from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.groups.cards import (
     joining,
     lifecycle,
@@ -49,6 +46,10 @@ from bot.groups.cards.roles import (
     render_vacancy_over,
 )
 from bot.groups.news_requests import REQUEST_KIND
+from bot.notifications.audience import Recipient, list_recipients, list_secretaries
+from bot.notifications.legacy import OldReminder, PromptKind
+from bot.notifications.notification import Notification
+from bot.notifications.reminder import AS_SECRETARY, History
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
@@ -122,7 +123,7 @@ def _explain_report(tx: Transaction, prompt: Prompt, _member: Member, l10n: Loca
     )
 
 
-REPORT_DUE = Reminder(
+REPORT_DUE = OldReminder(
     "update",
     report_messages.render_report_request,
     afterwards=report_messages.render_report_over,
@@ -158,7 +159,7 @@ def _list_silent(
     return list_recipients(tx, silent)
 
 
-NEWS_DUE = Reminder(
+NEWS_DUE = OldReminder(
     "any-news",
     news_requests.render_planned_request,
     afterwards=news_requests.render_request_over,
@@ -235,7 +236,7 @@ def _explain_mandate(tx: Transaction, prompt: Prompt, _member: Member, l10n: Loc
     )
 
 
-REVIEW_DUE = Reminder(
+REVIEW_DUE = OldReminder(
     "review-due",
     reviews.render_review_request,
     afterwards=reviews.render_mandate_over,
@@ -245,7 +246,7 @@ REVIEW_DUE = Reminder(
     whom="leads",
     why=_explain_mandate,
 )
-MANDATE_EXPIRING = Reminder(
+MANDATE_EXPIRING = OldReminder(
     "mandate-expiring",
     reviews.render_renewal_request,
     afterwards=reviews.render_mandate_over,
@@ -267,12 +268,12 @@ def _list_vacancies(tx: Transaction) -> Iterator[Deadline]:
             yield replace(deadline, subject_id=group.id, unchanged_since=changed_at or BEGINNING_OF_TIME)
 
 
-ROLE_VACANT = Reminder(
+ROLE_VACANT = OldReminder(
     "role-vacant",
     render_vacancy,
     afterwards=render_vacancy_over,
     deadlines=_list_vacancies,
-    readers=list_secretaries,
+    readers=lambda tx, *_: list_secretaries(tx),
     skips_absent=True,
     whom="secretary",
     why=AS_SECRETARY,
@@ -280,7 +281,7 @@ ROLE_VACANT = Reminder(
     right=Action.ADMINISTER,
 )
 
-COME_TO: Mapping[GroupState, PromptKind] = {
+COME_TO: Mapping[GroupState, type[Notification]] = {
     state: PromptKind(
         f"group-{state.value}",
         partial(lifecycle.render_new_state, state),

@@ -17,13 +17,14 @@ from bot.facts.agenda import suggest_items
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import find_lead, list_focal_point_ids, list_lead_ids, list_roles
 from bot.facts.meetings import find_coming_meeting, is_asked_for
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
 from bot.facts.reports import list_groups_without_report
 from bot.groups import prompts
 from bot.groups.cards.reports import render_content, render_saved
 from bot.groups.chat_updates import DELETED
 from bot.groups.lifecycle import wake_group
 from bot.groups.report_drafts import has_copying_draft, list_copied, list_copying_reports, list_saved
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 
 _REPLACED = "replaces"
@@ -218,5 +219,5 @@ def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
         return None
     if roles & IN_CHARGE and is_asked_for(ctx.tx, meeting, prompts.REPORT_DUE.name):
         return meeting
-    reminded = ctx.tx.messages.sending_times(prompts.REPORT_DUE.names, group.id, meeting.starts_at)
+    reminded = ctx.tx.messages.sending_times(prompts.REPORT_DUE.list_names(), group.id, meeting.starts_at)
     return meeting if ctx.member.id in reminded else None

@@ -12,8 +12,8 @@ from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.remarks import Remark, RemarkKind
-from bot.facts.prompt_kinds import PromptKind
 from bot.groups.cards import replies as cards
+from bot.notifications.legacy import PromptKind
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.votes import remarks
@@ -72,7 +72,7 @@ def _show_note(tx: Transaction, update: Update) -> None:
 
 def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequence[Remark]) -> None:
     """Plans a message for each reader. If one is waiting for them already, the reply joins it."""
-    planned = tx.deliveries.list_about(REPLIED.names, update.id)
+    planned = tx.deliveries.list_about(REPLIED.list_names(), update.id)
     waiting = {p.prompt.member_id for p in planned if p.prompt.due_at > tx.now}
     readers = _list_readers(tx, update, earlier) - waiting - {reply.member_id}
     due_at = tx.now + TOGETHER

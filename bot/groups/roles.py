@@ -11,9 +11,9 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member
 from bot.facts.groups import list_held_roles
-from bot.facts.prompts import tell
 from bot.groups.joining import join_group, require_confirmed, settle_group
 from bot.groups.prompts import HANDOVER_GROUP, NOT_REPRESENTED, ROLE_CHANGED
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 
 

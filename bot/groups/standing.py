@@ -17,9 +17,9 @@ from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_lead_ids, list_representative_ids
-from bot.facts.prompts import tell
 from bot.facts.standing import find_group_engagements, find_standing, list_groups_with_standing
 from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK, TOLD_WITHIN
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 

@@ -13,12 +13,12 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.text_limits import LIMIT
 from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
-from bot.facts.prompt_kinds import PromptKind
 from bot.facts.reports import is_silent, list_groups_without_news
 from bot.facts.update_buttons import offer_update
 from bot.groups import prompts
 from bot.groups.cards import updates as cards
 from bot.groups.news_schedules import NEWS_SCHEDULED
+from bot.notifications.legacy import PromptKind
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style
@@ -55,7 +55,7 @@ def continue_answer(tx: Transaction, member: Member, text: str) -> UpdateDraft |
     earlier = tx.update_drafts.find_latest(member.id)
     if earlier is None or not earlier.text or earlier.text in text:
         return None
-    reminders = tx.deliveries.list_about(UNPOSTED.names, earlier.id)
+    reminders = tx.deliveries.list_about(UNPOSTED.list_names(), earlier.id)
     whole = f"{earlier.text}\n\n{text}"
     if len(whole) > LIMIT or not any(one.prompt.due_at > tx.now for one in reminders):
         return None
@@ -72,7 +72,7 @@ def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
     draft = tx.update_drafts.find_latest(member.id) if command in ATTENDING else None
     if draft is None:
         return
-    reminders = tx.deliveries.list_about(UNPOSTED.names, draft.id)
+    reminders = tx.deliveries.list_about(UNPOSTED.list_names(), draft.id)
     if any(command in one.prompt.unit.split(",") for one in reminders):
         tx.deliveries.take_back(UNPOSTED.name, draft.id)
 

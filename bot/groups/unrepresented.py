@@ -9,8 +9,8 @@ from bot.domain.groups.memberships import UNREPRESENTED, Membership, find_last_r
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_last_representatives
-from bot.facts.prompts import tell
 from bot.groups.prompts import NOT_REPRESENTED
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 

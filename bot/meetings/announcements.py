@@ -14,7 +14,6 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts import decisions as facts
-from bot.facts.audience import list_everybody, list_recipients
 from bot.facts.briefing import NOT_RESENT_WITHIN
 from bot.facts.meetings import (
     find_own_answer,
@@ -24,7 +23,6 @@ from bot.facts.meetings import (
     list_delegates,
     read_meeting,
 )
-from bot.facts.prompt_kinds import History, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR
 from bot.meetings.audience import (
     explain_coming,
@@ -38,6 +36,9 @@ from bot.meetings.cards import announcements as cards
 from bot.meetings.cards.sign_ups import render_registration_over
 from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
 from bot.meetings.routine import PUBLISH_NOTICE
+from bot.notifications.audience import Recipient, list_everybody, list_recipients
+from bot.notifications.legacy import OldReminder
+from bot.notifications.reminder import History
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
@@ -58,7 +59,7 @@ def _list_undecided(tx: Transaction, deadline: Deadline, *_: object) -> list[Rec
     return list_recipients(tx, asked - tx.sign_ups.answers(deadline.subject_id).keys())
 
 
-LAST_CALL = Reminder(
+LAST_CALL = OldReminder(
     "last-call",
     cards.render_last_call,
     afterwards=render_registration_over,
@@ -87,7 +88,7 @@ def _render_eve(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer
     return cards.render_eve(tx, meeting, member, l10n) if meeting else None
 
 
-EVE = Reminder(
+EVE = OldReminder(
     "eve",
     _render_eve,
     afterwards=cards.render_eve_over,
@@ -154,7 +155,7 @@ def _is_session_of(tx: Transaction, deadline: Deadline, meeting: Meeting) -> boo
     return any(session.id == deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
 
 
-SESSION = Reminder(
+SESSION = OldReminder(
     "session",
     _render_coming_session,
     afterwards=_render_session,
@@ -206,7 +207,7 @@ def _is_outcome_of(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bo
     return deadline.subject_id == meeting.id
 
 
-OUTCOME = Reminder(
+OUTCOME = OldReminder(
     "outcome",
     _render_due_outcome,
     afterwards=_render_outcome,
@@ -237,12 +238,12 @@ def _list_minutes_readers(tx: Transaction, deadline: Deadline, *_: object) -> li
     coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
     present = list_people_present(tx.attendance.of_meeting(deadline.subject_id))
     involved = {*coming, *present, *list_all_delegates(tx)}
-    notified = tx.messages.list_readers(PUBLISH_NOTICE.names, deadline.subject_id)
+    notified = tx.messages.list_readers(PUBLISH_NOTICE.list_names(), deadline.subject_id)
     everybody = list_recipients(tx, list_everybody(tx).difference(notified))
     return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
 
 
-MINUTES = Reminder(
+MINUTES = OldReminder(
     "minutes",
     cards.render_published,
     topic=gettext_noop("Minutes"),

@@ -8,10 +8,11 @@ from datetime import datetime
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
-from bot.facts.audience import list_recipients
 from bot.facts.briefing import AGAIN, NOW
 from bot.facts.meetings import list_attendees, read_meeting
-from bot.facts.prompt_kinds import PromptKind, Recipient
+from bot.notifications.audience import Recipient, list_recipients
+from bot.notifications.legacy import Raw
+from bot.notifications.notification import Notification
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -24,7 +25,11 @@ def write_stamp(at: datetime) -> str:
 
 
 def list_untold(
-    tx: Transaction, kinds: Iterable[PromptKind], deadline: Deadline, since: datetime, ids: Iterable[int]
+    tx: Transaction,
+    kinds: Iterable[type[Notification]],
+    deadline: Deadline,
+    since: datetime,
+    ids: Iterable[int],
 ) -> list[Recipient]:
     """The readers who have got no message of these kinds `since` then, and have no briefing on its way."""
     informed = {
@@ -33,7 +38,7 @@ def list_untold(
         if (posted.sent_at or BEGINNING_OF_TIME) >= since
         or (posted.fate is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
     }
-    return list_recipients(tx, {*ids} - informed, write_stamp(deadline.runs_from))
+    return list_recipients(tx, {*ids} - informed, Raw(write_stamp(deadline.runs_from)))
 
 
 def find_unmoved_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:

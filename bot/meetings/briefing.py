@@ -9,15 +9,15 @@ from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Deadline, Prompt
-from bot.facts.audience import list_everybody
 from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time, find_round, list_manual_briefings
 from bot.facts.meetings import find_own_answer, list_coming_meetings, read_meeting
-from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.facts.prompts import is_switched_on, tell
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.changes import render_current
+from bot.notifications.audience import Recipient, list_everybody
+from bot.notifications.legacy import OldReminder, PromptKind, tell
+from bot.notifications.notification import Notification
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
@@ -53,7 +53,7 @@ def _build_briefing_key(tx: Transaction, deadline: Deadline) -> str:
 
 
 def _has_briefing(
-    tx: Transaction, meeting: Meeting, member: Member, since: datetime, *kinds: PromptKind
+    tx: Transaction, meeting: Meeting, member: Member, since: datetime, *kinds: type[Notification]
 ) -> bool:
     sent = tx.messages.list_sent_to(member.id, 3, [kind.name for kind in kinds])
     return any(prompt.subject_id == meeting.id and at >= since for prompt, at in sent)
@@ -88,7 +88,7 @@ def _render_old_briefing(tx: Transaction, prompt: Prompt, member: Member, l10n: 
 _TOPIC = gettext_noop("Briefing")
 
 
-BRIEFING = Reminder(
+BRIEFING = OldReminder(
     "briefing",
     _render_due_briefing,
     afterwards=_render_old_briefing,
@@ -128,7 +128,7 @@ _BRIEFINGS = (BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN)
 
 def send_late_briefing(tx: Transaction, meeting: Meeting, member: Member) -> None:
     """Sends the briefing to a member who has signed up after the others got it."""
-    is_sent = tx.now < meeting.starts_at and is_switched_on(tx, BRIEFING)
+    is_sent = tx.now < meeting.starts_at and BRIEFING.is_switched_on(tx)
     latest = find_round(tx, meeting) if is_sent else None
     if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
         key = join_key(BRIEFING_NOW.name, meeting.id, write_stamp(latest.at))

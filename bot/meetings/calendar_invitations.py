@@ -11,9 +11,9 @@ from bot.domain.policy import Action
 from bot.domain.prompts.daytime import choose_send_time
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.changes import find_telling_time
-from bot.facts.prompt_kinds import PromptKind
 from bot.meetings.calendar_entries import Difference, list_all_differences, list_differences
 from bot.meetings.cards.calendar_invitations import build_invitation, render_invitation
+from bot.notifications.legacy import PromptKind
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card

@@ -11,23 +11,16 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.changes import (
-    Facts,
-    find_differences,
-    find_outdated,
-    find_telling_time,
-    read_heard,
-    tell_change,
-)
+from bot.facts.changes import Facts, find_differences, find_outdated, find_telling_time
 from bot.facts.meeting_changes import Fact, affects_travel, collect_facts
 from bot.facts.meetings import list_unopened_votes, read_meeting
-from bot.facts.prompt_kinds import PromptKind
 from bot.meetings.announcements import EVE, LAST_CALL
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW
 from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_events, list_session_events
 from bot.meetings.cards.changes import render_change, render_current, render_invited_change
 from bot.meetings.cards.rescheduling import render_open_at_move
 from bot.meetings.prompts import REGISTRATION
+from bot.notifications.legacy import PromptKind, read_heard, tell_change
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -109,7 +102,9 @@ def list_informed(tx: Transaction, meeting: Meeting, *, with_declined: bool) -> 
     """The people who got a message about a meeting, answered its question, or prepared something for it."""
     answers = tx.sign_ups.answers(meeting.id)
     people = {
-        *tx.messages.list_readers([name for kind in _ABOUT_MEETING for name in kind.names], meeting.id),
+        *tx.messages.list_readers(
+            [name for kind in _ABOUT_MEETING for name in kind.list_names()], meeting.id
+        ),
         *answers,
         *(vote.mover_id for vote in list_unopened_votes(tx, meeting)),
         *(item.member_id for item in tx.agenda.of_meeting(meeting.id) if item.member_id),

@@ -9,8 +9,6 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
 from bot.facts import meetings as facts
-from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.facts.prompts import AS_SECRETARY, list_secretaries
 from bot.facts.to_do import has_owner
 from bot.meetings.cards import missing
 from bot.meetings.cards.sign_ups import (
@@ -22,6 +20,9 @@ from bot.meetings.cards.sign_ups import (
 )
 from bot.minutes.cards.actions import render_action_over, render_due_action
 from bot.minutes.prompts import ACTION_GIVEN, ACTION_TOPIC
+from bot.notifications.audience import Recipient, list_secretaries
+from bot.notifications.legacy import OldReminder, PromptKind
+from bot.notifications.reminder import AS_SECRETARY
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
@@ -32,7 +33,7 @@ def _list_unanswered(tx: Transaction, deadline: Deadline, *_: object) -> list[Re
     return [Recipient(member) for member in tx.people.list_all_confirmed() if member.id not in answers]
 
 
-REGISTRATION = Reminder(
+REGISTRATION = OldReminder(
     "registration",
     render_registration_request,
     afterwards=render_registration_over,
@@ -46,13 +47,13 @@ REGISTRATION = Reminder(
     skips_absent=True,
     label=gettext_noop("“Are you coming?”"),
 )
-MISSING = Reminder(
+MISSING = OldReminder(
     "missing",
     missing.render_missing,
     afterwards=missing.render_missing_over,
     right=Action.ADMINISTER,
     deadlines=facts.list_coming_meeting_starts,
-    readers=list_secretaries,
+    readers=lambda tx, *_: list_secretaries(tx),
     skips_absent=True,
     whom="secretary",
     why=AS_SECRETARY,
@@ -64,7 +65,7 @@ def _list_owner(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Rec
     """The message that gives somebody an action replaces the reminders until a day after it."""
     action = tx.actions.get(deadline.subject_id)
     if action and action.done_at is None and has_owner(tx, action):
-        given = tx.deliveries.list_about(ACTION_GIVEN.names, action.id)
+        given = tx.deliveries.list_about(ACTION_GIVEN.list_names(), action.id)
         told_at = max((one.prompt.due_at for one in given), default=BEGINNING_OF_TIME)
         yield Recipient(tx.people.member(action.member_id), since=told_at + timedelta(days=1))
 
@@ -79,7 +80,7 @@ def _explain_action(_tx: Transaction, _prompt: Prompt, _member: Member, l10n: Lo
     return l10n.text("This action is yours and was still open.")
 
 
-ACTION_DUE = Reminder(
+ACTION_DUE = OldReminder(
     "action-due",
     render_due_action,
     afterwards=render_action_over,

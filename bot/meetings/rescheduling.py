@@ -15,11 +15,11 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.elections.seating import move_terms
 from bot.facts.meeting_changes import collect_facts
 from bot.facts.meetings import read_meeting
-from bot.facts.prompts import tell
 from bot.meetings.agenda import keep_agenda_open
 from bot.meetings.cards.rescheduling import describe_move
 from bot.meetings.changes import OPEN_AT_MOVE, tell_meeting_change
 from bot.meetings.planning import plan_meeting
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 

@@ -11,13 +11,12 @@ from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
 from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, wake_routine
 from bot.facts.votes import lock_vote
 from bot.meetings.cards import routine as cards
 from bot.minutes.cards.steps import render_minutes_over
 from bot.minutes.versions import ask_secretariat, draft_minutes, publish_minutes
+from bot.notifications.legacy import PromptKind, tell
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -107,7 +106,7 @@ def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
 
 def _find_notice_start(tx: Transaction, notice: Notice) -> datetime:
     """The day begins when the first secretary gets the notice, because sending can be late."""
-    planned = tx.deliveries.list_about(_KINDS[notice.routine].names, notice.message_id)
+    planned = tx.deliveries.list_about(_KINDS[notice.routine].list_names(), notice.message_id)
     own = [one for one in planned if one.prompt.deadline == notice.announced_at + NOTICE]
     if sent := [one.sent_at for one in own if one.sent_at]:
         return min(sent)

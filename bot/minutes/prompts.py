@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.domain.policy import Action
-from bot.facts.prompt_kinds import PromptKind
 from bot.minutes.cards import minutes
 from bot.minutes.cards.actions import render_action_over, render_due_action, render_taken_action
 from bot.minutes.cards.steps import render_minutes_over, render_next_step
+from bot.notifications.legacy import PromptKind
 from bot.phrases import gettext_noop
 
 MINUTES_STEP = PromptKind("note", render_next_step, afterwards=render_minutes_over, right=Action.DECIDE)

@@ -28,7 +28,6 @@ from bot.facts.minutes import (
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.prompts import tell
 from bot.facts.routine import find_notice, wake_routine, will_plenary_take
 from bot.minutes.cards.minutes import write_number
 from bot.minutes.content import Content, read_content
@@ -38,6 +37,7 @@ from bot.minutes.prompts import ACTION_GIVEN, ACTION_TAKEN, MINUTES_CORRECTED, M
 from bot.minutes.search import index_minutes
 from bot.minutes.sent_content import correct_content, update_content
 from bot.minutes.typed_names import note_typed_names
+from bot.notifications.legacy import tell
 from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -206,7 +206,7 @@ def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
         and not needs_new_version(tx, minutes)
     ):
         return
-    planned = tx.deliveries.list_about(MINUTES_STEP.names, meeting_id)
+    planned = tx.deliveries.list_about(MINUTES_STEP.list_names(), meeting_id)
     # A message that is still to be sent will show this step too.
     waiting = {one.prompt.member_id for one in planned if one.fate is PromptState.NEW}
     readers = (member.id for member in list_certifiers(tx) if member.id not in waiting)

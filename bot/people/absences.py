@@ -8,7 +8,7 @@ from bot.commands.due_timers import DueTimer
 from bot.domain.instants import END_OF_DAY, to_local, write_moment
 from bot.domain.keys import Key, join_key
 from bot.facts.people import list_mandate_partners
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.people.prompts import AWAY
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind

@@ -6,7 +6,8 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import SESSION
 from bot.domain.people.people import Closure, IdentityKey, Platform
 from bot.facts.closed_accounts import has_way_in, is_in_question
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
+from bot.notifications.legacy import tell
 from bot.people.prompts import ACCOUNT_CLOSED
 from bot.ports import Transaction
 

@@ -12,8 +12,8 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import list_kept_accounts
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
+from bot.notifications.notification import Notification
 from bot.people.cards import code_mails as cards
 from bot.people.prompts import MAIL_CODE, MAIL_INVITATION, MAIL_SIGN_IN, MAIL_WELCOME
 from bot.people.signing_in import is_only_listed, make_code
@@ -69,7 +69,9 @@ def _is_trusted(tx: Transaction, member: Member) -> bool:
     return named or is_listed or tx.mailboxes.get(member.id).address == member.mail
 
 
-def plan_mail(tx: Transaction, kind: PromptKind, member_id: int, within: timedelta, to: str = "") -> None:
+def plan_mail(
+    tx: Transaction, kind: type[Notification], member_id: int, within: timedelta, to: str = ""
+) -> None:
     key = join_key(kind.name, member_id, tx.now)
     tx.deliveries.plan([Prompt(key, kind.name, member_id, tx.now, tx.now + within, to, member_id)])
 

@@ -9,7 +9,7 @@ from bot.domain.people.delegations import Delegation, Rank, find_present_holders
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.organisations import list_people_of
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.people.prompts import DELEGATE, HANDOVER_ORGANISATION
 from bot.ports import Transaction
 

@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
 from bot.facts.channel_people import leave_out_erased
 from bot.facts.minutes import plan_indexing
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
 from bot.people.prompts import TO_BE_FORGOTTEN
 from bot.phrases import Localizers

@@ -13,9 +13,10 @@ from bot.domain.refusal import Refusal, phrase
 from bot.elections.prompts import SEAT_VACANT
 from bot.elections.stages import leave_elections
 from bot.facts.organisations import list_people_of
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_own_actions
 from bot.groups.joining import leave_group
+from bot.notifications.legacy import tell
 from bot.people.claims import end_claim
 from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM
 from bot.phrases import Localizer, Localizers

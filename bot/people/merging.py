@@ -10,7 +10,8 @@ from bot.domain.people.people import IdentityKey, Member, Platform, are_namesake
 from bot.domain.refusal import Refusal
 from bot.facts.closed_accounts import has_way_in
 from bot.facts.merging import find_merging_obstacle, find_personal_vote
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
+from bot.notifications.legacy import tell
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import give_up_own

@@ -15,10 +15,10 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.settings import Settings, describe_settings, list_timed_profiles
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import VoteState
-from bot.facts.audience import list_everybody
-from bot.facts.changes import Facts, find_outdated, read_heard, tell_change
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import NEWS_FOR, list_secretary_ids, tell
+from bot.facts.changes import Facts, find_outdated
+from bot.facts.prompts import NEWS_FOR, list_secretary_ids
+from bot.notifications.audience import list_everybody
+from bot.notifications.legacy import PromptKind, read_heard, tell, tell_change
 from bot.people.cards import community_settings as cards
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction

@@ -20,10 +20,11 @@ from bot.domain.spelling import fold_text
 from bot.facts.agenda import suggest_to_coming
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
 from bot.groups.joining import join_group, represent_leads
 from bot.groups.lifecycle import plan_next_step
 from bot.groups.names import make_slug
+from bot.notifications.legacy import tell
 from bot.people.claims import end_waiting
 from bot.people.enrolment import enrol
 from bot.people.list_planning import index_organisations

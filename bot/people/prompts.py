@@ -7,8 +7,8 @@ from functools import partial
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.audience import INVITATION_KIND
-from bot.facts.prompt_kinds import PromptKind
+from bot.notifications.audience import INVITATION_KIND
+from bot.notifications.legacy import PromptKind
 from bot.people.cards import (
     absences,
     claims,

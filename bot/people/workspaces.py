@@ -10,7 +10,9 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import IdentityKey, Unreachable
 from bot.facts.client_secrets import list_expiring_secrets
-from bot.facts.prompts import list_secretaries, list_secretary_ids, replan_prompts, tell
+from bot.facts.prompts import list_secretary_ids, replan_prompts
+from bot.notifications.audience import list_secretaries
+from bot.notifications.legacy import tell
 from bot.people.prompts import ADMITTED, CONNECTION_CUT, SECRET_EXPIRES, WORKSPACE_WAITS
 from bot.ports import Transaction
 from bot.ports.messenger import Connection

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from bot.elections import prompts as elections
-from bot.facts.prompt_kinds import PromptKind, Reminder
-from bot.facts.prompts import REWRITTEN
 from bot.groups import calls, channel_requests, chat_updates, replies, unposted
 from bot.groups import prompts as groups
 from bot.groups.announcing import ANNOUNCED
@@ -12,13 +10,15 @@ from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
 from bot.meetings import prompts as meetings
 from bot.minutes import prompts as minutes
+from bot.notifications.notification import MessageEdit, Notification
+from bot.notifications.reminder import Reminder
 from bot.people import new_rules
 from bot.people import prompts as people
 from bot.prompts import weekly_news
 from bot.votes import date_polls, group_notices
 from bot.votes import prompts as votes
 
-REMINDER_KINDS: tuple[Reminder, ...] = (
+REMINDER_KINDS: tuple[type[Reminder], ...] = (
     announcements.EVE,
     announcements.LAST_CALL,
     announcements.MINUTES,
@@ -42,7 +42,7 @@ REMINDER_KINDS: tuple[Reminder, ...] = (
 )
 """The planner sends these at the times in the community file."""
 
-MESSAGE_KINDS: tuple[PromptKind, ...] = (
+MESSAGE_KINDS: tuple[type[Notification], ...] = (
     briefing.BRIEFING_AGAIN,
     briefing.BRIEFING_NOW,
     calendar_invitations.CALENDAR_INVITATION,
@@ -156,6 +156,6 @@ MESSAGE_KINDS: tuple[PromptKind, ...] = (
     votes.UNCLEAR,
     votes.VOIDED,
     *groups.COME_TO.values(),
-    REWRITTEN,
+    MessageEdit,
 )
 """These are sent when something happens, usually with `tell`."""

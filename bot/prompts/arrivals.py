@@ -29,7 +29,7 @@ def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None
     prompt = posted.prompt
     member = tx.people.member(expect(prompt.member_id))
     why = find_obstacle(tx, member, invited)
-    if why is Unreachable.INVITED and KINDS[prompt.kind].for_invited:
+    if why is Unreachable.INVITED and KINDS[prompt.kind].overrides("render_for_invited"):
         why = None
     if why or posted.fate is PromptState.PARKED:
         return Arrival(Stage.UNREACHED, prompt.due_at, why)
@@ -42,7 +42,7 @@ def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
     for case in list_cases(tx):
         if can_nudge(tx, case):
-            for posted in tx.deliveries.list_recent(case.kind.names, case.deadline, tx.now - DAY):
+            for posted in tx.deliveries.list_recent(case.kind.list_names(), case.deadline, tx.now - DAY):
                 reader = posted.prompt.member_id
                 at = posted.sent_at or posted.prompt.due_at
                 if reader is not None and (reader not in newest or newest[reader][0] <= at):

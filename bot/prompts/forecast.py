@@ -9,9 +9,9 @@ from datetime import datetime
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
 from bot.domain.prompts.daytime import choose_send_time
-from bot.facts.audience import find_return
-from bot.facts.prompt_kinds import History, Recipient
 from bot.meetings.prompts import REGISTRATION
+from bot.notifications.audience import Recipient, find_return
+from bot.notifications.reminder import History
 from bot.ports import Transaction
 from bot.prompts.planning import (
     TOGETHER,
@@ -79,7 +79,7 @@ def _forecast_case(
                 ignored.add(at)
                 yield ForecastPrompt(
                     at, recipient.member, rule.slug, due.occasion.name, rule.about,
-                    deadline.subject_id, deadline.at, recipient.unit,
+                    deadline.subject_id, deadline.at, recipient.stored_data,
                 )  # fmt: skip
 
 

@@ -9,20 +9,22 @@ from bot.domain.instants import from_local, to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY, MIDNIGHT, find_next_decent
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.prompts import REWRITTEN
 from bot.meetings.calendar_invitations import CALENDAR_INVITATION
+from bot.notifications.notification import MessageEdit
+from bot.notifications.options import Timing
 from bot.ports import Transaction
 from bot.prompts.kinds import KINDS, LOOKED_AT, WITH_SECRET
 
 ENOUGH = 3
 """How many private messages fill a week."""
-_COUNTED = tuple(name for name in KINDS if name != REWRITTEN.name and name not in WITH_SECRET)
+_COUNTED = tuple(name for name in KINDS if name != MessageEdit.name and name not in WITH_SECRET)
 
 
 def find_time_after_full_week(tx: Transaction, prompts: Sequence[Prompt], member: Member) -> datetime | None:
     """Monday morning, if the reader's week is full and nearly over, and all of a message can wait."""
     today = to_local(tx.now, member.zone).date()
-    if today.weekday() < FRIDAY or not all(KINDS[prompt.kind].avoids_full_week for prompt in prompts):
+    can_wait = all(KINDS[prompt.kind].timing is Timing.UNLESS_WEEK_IS_FULL for prompt in prompts)
+    if today.weekday() < FRIDAY or not can_wait:
         return None
     monday = datetime.combine(today - timedelta(days=today.weekday()), MIDNIGHT)
     at = find_next_decent(from_local(monday + timedelta(weeks=1), member.zone), member.zone, member.hours)

@@ -10,17 +10,19 @@ from bot.commands.access import has_right
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import ASKED, Prompt
+from bot.domain.prompts.prompts import Prompt
 from bot.elections import prompts as elections
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
-from bot.facts.prompt_kinds import PromptKind, Reminder
 from bot.facts.to_do import find_open_duties
 from bot.groups import prompts as groups
 from bot.groups import unposted
 from bot.groups.news_schedules import NEWS_SCHEDULED
 from bot.meetings import announcements
 from bot.meetings import prompts as meetings
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Position, Timing, ToDo
+from bot.notifications.reminder import Reminder
 from bot.people import prompts as people
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -28,41 +30,52 @@ from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
 from bot.prompts.cards.reminders import gather_cards
 from bot.views import Card
 
-KINDS: Mapping[str, PromptKind] = {kind.name: kind for kind in (*REMINDER_KINDS, *MESSAGE_KINDS)}
+KINDS: Mapping[str, type[Notification]] = {kind.name: kind for kind in (*REMINDER_KINDS, *MESSAGE_KINDS)}
 """All kinds, by their names in the database."""
-REMINDERS: Mapping[str, Reminder] = {kind.name: kind for kind in REMINDER_KINDS}
+REMINDERS: Mapping[str, type[Reminder]] = {kind.name: kind for kind in REMINDER_KINDS}
 """Kinds for which the community's file has rules."""
-ASKING: Mapping[str, Reminder] = {
-    name: kind for kind in REMINDERS.values() if not kind.asks_nothing for name in kind.names
+ASKING: Mapping[str, type[Reminder]] = {
+    name: kind for kind in REMINDERS.values() if not kind.asks_nothing for name in kind.list_names()
 }
 """The reminders that ask for something, by the names of their messages, including those at an opening."""
-WAITING = frozenset(kind.name for kind in KINDS.values() if kind.waits)
-COMBINED = frozenset(kind.name for kind in KINDS.values() if kind.waits and not kind.comes_alone)
+
+
+def _list_names_with(timing: Timing) -> frozenset[str]:
+    return frozenset(kind.name for kind in KINDS.values() if kind.timing is timing)
+
+
+WAITING = frozenset(kind.name for kind in KINDS.values() if kind.timing.waits_for_working_hours)
+COMBINED = WAITING - _list_names_with(Timing.ALONE_IN_WORKING_HOURS)
+AWAITED = _list_names_with(Timing.URGENT)
+TO_VOTERS = _list_names_with(Timing.VOTE_REQUEST)
+CHANGE_NOTICES = _list_names_with(Timing.AFTER_CORRECTIONS)
 WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
-AWAITED = frozenset(kind.name for kind in KINDS.values() if kind.awaited)
-TO_VOTERS = frozenset(kind.name for kind in KINDS.values() if kind.asks_voter)
-ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.is_on_desk)
-QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question)
+ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.to_do is ToDo.ON_DESK)
+QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question())
 _FOR_NEWS = frozenset({groups.NEWS_ASKED.name, NEWS_SCHEDULED.name, unposted.UNPOSTED.name})
 
 LOOKED_AT = 50
 """How many of a member's latest messages are searched for open questions."""
 
 
+def load_notification(prompt: Prompt) -> Notification:
+    """Turns a row of the outbox into an instance of its kind."""
+    return KINDS[prompt.kind].from_prompt(prompt)
+
+
 def may_read(tx: Transaction, prompt: Prompt, member: Member) -> bool:
     """Whether a member may read a message today, whatever they were when it was planned or sent."""
-    return has_right(tx, member, KINDS[prompt.kind].right)
+    return has_right(tx, member, KINDS[prompt.kind].audience.right)
 
 
 def render_prompt(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str, *, mails: bool = True
 ) -> Card | None:
     """The current card of a message; None if there is nothing left to say to this reader."""
-    kind = KINDS[prompt.kind]
-    render = kind.card if mails else kind.without_mail or kind.card
-    if render is None or not may_read(tx, prompt, member):
+    if not may_read(tx, prompt, member):
         return None
-    return _render_unless_gone(partial(render, tx, prompt, member, l10n, url))
+    ctx = RenderContext.of(tx, prompt, member, l10n, url, mails=mails)
+    return _render_unless_gone(partial(load_notification(prompt).render, ctx))
 
 
 def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
@@ -79,30 +92,32 @@ def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer)
     unnamed = l10n.words("A notice")
     if not may_read(tx, prompt, member):
         return unnamed
-    return render_part(partial(KINDS[prompt.kind].name_topic, tx, prompt, l10n), unnamed)
+    ctx = RenderContext.of(tx, prompt, member, l10n)
+    return render_part(lambda: load_notification(prompt).name_topic(ctx), unnamed)
 
 
 def render_afterwards(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     """What an old message shows once it has nothing left to ask; None if its kind has no such card."""
-    render = KINDS[prompt.kind].afterwards
-    if render is None or not may_read(tx, prompt, member):
+    if not may_read(tx, prompt, member):
         return None
-    return render_part(partial(_render_unless_gone, partial(render, tx, prompt, member, l10n, url)), None)
+    ctx = RenderContext.of(tx, prompt, member, l10n, url)
+    return render_part(
+        partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx)), None
+    )
 
 
 def adapt_for_mail(
     tx: Transaction, prompt: Prompt, member: Member, card: Card, l10n: Localizer, url: str
 ) -> Card:
-    adapt = KINDS[prompt.kind].by_mail
-    return adapt(tx, prompt, member, card, l10n, url) if adapt else card
+    return load_notification(prompt).adapt_for_mail(RenderContext.of(tx, prompt, member, l10n, url), card)
 
 
 def join_cards(cards: Sequence[tuple[Prompt, Card]], l10n: Localizer, answered: Sequence[Card] = ()) -> Card:
     """One message for several prompts. It asks nothing twice: a change or the later reminder asks it."""
-    changes = dict.fromkeys(card for prompt, card in cards if KINDS[prompt.kind].comes_first)
-    cards = sorted(cards, key=lambda pair: KINDS[pair[0].kind].comes_last)
+    changes = dict.fromkeys(card for prompt, card in cards if KINDS[prompt.kind].position is Position.FIRST)
+    cards = sorted(cards, key=lambda pair: KINDS[pair[0].kind].position is Position.LAST)
     asking = {identify_part(prompt): card for prompt, card in cards if prompt.kind in ASKING}
     questions = dict.fromkeys(_drop_repeated(asking.values(), changes))
     news = (card for prompt, card in cards if prompt.kind not in ASKING and card not in changes)
@@ -123,8 +138,7 @@ def identify_part(prompt: Prompt) -> Hashable:
     reminder = ASKING.get(prompt.kind)
     if reminder is None:
         return prompt.key
-    kind = reminder.repeats or reminder
-    return kind.name, prompt.subject_id, prompt.unit, prompt.deadline
+    return reminder.name_question(), prompt.subject_id, prompt.unit, prompt.deadline
 
 
 def list_duties(
@@ -135,7 +149,7 @@ def list_duties(
     latest = {
         (prompt.kind, prompt.subject_id): prompt for prompt in all_prompts if prompt.kind not in besides
     }
-    due = {prompt: KINDS[prompt.kind].find_due_time(tx, prompt) for prompt in latest.values()}
+    due = {prompt: load_notification(prompt).find_due_time(tx, prompt.deadline) for prompt in latest.values()}
     prompts = sorted(due, key=due.__getitem__)
     cards = (render_part(partial(render_prompt, tx, duty, member, l10n, url), None) for duty in prompts)
     return [(due[prompt], card) for prompt, card in zip(prompts, cards, strict=True) if card]
@@ -194,9 +208,9 @@ def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:
         *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS),
     )
     for prompt in (*(prompt for prompt, _ in reversed(all_prompts)), *waiting):
-        if prompt.kind in QUESTIONS or prompt.unit == ASKED:
+        if prompt.kind in QUESTIONS or load_notification(prompt).asks_reader:
             yield prompt
 
 
-def _build_prompt(kind: PromptKind, subject_id: int, deadline: datetime, member: Member) -> Prompt:
+def _build_prompt(kind: type[Notification], subject_id: int, deadline: datetime, member: Member) -> Prompt:
     return Prompt("", kind.name, subject_id, deadline, deadline, "", member.id)

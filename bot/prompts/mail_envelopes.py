@@ -14,11 +14,12 @@ from bot.facts.addresses import reads_in_chat
 from bot.meetings.calendar_entries import Difference, list_differences
 from bot.meetings.calendar_invitations import CALENDAR_INVITATION, find_difference, read_uid
 from bot.meetings.cards.calendar_invitations import add_way_to_answer, build_invitation
+from bot.notifications.notification import RenderContext
 from bot.people.prompts import MAIL_CODE
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
-from bot.prompts.kinds import ASKING, KINDS, REMINDERS, WITH_SECRET
+from bot.prompts.kinds import ASKING, REMINDERS, WITH_SECRET, load_notification
 from bot.views import Card, Text
 
 AFTER_NOTICE = timedelta(seconds=5)
@@ -40,10 +41,10 @@ def prepare_mail(
 
 def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer) -> Envelope:
     community = choose_name(tx.community.names, l10n.language)
-    kinds = [(KINDS[prompt.kind], prompt) for prompt in prompts]
-    reasons = [reason for kind, prompt in kinds if (reason := kind.explain(tx, prompt, member, l10n))]
-    reasons = reasons or [_explain_membership(tx, member, community, l10n)]
-    writer = next((kind.writer(tx, prompt) for kind, prompt in kinds if kind.writer), None)
+    explained = (load_notification(one).explain(RenderContext.of(tx, one, member, l10n)) for one in prompts)
+    reasons = [reason for reason in explained if reason] or [_explain_membership(tx, member, community, l10n)]
+    writers = (load_notification(prompt).find_writer(tx) for prompt in prompts)
+    writer = next(filter(None, writers), None)
     reply_to, note = _route_replies(tx, writer, l10n)
     return Envelope(
         community,
@@ -100,15 +101,21 @@ def _find_difference(
         return find_difference(tx, prompts[0], member)
     if any(prompt.kind in ASKING for prompt in prompts):
         return None
-    uids = _list_uids(tx, prompts, l10n, url)
+    uids = _list_uids(tx, prompts, member, l10n, url)
     differences = list_differences(tx, member) if uids else ()
     return next((one for one in differences if one.entry.uid in uids), None)
 
 
-def _list_uids(tx: Transaction, prompts: Iterable[Prompt], l10n: Localizer, url: str) -> set[str]:
+def _list_uids(
+    tx: Transaction, prompts: Iterable[Prompt], member: Member, l10n: Localizer, url: str
+) -> set[str]:
     """The events that these messages tell of. A reminder is no news, and may wait for days."""
-    listing = ((KINDS[prompt.kind].calendar, prompt) for prompt in prompts if prompt.kind not in REMINDERS)
-    return {event.uid for events, prompt in listing if events for event in events(tx, prompt, l10n, url)}
+    uids: set[str] = set()
+    for prompt in prompts:
+        if prompt.kind not in REMINDERS:
+            ctx = RenderContext.of(tx, prompt, member, l10n, url)
+            uids.update(event.uid for event in load_notification(prompt).list_events(ctx))
+    return uids
 
 
 def find_time_after_notice(
@@ -118,6 +125,6 @@ def find_time_after_notice(
     if reads_in_chat(tx, member):
         return None
     for notice in (waiting.prompt for waiting in tx.deliveries.list_waiting_for(member.id)):
-        if read_uid(invitation) in _list_uids(tx, [notice], l10n, url):
+        if read_uid(invitation) in _list_uids(tx, [notice], member, l10n, url):
             return max(notice.due_at, tx.now) + AFTER_NOTICE
     return None

@@ -12,8 +12,8 @@ from bot.domain.prompts.arrivals import Arrival, Stage
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal, name_parameter
 from bot.facts.addresses import find_private_address
-from bot.facts.audience import list_reached, list_recipients
 from bot.facts.people import describe_member
+from bot.notifications.audience import list_reached, list_recipients
 from bot.ports.messenger import BY_MAIL
 from bot.prompts import kinds
 from bot.views import Card, Element, Several, Strong, Style, Text

@@ -13,9 +13,10 @@ from bot.domain.prompts.prompts import Due
 from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
-from bot.facts.audience import list_reached
 from bot.facts.routine import find_notice, will_plenary_take
 from bot.meetings.announcements import SESSION
+from bot.notifications.audience import list_reached
+from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.kinds import REMINDERS
@@ -62,10 +63,10 @@ def list_sendings(tx: Transaction, meeting: Meeting, *, mails: bool = True) -> l
 
 def _forecast(tx: Transaction, case: Case, *, mails: bool) -> Iterator[Sending]:
     history = find_history(tx, case)
-    concerned = [*case.kind.readers(tx, case.deadline, case.rule, history)]
+    concerned = [*case.kind.recipients(PlanningContext(tx, case.deadline, case.rule, history))]
     ignored = {one.member.id: [*history.get(one.member.id, ())] for one in concerned}
     dues = [Due(occasion, occasion.at, occasion == case.occasions[-1]) for occasion in case.occasions]
-    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.kind.channel_key else 0
+    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.is_posted_in_channels else 0
     for due in (due for due in dues if due.at > tx.now):
         asked = (one for one in concerned if one.since <= due.at)
         needing = (one for one in asked if due in list_needed(case, dues, ignored[one.member.id]))

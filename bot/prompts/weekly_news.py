@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Deadline, Prompt
-from bot.facts.audience import list_recipients
 from bot.facts.groups import list_lead_ids
 from bot.facts.news import WEEKLY, add_weeks, collect_week, find_week_start, list_updates_of_week
-from bot.facts.prompt_kinds import Recipient, Reminder
 from bot.groups.cards.update_lists import ROOM
+from bot.notifications.audience import Recipient, list_recipients
+from bot.notifications.legacy import OldReminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
@@ -60,7 +60,7 @@ def _name_week(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
     return l10n.words("{group} this week", group=tx.groups.get(prompt.subject_id))
 
 
-WEEKLY_NEWS = Reminder(
+WEEKLY_NEWS = OldReminder(
     WEEKLY,
     _render_news,
     afterwards=_render_emptied,

@@ -8,8 +8,8 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.facts.groups import list_member_ids
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import NEWS_FOR, tell
+from bot.facts.prompts import NEWS_FOR
+from bot.notifications.legacy import PromptKind, tell
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text

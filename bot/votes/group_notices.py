@@ -8,9 +8,10 @@ from bot.domain.community import PromptRule
 from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Deadline
 from bot.facts import votes as facts
-from bot.facts.audience import list_people_in, list_recipients
-from bot.facts.prompt_kinds import History, Recipient, Reminder
 from bot.facts.prompts import NEWS_FOR
+from bot.notifications.audience import Recipient, list_people_in, list_recipients
+from bot.notifications.legacy import OldReminder
+from bot.notifications.reminder import History, PlanningContext
 from bot.ports import Transaction
 from bot.votes.cards import group_notices, notices
 from bot.votes.prompts import CALLED, VOTE
@@ -26,18 +27,24 @@ def _list_group_votes(tx: Transaction) -> Iterator[Deadline]:
 def _list_unaware(tx: Transaction, deadline: Deadline, rule: PromptRule, history: History) -> list[Recipient]:
     vote = facts.read_vote(tx, deadline.subject_id)
     people = list_people_in(tx, vote.group_id) - {facts.find_opener(tx, vote)}
-    people -= {*tx.messages.list_readers((facts.GROUP_NOTICE, *VOTE.names, *CALLED.names), vote.id)}
+    people -= {
+        *tx.messages.list_readers((facts.GROUP_NOTICE, *VOTE.list_names(), *CALLED.list_names()), vote.id)
+    }
     if not people:
         return []
     if vote.rule.kind is Kind.CONSENSUS:
         aware = facts.list_asked(tx, vote)
     else:
-        aware = {one.member.id for one in VOTE.readers(tx, deadline, rule, history) if one.since <= tx.now}
+        aware = {
+            one.member.id
+            for one in VOTE.recipients(PlanningContext(tx, deadline, rule, history))
+            if one.since <= tx.now
+        }
         aware |= {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
     return list_recipients(tx, people - aware)
 
 
-GROUP_VOTE = Reminder(
+GROUP_VOTE = OldReminder(
     facts.GROUP_NOTICE,
     group_notices.render_notice,
     afterwards=notices.render_vote_over,

@@ -13,12 +13,13 @@ from bot.domain.prompts.prompts import ASKED, BEGINNING_OF_TIME, Deadline, Promp
 from bot.domain.votes.history import WITHOUT_RESULT, is_final, list_open_challenges
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.audience import list_people_in
 from bot.facts.hall import is_show_of_hands
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.minutes import find_minutes_of
-from bot.facts.prompt_kinds import PromptKind, Recipient, Reminder
-from bot.facts.prompts import NEWS_FOR, tell
+from bot.facts.prompts import NEWS_FOR
+from bot.notifications.audience import Recipient, list_people_in
+from bot.notifications.legacy import OldReminder, PromptKind, Raw, tell
+from bot.notifications.notification import Notification
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Text
@@ -52,7 +53,7 @@ def _list_voters(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Re
         tx.read_people(silent)
         for unit in silent:
             for member, since in facts.list_voters(tx, vote, unit.id):
-                yield Recipient(member, unit.id, max(since, extended))
+                yield Recipient(member, Raw(unit.id), max(since, extended))
 
 
 def _list_in_session(tx: Transaction, vote_id: int) -> Collection[int]:
@@ -86,7 +87,7 @@ def _can_always_nudge(_tx: Transaction, _deadline: Deadline) -> bool:
     return True
 
 
-VOTE = Reminder(
+VOTE = OldReminder(
     "vote",
     reminders.render_reminder,
     afterwards=reminders.render_answer,
@@ -120,7 +121,7 @@ def _explain_forecast(_tx: Transaction, prompt: Prompt, _member: Member, l10n: L
     return l10n.text("You opened vote {number}, which had too few votes.", number=prompt.subject_id)
 
 
-FORECAST = Reminder(
+FORECAST = OldReminder(
     "forecast",
     officer_cards.render_forecast,
     afterwards=notices.render_vote_over,
@@ -281,8 +282,10 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
     concerned = {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
         concerned |= people
-    readers |= concerned - {*tx.messages.list_readers((*VOTE.names, facts.GROUP_NOTICE), vote.id)}
-    return readers - {planned.prompt.member_id for planned in tx.deliveries.list_about(VOIDED.names, vote.id)}
+    readers |= concerned - {*tx.messages.list_readers((*VOTE.list_names(), facts.GROUP_NOTICE), vote.id)}
+    return readers - {
+        planned.prompt.member_id for planned in tx.deliveries.list_about(VOIDED.list_names(), vote.id)
+    }
 
 
 def _is_news_to(tx: Transaction, vote: Vote, opener_id: int) -> bool:
@@ -308,7 +311,7 @@ def _is_in_outcome(tx: Transaction, vote: Vote) -> bool:
 
 
 def ask_officers(
-    tx: Transaction, vote: Vote, kind: PromptKind, members: Iterable[Member], *occasion: str | int
+    tx: Transaction, vote: Vote, kind: type[Notification], members: Iterable[Member], *occasion: str | int
 ) -> None:
     """Asks members to act, with buttons. Each member gets the request once per occasion."""
     tell(tx, join_key(kind.name, vote.id, *occasion), kind, vote.id, (m.id for m in members), ASKED)
@@ -321,7 +324,7 @@ def ask_judges(tx: Transaction, vote: Vote) -> None:
 
 
 def inform_members(
-    tx: Transaction, vote: Vote, kind: PromptKind, members: Iterable[Member], *occasion: str | int
+    tx: Transaction, vote: Vote, kind: type[Notification], members: Iterable[Member], *occasion: str | int
 ) -> None:
     """Informs members about what others are asked to do. Nobody gets the message twice."""
     tell(tx, join_key(kind.name, vote.id, *occasion), kind, vote.id, (m.id for m in members))

@@ -14,7 +14,7 @@ from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.votes.officers import list_certifiers
 from bot.votes.prompts import MINUTES_COMMENT, UNCLEAR

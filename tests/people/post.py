@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from bot.domain.people.people import Member
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.people.prompts import CONFIRMED
 from bot.ports import Address, Deferred
 from bot.views import Card, plain

@@ -15,7 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Member, Platform, Unreachable
 from bot.facts.people import mention
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.people.closed_accounts import note_account
 from bot.people.code_mails import send_sign_in_link
 from bot.people.prompts import CONFIRMED

@@ -13,10 +13,10 @@ import pytest
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import IdentityKey, Platform, Unreachable
 from bot.domain.prompts.prompts import Deadline
-from bot.facts.prompts import tell
 from bot.meetings.announcements import MINUTES
 from bot.meetings.planning import plan_meeting
 from bot.meetings.prompts import REGISTRATION
+from bot.notifications.legacy import tell
 from bot.people.prompts import OFFICE
 from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped

@@ -8,9 +8,10 @@ from itertools import pairwise
 import pytest
 
 from bot.domain.meetings.meetings import Phase
-from bot.facts.prompts import replan_prompts, tell
+from bot.facts.prompts import replan_prompts
 from bot.groups.prompts import REPORT_DUE
 from bot.meetings.planning import plan_meeting
+from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from tests.prompts.prompted import DAY, HOUR, Prompted
 from tests.rigs.office import find_group

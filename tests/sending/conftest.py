@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.sending import worker
+from bot.sending import workers
 from tests.rigs.migrated import migrated
 from tests.sending.scene import Scene
 from tests.store.scene import Database
@@ -15,7 +15,7 @@ from tests.store.scene import Database
 
 @pytest.fixture
 def looks_only_when_woken(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(worker, "LOOKS_EVERY", 3600)
+    monkeypatch.setattr(workers, "LOOKS_EVERY", 3600)
 
 
 @pytest.fixture

@@ -11,8 +11,9 @@ from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
-from bot.facts.changes import Facts, find_outdated, read_heard
+from bot.facts.changes import Facts, find_outdated
 from bot.groups.cards import call_series, calls
+from bot.notifications.legacy import read_heard
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Style, Text

@@ -14,7 +14,6 @@ from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.prompts import tell
 from bot.groups import apologies, calls
 from bot.groups.call_requests import (
     CALL,
@@ -30,6 +29,7 @@ from bot.groups.cards.call_attendance import count_expected, render_expected
 from bot.groups.cards.call_series import describe_pattern, offer_dates
 from bot.groups.forms import list_run_groups
 from bot.groups.joining import build_outsider_refusal
+from bot.notifications.legacy import tell
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Element, Style

@@ -19,9 +19,10 @@ from bot.domain.refusal import Refusal, phrase, to_type
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.channels import warn_if_private
 from bot.facts.groups import list_lead_ids
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
 from bot.groups import channel_requests
 from bot.groups.channel_requests import CHANNEL_ALLOWED, ChannelRequest
+from bot.notifications.legacy import tell
 from bot.ports.people import Conversation
 from bot.requests import Args, Reply
 from bot.views import Form, Strong

@@ -21,7 +21,6 @@ from bot.domain.rhythm_grammar import ONCE
 from bot.domain.rhythms import Rhythm
 from bot.facts.meetings import find_coming_meeting
 from bot.facts.people import describe_member
-from bot.facts.prompts import tell
 from bot.groups import prompts
 from bot.groups.cards.news_requests import count_silent, offer_asking
 from bot.groups.cards.news_schedules import offer_schedule
@@ -34,6 +33,7 @@ from bot.groups.commands.news_schedules import (
 )
 from bot.groups.commands.reports import REPORTED, require_reporting
 from bot.groups.news_requests import Audience, find_audience
+from bot.notifications.legacy import tell
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Several

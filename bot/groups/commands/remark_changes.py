@@ -16,11 +16,11 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.remarks import Remark, check_remark, find_right_to_hide
-from bot.facts.prompts import tell
 from bot.facts.votes import read_vote
 from bot.groups.cards.replies import name_subject
 from bot.groups.commands.replies import show_reply
 from bot.groups.replies import REPLY_HIDDEN
+from bot.notifications.legacy import tell
 from bot.requests import Reply
 from bot.views import Form
 from bot.votes import remarks as remark_steps

@@ -19,9 +19,9 @@ from bot.domain.prose import write_markdown
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.domain.votes.remarks import LONGEST, RemarkKind, is_discussed
-from bot.facts.prompt_kinds import PromptKind
-from bot.facts.prompts import tell
 from bot.groups import replies
+from bot.notifications.legacy import tell
+from bot.notifications.notification import Notification
 from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.votes import remarks
@@ -105,7 +105,7 @@ def _cut_markdown(markdown: str, limit: int, l10n: Localizer) -> str:
     return next((excerpt for excerpt in excerpts if len(excerpt) <= limit), "…")
 
 
-def _tell_writer(ctx: Context, kind: PromptKind, subject_id: int) -> None:
+def _tell_writer(ctx: Context, kind: type[Notification], subject_id: int) -> None:
     """Once for each chat message, however often it is edited."""
     key = join_key(kind.name, hash_text(ctx.request.message)[:16])
     tell(ctx.tx, key, kind, subject_id, [ctx.member.id])

@@ -18,7 +18,6 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
-from bot.facts.prompts import tell
 from bot.groups import prompts, publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
@@ -34,6 +33,7 @@ from bot.groups.commands.new_update import (
 )
 from bot.groups.commands.updates import find_update
 from bot.groups.report_drafts import list_copying_reports
+from bot.notifications.legacy import tell
 from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Element, Form, Style
 

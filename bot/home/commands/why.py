@@ -19,9 +19,9 @@ from bot.domain.prompts.arrivals import Stage
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Unit, Vote
-from bot.facts.prompts import REWRITTEN
 from bot.facts.votes import find_voting_unit
 from bot.home.listed_commands import is_listed
+from bot.notifications.notification import MessageEdit, RenderContext
 from bot.phrases import Localizer, gettext_noop
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.arrivals import find_arrival
@@ -95,7 +95,7 @@ def _explain_messages(ctx: Context) -> Reply:
         PlannedPrompt(prompt, PromptState.SENT, at)
         for prompt, at in ctx.tx.messages.list_sent_to(ctx.member.id, LOOKED_AT)
     ]
-    messages = [planned for planned in (*waiting, *sent) if planned.prompt.kind != REWRITTEN.name]
+    messages = [planned for planned in (*waiting, *sent) if planned.prompt.kind != MessageEdit.name]
     explained: dict[Element, None] = {}
     for planned in messages:
         arrival = find_arrival(ctx.tx, planned)
@@ -117,7 +117,8 @@ def _explain_messages(ctx: Context) -> Reply:
 def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     kind = ASKING.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
-    reason = (kind or KINDS[prompt.kind]).explain(ctx.tx, prompt, ctx.member, ctx.l10n)
+    notification = (kind or KINDS[prompt.kind]).from_prompt(prompt)
+    reason = notification.explain(RenderContext.of(ctx.tx, prompt, ctx.member, ctx.l10n))
     if reason is None:
         return [ctx.l10n.text("It tells you what somebody did. It is not a reminder.")]
     if rule is None:

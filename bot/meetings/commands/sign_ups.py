@@ -27,7 +27,6 @@ from bot.facts.meetings import (
     list_delegates,
 )
 from bot.facts.organisations import has_organisations, list_related
-from bot.facts.prompts import tell
 from bot.meetings.announcements import follow_answer, is_sign_up_request
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
@@ -35,6 +34,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import name_not_coming, render_answers
 from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
 from bot.meetings.prompts import SIGNED_OFF
+from bot.notifications.legacy import tell
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import gettext_noop

@@ -12,7 +12,8 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.text_limits import check_text
-from bot.facts.prompts import list_secretary_ids, tell
+from bot.facts.prompts import list_secretary_ids
+from bot.notifications.legacy import tell
 from bot.people.prompts import ENQUIRY, ENQUIRY_REPLY
 from bot.requests import Reply
 

@@ -13,6 +13,7 @@ from bot.domain.instants import to_local
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
 from bot.groups.news_schedules import list_scheduled_requests
+from bot.notifications.notification import RenderContext
 from bot.phrases import gettext_noop
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.prompts.kinds import REMINDERS
@@ -95,7 +96,7 @@ def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
     if label := _NAMES.get(one.about, kind.label):
         return ctx.l10n.words(label)
     prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.unit, one.member.id)
-    return kind.name_topic(ctx.tx, prompt, ctx.l10n)
+    return kind.from_prompt(prompt).name_topic(RenderContext.of(ctx.tx, prompt, one.member, ctx.l10n))
 
 
 def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:

@@ -8,13 +8,14 @@ from bot.commands.registry import Router
 from bot.domain.keys import join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.audience import list_reached, list_recipients
 from bot.facts.briefing import list_manual_briefings
-from bot.facts.prompts import is_switched_on, replan_prompts, tell
+from bot.facts.prompts import replan_prompts
 from bot.meetings.audience import write_stamp
 from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, list_briefed
 from bot.meetings.cards.briefing_message import render_briefing
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
+from bot.notifications.audience import list_reached, list_recipients
+from bot.notifications.legacy import tell
 from bot.prompts import previews
 from bot.prompts.upcoming import count_audience
 from bot.requests import Reply
@@ -26,7 +27,7 @@ def _require_briefing_to_send(ctx: Context) -> None:
     meeting = find_coming_meeting(ctx)
     if meeting.starts_at <= ctx.now:
         raise Refusal("The meeting has begun, so I no longer send its briefing.")
-    if not is_switched_on(ctx.tx, BRIEFING):
+    if not BRIEFING.is_switched_on(ctx.tx):
         raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
 
 

@@ -35,7 +35,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
-from bot.facts.prompts import REWRITTEN
+from bot.notifications.notification import MessageEdit
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import SHOWS_OWN_TIME_ZONES
@@ -72,7 +72,7 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
 
 def _list_messages(ctx: Context) -> list[Prompt]:
     """The messages that the handler has planned and that would arrive, without edits of old ones."""
-    new = [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != REWRITTEN.name]
+    new = [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != MessageEdit.name]
     return select_arriving(ctx, new)
 
 

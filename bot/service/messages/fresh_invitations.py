@@ -5,18 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from bot.domain.expecting import expect
 from bot.domain.keys import join_key
 from bot.domain.people.codes import INVITATION
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Position
 from bot.people.cards.code_mails import add_invitation
 from bot.people.code_mails import issue_link, make_link
 from bot.people.prompts import MAIL_INVITATION
 from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import PromptState
-from bot.prompts.kinds import KINDS
+from bot.prompts.kinds import KINDS, load_notification
 from bot.sending import OutgoingMessage
 from bot.views import Card
 
@@ -54,10 +55,18 @@ def write_invitation(
 ) -> FreshInvitation:
     """The mail for these prompts. It changes nothing, so it can be written on a snapshot."""
     code, link = make_link(url)
-    prompts = sorted(prompts, key=lambda p: (not KINDS[p.kind].comes_first, not KINDS[p.kind].is_question))
-    cards = [expect(KINDS[p.kind].for_invited)(tx, p, member, l10n, f"{link}&to=") for p in prompts]
+    cards = []
+    for one in sorted(prompts, key=_rank_card):
+        ctx = RenderContext.of(tx, one, member, l10n, f"{link}&to=")
+        cards.append(load_notification(one).render_for_invited(ctx))
     until = tx.now + INVITATION
     card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], until, l10n)
     key = join_key(MAIL_INVITATION.name, member.id, tx.now)
     prompt = Prompt(key, MAIL_INVITATION.name, member.id, tx.now, until, "", member.id)
     return FreshInvitation(member, code, card, prompt)
+
+
+def _rank_card(prompt: Prompt) -> tuple[bool, bool]:
+    """Changes come first, and then questions."""
+    kind = KINDS[prompt.kind]
+    return kind.position is not Position.FIRST, not kind.is_question()

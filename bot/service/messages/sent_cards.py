@@ -10,6 +10,7 @@ from bot.domain.community import choose_name
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
+from bot.notifications.options import Redraw
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.outgoing import Message, Shown
@@ -32,8 +33,12 @@ def has_other_buttons(digest: str, other: str) -> bool:
     return digest[:_BUTTONS] != other[:_BUTTONS]
 
 
+def _keeps_words(prompt: Prompt) -> bool:
+    return kinds.KINDS[prompt.kind].redraw is Redraw.BUTTONS_ONLY
+
+
 def describe_part(prompt: Prompt, card: Card) -> Shown:
-    return Shown(digest_card(card), _write_words(card) if kinds.KINDS[prompt.kind].is_moment else "")
+    return Shown(digest_card(card), _write_words(card) if _keeps_words(prompt) else "")
 
 
 def render_message(
@@ -72,12 +77,12 @@ def render_part(
     """What a sent prompt shows now, if anything, and whether it would still be sent."""
     current = kinds.render_prompt(tx, prompt, reader, l10n, url, mails=mails)
     card = current or kinds.render_afterwards(tx, prompt, reader, l10n, url)
-    if kinds.KINDS[prompt.kind].is_moment and kinds.may_read(tx, prompt, reader):
-        card = _keep_words(tx.drawings.get_words(prompt), card)
+    if _keeps_words(prompt) and kinds.may_read(tx, prompt, reader):
+        card = _restore_words(tx.drawings.get_words(prompt), card)
     return card, current is not None
 
 
-def _keep_words(words: str, card: Card | None) -> Card | None:
+def _restore_words(words: str, card: Card | None) -> Card | None:
     """The words with which a message was sent, above the buttons of its current card."""
     if not words or (card and _write_words(card) == words):
         return card

@@ -29,9 +29,9 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
-from bot.facts.prompts import tell
 from bot.facts.routine import find_vote_item, wake_routine, will_plenary_take
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
+from bot.notifications.legacy import tell
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
 from bot.votes import new_votes

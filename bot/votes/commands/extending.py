@@ -15,7 +15,7 @@ from bot.domain.votes.history import StepKind, check_reason
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.facts.prompts import tell
+from bot.notifications.legacy import tell
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.choosers import choose_vote
