@@ -44,4 +44,4 @@ class CalendarEntries(Subject):
         """The reader and the `unit` of every prompt of a kind that still waits or was refused."""
         row = deliveries.c
         unsent = select(row.member_id, row.unit).where(row.kind == kind, row.state.in_(("new", "parked")))
-        return {(prompt.member_id, prompt.unit) for prompt in self._sql.execute(unsent)}
+        return {(row.member_id, row.unit) for row in self._sql.execute(unsent)}

@@ -32,7 +32,7 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import MAIL
-from bot.ports.outgoing import Message, Notice, Redrawn, Rendering, Shown
+from bot.ports.outgoing import Notice, Redrawn, Rendering, SentMessage, Shown
 from store.deliveries import read_prompt
 from store.messages import NUMBER
 from store.schema.outgoing import SENT, SUSPECT, UNKNOWN, deliveries, drawings, slots, writes
@@ -242,12 +242,12 @@ def _find_wake(drawing: Rendering, sources: Collection[Source], now: datetime) -
 
 
 def _read_drawing(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a row
-    of: Notice | Message
+    of: Notice | SentMessage
     if row.slot_id:
         of = Notice(row.slot_id, row.slot_key, tuple(row.languages))
     else:
         connection = Platform(row.platform), row.tenant
-        of = Message(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
+        of = SentMessage(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
     return Rendering(row.drawing, of, row.digest, row.checked_by <= now, row.recent_until)
 
 

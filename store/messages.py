@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Integer, Select, bindparam, func, select
 
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.ports.outgoing import Message
+from bot.ports.outgoing import SentMessage
 from store.deliveries import read_prompt
 from store.schema.meetings import meeting_moves, meetings
 from store.schema.outgoing import SENT, deliveries
@@ -27,13 +27,13 @@ class Messages(Subject):
         """The members who got a message of these kinds about a subject."""
         return [row.sent_to for row in self._sql.rows(_readers, kinds=tuple(kinds), subject=subject_id)]
 
-    def get(self, number: int, reader_id: int) -> Message | None:
+    def get(self, number: int, reader_id: int) -> SentMessage | None:
         return next(
             iter(_group_by_message(self._sql.rows(_message_to, message_number=number, reader=reader_id))),
             None,
         )
 
-    def find(self, reference: str, reader_id: int) -> Message | None:
+    def find(self, reference: str, reader_id: int) -> SentMessage | None:
         """The private message with this reference of its platform."""
         messages = self._list_messages(deliveries.c.sent_to == reader_id, deliveries.c.reference == reference)
         return next(iter(messages), None)
@@ -69,7 +69,7 @@ class Messages(Subject):
         )
         return [(read_prompt(row), row.sent_at) for row in rows]
 
-    def _list_messages(self, *which: ColumnElement[bool]) -> Sequence[Message]:
+    def _list_messages(self, *which: ColumnElement[bool]) -> Sequence[SentMessage]:
         return _group_by_message(self._sql.execute(_select_messages(*which)).all())
 
 
@@ -112,13 +112,13 @@ def _message_to() -> Select[Any]:
     )
 
 
-def _group_by_message(rows: Sequence[Any]) -> Sequence[Message]:
+def _group_by_message(rows: Sequence[Any]) -> Sequence[SentMessage]:
     messages = []
     for number, together in groupby(rows, key=lambda row: row.number):
         first, *others = together
         connection, prompts = (Platform(first.platform), first.tenant), map(read_prompt, (first, *others))
         messages.append(
-            Message(number, first.sent_to or first.member_id, first.reference, connection, tuple(prompts))
+            SentMessage(number, first.sent_to or first.member_id, first.reference, connection, tuple(prompts))
         )
     return messages
 

@@ -19,18 +19,18 @@ def describe_prompts(prompts: list[ForecastPrompt]) -> str:
 
 def _describe_prompt(prompt: ForecastPrompt) -> str:
     local = prompt.at.astimezone(ZoneInfo(prompt.member.zone))
-    unit = f" for {prompt.unit}" if prompt.unit else ""
+    unit = f" for {prompt.data}" if prompt.data else ""
     return (
         f"{local:%a %Y-%m-%d %H:%M} {prompt.member.zone} ({prompt.at:%Y-%m-%d %H:%M} UTC)  "
         f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{unit}: {prompt.rule} asks "
-        f"{_describe_occasion(prompt)}; it ends {prompt.deadline:%Y-%m-%d %H:%M} UTC and has not been done"
+        f"{_describe_time(prompt)}; it ends {prompt.deadline:%Y-%m-%d %H:%M} UTC and has not been done"
     )
 
 
-def _describe_occasion(prompt: ForecastPrompt) -> str:
-    minutes = prompt.occasion.removesuffix("m")
+def _describe_time(prompt: ForecastPrompt) -> str:
+    minutes = prompt.time_name.removesuffix("m")
     if not minutes.isdecimal():
-        return f"at the {prompt.occasion}" if prompt.occasion == "opening" else prompt.occasion
+        return f"at the {prompt.time_name}" if prompt.time_name == "opening" else prompt.time_name
     return f"{write_duration(timedelta(minutes=int(minutes)))} before the end"
 
 
@@ -55,8 +55,8 @@ def _list_fields(prompt: ForecastPrompt) -> dict[str, object]:
         "name": prompt.member.name,
         "about": prompt.about,
         "subject": prompt.subject_id,
-        "unit": prompt.unit,
+        "unit": prompt.data,
         "rule": prompt.rule,
-        "occasion": _describe_occasion(prompt),
+        "occasion": _describe_time(prompt),
         "deadline": prompt.deadline.isoformat(),
     }

@@ -14,7 +14,7 @@ from bot.domain.meetings.sessions import Room, Session, list_rooms
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, CLOSE, Deadline, list_occasions
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, CLOSE, Deadline, list_send_times
 from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
@@ -78,7 +78,7 @@ def is_asked_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
     """Whether reminders about something that a meeting needs have begun."""
     deadline = build_deadline(tx, meeting, about)
     rules = (rule for rule in tx.community.prompts if rule.about == about)
-    times = (occasion.at for rule in rules for occasion in list_occasions(rule, deadline))
+    times = (time.at for rule in rules for time in list_send_times(rule, deadline))
     return any(at <= tx.now < meeting.starts_at for at in times)
 
 

@@ -21,7 +21,7 @@ def list_hosts(tx: Transaction, call: Call, member_id: int) -> set[int]:
 def _list_messages(tx: Transaction, call: Call, member_id: int) -> list[PlannedPrompt]:
     about = (str(member_id), call.starts_at)
     planned = tx.deliveries.list_about((MISSED, REJOINED), call.id)
-    return [one for one in planned if (one.prompt.unit, one.prompt.deadline) == about]
+    return [one for one in planned if (one.prompt.data, one.prompt.deadline) == about]
 
 
 def write_next_key(tx: Transaction, call: Call, member_id: int) -> str:
@@ -32,7 +32,7 @@ def write_next_key(tx: Transaction, call: Call, member_id: int) -> str:
 
 def is_news(tx: Transaction, call: Call, prompt: Prompt, host_id: int) -> bool:
     """Whether a message is the member's last word, and differs from what the host has read."""
-    member_id = int(prompt.unit)
+    member_id = int(prompt.data)
     if (prompt.kind == MISSED) != (member_id in tx.calls.list_absent(call)):
         return False
     to_host = [one for one in _list_messages(tx, call, member_id) if one.prompt.member_id == host_id]

@@ -30,7 +30,7 @@ class ChannelRequest:
 
     @classmethod
     def load(cls, prompt: Prompt) -> ChannelRequest:
-        channel, account, languages, name = prompt.unit.split(":", 3)
+        channel, account, languages, name = prompt.data.split(":", 3)
         return cls(int(channel), int(account), tuple(languages.split(",")), name)
 
 
@@ -69,7 +69,7 @@ def send_request(tx: Transaction, group_id: int, request: ChannelRequest, reader
     earlier = find_open_request(tx, group_id, request.channel_id)
     deadline = earlier.deadline if earlier else tx.now + OPEN_FOR
     key = join_key(CHANNEL_ASKED.name, group_id, request.channel_id, deadline)
-    tell(tx, key, CHANNEL_ASKED, group_id, readers, earlier.unit if earlier else request.dump(), deadline)
+    tell(tx, key, CHANNEL_ASKED, group_id, readers, earlier.data if earlier else request.dump(), deadline)
 
 
 def _find_channel(tx: Transaction, prompt: Prompt) -> Conversation | None:

@@ -34,7 +34,7 @@ def _render_suggestion(
     own = list_postable_groups(tx, member)
     if not (draft and draft.text and own):
         return None
-    asker, _, suggested = prompt.unit.partition(" ")
+    asker, _, suggested = prompt.data.partition(" ")
     groups = [group for group in own if str(group.id) == suggested] or own
     person = tx.people.member(int(asker)).name
     note = l10n.text("{person} suggests your message as an update.", Style.MUTED, person=person)

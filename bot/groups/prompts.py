@@ -21,7 +21,7 @@ from bot.domain.prompts.prompts import (
     MOST_UNANSWERED,
     Deadline,
     Prompt,
-    list_occasions,
+    list_send_times,
 )
 from bot.facts import meetings as meeting_facts
 from bot.facts import reports
@@ -76,7 +76,7 @@ def _ask_in_turn(
     if len(unanswered) < MOST_UNANSWERED:
         return
     sent = unanswered[MOST_UNANSWERED - 1]
-    times = [occasion.at for occasion in list_occasions(rule, deadline)]
+    times = [occasion.at for occasion in list_send_times(rule, deadline)]
     covered = max((at for at in times if at <= sent + CLOSE), default=sent)
     turns = (covered, *(at for at in times if at > covered))
     for turn, (_, rung) in zip(turns, rungs, strict=False):
@@ -148,7 +148,7 @@ def _list_silent(
     tx: Transaction, deadline: Deadline, rule: PromptRule, _history: History
 ) -> Iterable[Recipient]:
     """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
-    if tx.now > list_occasions(rule, deadline)[-1].at + AHEAD:
+    if tx.now > list_send_times(rule, deadline)[-1].at + AHEAD:
         return ()
     meeting = meeting_facts.read_meeting(tx, deadline.subject_id)
     silent = {

@@ -73,7 +73,7 @@ def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
     if draft is None:
         return
     reminders = tx.deliveries.list_about(UNPOSTED.list_names(), draft.id)
-    if any(command in one.prompt.unit.split(",") for one in reminders):
+    if any(command in one.prompt.data.split(",") for one in reminders):
         tx.deliveries.take_back(UNPOSTED.name, draft.id)
 
 
@@ -99,7 +99,7 @@ def _render_unposted(
     if not (draft and draft.id == prompt.subject_id and draft.text and member.organisation_id):
         return None
     own = list_postable_groups(tx, member)
-    if prompt.unit == _CONFIRMED:
+    if prompt.data == _CONFIRMED:
         groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
         decline = l10n.button("Do not post", "drop-preview", str(draft.id))
     else:

@@ -193,7 +193,7 @@ def _render_due_outcome(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
     at = facts.find_outcome_time(tx, read_meeting(tx, prompt.subject_id))
-    is_due = at <= tx.now and prompt.unit == write_stamp(at)
+    is_due = at <= tx.now and prompt.data == write_stamp(at)
     return _render_outcome(tx, prompt, member, l10n, url) if is_due else None
 
 

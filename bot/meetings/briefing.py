@@ -64,7 +64,7 @@ def _render_due_briefing(
 ) -> Card | None:
     meeting = find_unmoved_meeting(tx, prompt)
     latest = find_round(tx, meeting) if meeting else None
-    if meeting is None or latest is None or prompt.unit != write_stamp(latest.at):
+    if meeting is None or latest is None or prompt.data != write_stamp(latest.at):
         return None
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return None

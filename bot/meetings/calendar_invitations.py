@@ -23,7 +23,7 @@ AWAKE = timedelta(minutes=70)
 
 
 def read_uid(prompt: Prompt) -> str:
-    return prompt.unit.partition(" ")[0]
+    return prompt.data.partition(" ")[0]
 
 
 def find_difference(tx: Transaction, prompt: Prompt, member: Member) -> Difference | None:

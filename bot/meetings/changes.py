@@ -37,7 +37,7 @@ def _read_change(tx: Transaction, prompt: Prompt) -> tuple[int, Facts]:
         return move.meeting_id, {Fact.START: move.was.isoformat()}
     if prompt.kind == SESSION_CHANGED.name:
         session = expect(tx.sessions.get(prompt.subject_id))
-        return session.meeting_id, {Fact.SESSION.of(session.id): prompt.unit}
+        return session.meeting_id, {Fact.SESSION.of(session.id): prompt.data}
     if prompt.kind == LINK_CHANGED.name:
         return prompt.subject_id, {Fact.LINK: ""}
     if prompt.kind == MEETING_DROPPED.name:

@@ -1,7 +1,7 @@
 """Tells people of a change, so that several corrections make one message.
 
-A subject describes itself as `Facts`. A notice stores the facts that its reader knew before, and compares them
-with the current ones when it is rendered.
+A subject describes itself as `Facts`. A notice stores the facts that its reader knew before, and compares
+them with the current ones when it is rendered.
 """
 
 from __future__ import annotations

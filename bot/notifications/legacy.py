@@ -123,7 +123,7 @@ class _Raw:
 def read_heard(prompt: Any) -> Any:
     import json
 
-    return json.loads(prompt.unit)
+    return json.loads(prompt.data)
 
 
 def tell_change(tx: Any, kind: Any, subject_id: Any, *more: Any) -> None:

@@ -9,8 +9,8 @@
 
     UpdateDeleted(update.id).send(tx, [update.member_id], key=…)
 
-`send` stores one `Prompt` per reader in the outbox. It has the fields but no text, so a message that is sent or
-edited later shows the facts of that moment.
+`send` stores one `Prompt` per reader in the outbox. It has the fields but no text, so a message that is sent
+or edited later shows the facts of that moment.
 """
 
 from __future__ import annotations
@@ -135,7 +135,7 @@ class Notification:
         return None
 
     def list_events(self, ctx: RenderContext) -> Sequence[Event]:
-        """The events that it is about. The email takes the calendar invitation to one along, if that is due."""
+        """The events that it is about. A calendar invitation that is due for one is attached."""
         return ()
 
     def find_writer(self, tx: Transaction) -> Member | None:
@@ -171,7 +171,7 @@ class Notification:
 
     @classmethod
     def from_prompt(cls, prompt: Prompt) -> Self:
-        return cls.load(prompt.subject_id, prompt.unit)
+        return cls.load(prompt.subject_id, prompt.data)
 
     def dump(self) -> tuple[int, str]:
         """The subject's id, and the other fields joined by colons.
@@ -183,7 +183,7 @@ class Notification:
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
-        """The opposite of `dump`. A field that an earlier version left empty must be `str` or `int | None`."""
+        """The opposite of `dump`. A field that may be stored empty must be `str` or `int | None`."""
         declared = fields(cls)
         others = declared[1:]
         texts = data.split(":", len(others) - 1) + [""] * len(others)

@@ -1,7 +1,7 @@
 """The base class of reminders: notifications that the planner sends at the times in the community file.
 
-A rule such as `{about: registration, before: [4 weeks, 1 week]}` names a subclass. The planner asks that class
-for its `deadlines`, counts back from each, and queues a message for each of its `recipients`.
+A rule such as `{about: registration, before: [4 weeks, 1 week]}` names a subclass. The planner asks that
+class for its `deadlines`, counts back from each, and queues a message for each of its `recipients`.
 """
 
 from __future__ import annotations

@@ -121,7 +121,7 @@ def _write_sign_in(
         return member.mail, cards.render_invitation(
             tx, member, cards.find_inviter(tx, prompt), link, until, l10n
         )
-    return member.mail, cards.render_sign_in(f"{link}&to={quote(prompt.unit)}" if prompt.unit else link, l10n)
+    return member.mail, cards.render_sign_in(f"{link}&to={quote(prompt.data)}" if prompt.data else link, l10n)
 
 
 def move_mail(tx: Transaction, member: Member) -> bool:

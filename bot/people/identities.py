@@ -140,7 +140,7 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
         except Refusal:  # both can vote in an open vote; it is tried again later
             return sender
         return replace(sender, member=kept, identity=replace(sender.identity, member_id=kept.id))
-    asked = {posted.prompt.unit for posted in tx.deliveries.list_about((SAME_PERSON.name,), sender.member.id)}
+    asked = {posted.prompt.data for posted in tx.deliveries.list_about((SAME_PERSON.name,), sender.member.id)}
     for other in candidates:
         if str(other.id) not in asked:
             if tx.is_snapshot:

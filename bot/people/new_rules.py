@@ -80,7 +80,7 @@ def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[
 
 
 def _render_lost(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in prompt.unit.split())
+    names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in prompt.data.split())
     return l10n.card(
         l10n.words("The community file has replaced a setting"),
         l10n.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),

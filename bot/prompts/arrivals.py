@@ -14,7 +14,7 @@ from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.kinds import KINDS
-from bot.prompts.planning import DAY, can_nudge, find_delivery_time, list_cases
+from bot.prompts.planning import DAY, find_delivery_time, list_schedules
 
 
 def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, Arrival]:
@@ -40,9 +40,11 @@ def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None
 def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     """How far the latest reminder of each member has come, among those of the last day."""
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
-    for case in list_cases(tx):
-        if can_nudge(tx, case):
-            for posted in tx.deliveries.list_recent(case.kind.list_names(), case.deadline, tx.now - DAY):
+    for schedule in list_schedules(tx):
+        if schedule.kind.can_nudge(tx, schedule.deadline):
+            for posted in tx.deliveries.list_recent(
+                schedule.kind.list_names(), schedule.deadline, tx.now - DAY
+            ):
                 reader = posted.prompt.member_id
                 at = posted.sent_at or posted.prompt.due_at
                 if reader is not None and (reader not in newest or newest[reader][0] <= at):

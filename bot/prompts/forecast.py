@@ -15,13 +15,13 @@ from bot.notifications.reminder import History
 from bot.ports import Transaction
 from bot.prompts.planning import (
     TOGETHER,
-    Case,
+    Schedule,
     add_end_of_pause,
     can_come_at,
     find_history,
     list_audience,
-    list_cases,
     list_needed,
+    list_schedules,
     schedule_readers,
 )
 
@@ -31,11 +31,12 @@ class ForecastPrompt:
     at: datetime
     member: Member
     rule: str
-    occasion: str
+    time_name: str
+    """which of the rule's times it is"""
     about: str
     subject_id: int
     deadline: datetime
-    unit: str
+    data: str
 
 
 def forecast_prompts(
@@ -43,68 +44,75 @@ def forecast_prompts(
 ) -> list[ForecastPrompt]:
     """The reminders of one `reader` or of all, in order. People who act in the meantime get none."""
     forecast: list[ForecastPrompt] = []
-    for case in list_cases(tx):
-        if case.occasions[0].at - rules.AHEAD <= until:
-            forecast += _forecast_case(tx, case, until, reader, mails=mails)
+    for schedule in list_schedules(tx):
+        if schedule.times[0].at - rules.AHEAD <= until:
+            forecast += _forecast_schedule(tx, schedule, until, reader, mails=mails)
     return sorted(
         forecast, key=lambda prompt: (prompt.at, prompt.member.name, prompt.about, prompt.subject_id)
     )
 
 
-def _forecast_case(
-    tx: Transaction, case: Case, until: datetime, reader: int | None, *, mails: bool
+def _forecast_schedule(
+    tx: Transaction, schedule: Schedule, until: datetime, reader: int | None, *, mails: bool
 ) -> Iterator[ForecastPrompt]:
-    """The reminders of one case, assuming that nobody acts."""
-    history = find_history(tx, case)
-    rule = case.rule
-    deadline = case.deadline
+    """The reminders of one schedule, assuming that nobody acts."""
+    history = find_history(tx, schedule)
+    rule = schedule.rule
+    deadline = schedule.deadline
 
-    def schedule(sent: History) -> Iterator[tuple[Recipient, tuple[rules.Due, ...]]]:
-        audience = list_audience(tx, case, sent, at=deadline.at, mails=mails)
+    def list_own_times(sent: History) -> Iterator[tuple[Recipient, tuple[rules.SendTime, ...]]]:
+        audience = list_audience(tx, schedule, sent, at=deadline.at, mails=mails)
         reached = (one for one, way in audience if way.arrives and reader in (None, one.member.id))
-        return schedule_readers(tx, case, reached)
+        return schedule_readers(tx, schedule, reached)
 
     unanswered = {member: list(sent) for member, sent in history.items()}
-    for recipient, dues in schedule(history):
+    for recipient, times in list_own_times(history):
         sent = unanswered.setdefault(recipient.member.id, [])
-        sent += [due.at for due in dues if tx.now < due.at <= until]
-    for recipient, dues in schedule(unanswered):
-        start = find_return(case.kind, recipient.member, tx.now) or tx.now
+        sent += [time.at for time in times if tx.now < time.at <= until]
+    for recipient, times in list_own_times(unanswered):
+        start = find_return(schedule.kind, recipient.member, tx.now) or tx.now
         ignored = {*history.get(recipient.member.id, ())}
-        for due in _list_left(start, case, dues, history, recipient):
-            snoozed = None if due.occasion.is_opening else recipient.member.snoozed_until
-            wanted = rules.find_wanted_time(snoozed, deadline.due_at, max(due.at, start))
+        for time in _list_left(start, schedule, times, history, recipient):
+            snoozed = None if time.is_opening else recipient.member.snoozed_until
+            wanted = rules.find_wanted_time(snoozed, deadline.due_at, max(time.at, start))
             at = choose_send_time(wanted, deadline.at, recipient.member.zone, recipient.member.hours)
-            if at <= until and rules.may_remind(rule, deadline, due, ignored - {at}):
+            if at <= until and rules.may_remind(rule, deadline, time, ignored - {at}):
                 ignored.add(at)
                 yield ForecastPrompt(
-                    at, recipient.member, rule.slug, due.occasion.name, rule.about,
+                    at, recipient.member, rule.slug, time.name, rule.about,
                     deadline.subject_id, deadline.at, recipient.stored_data,
                 )  # fmt: skip
 
 
 def _list_left(
-    start: datetime, case: Case, dues: tuple[rules.Due, ...], history: History, recipient: Recipient
-) -> list[rules.Due]:
-    """The latest occasion before `start` and those after it, unless something was sent for them."""
+    start: datetime,
+    schedule: Schedule,
+    times: tuple[rules.SendTime, ...],
+    history: History,
+    recipient: Recipient,
+) -> list[rules.SendTime]:
+    """The latest time before `start` and those after it, unless something was sent for them."""
     sent = history.get(recipient.member.id, ())
-    needed = list_needed(case, dues, sent)
-    past = sum(due.at <= start for due in needed)
+    needed = list_needed(schedule, times, sent)
+    past = sum(time.at <= start for time in needed)
     if past:  # the late one is sent at `start`, and may replace the next
-        needed = [*needed[:past], *(due for due in needed[past:] if due in list_needed(case, dues, [start]))]
+        needed = [
+            *needed[:past],
+            *(time for time in needed[past:] if time in list_needed(schedule, times, [start])),
+        ]
     return [
-        due
-        for due in add_end_of_pause(case, recipient, needed[max(past - 1, 0) :], sent, start)
-        if not any(at >= due.at - TOGETHER or can_come_at(case, recipient, due, at) for at in sent)
+        time
+        for time in add_end_of_pause(schedule, recipient, needed[max(past - 1, 0) :], sent, start)
+        if not any(at >= time.at - TOGETHER or can_come_at(schedule, recipient, time, at) for at in sent)
     ]
 
 
 def find_next_invitation(tx: Transaction, *, mails: bool) -> datetime | None:
     """When the next person is asked to sign up for a meeting for the first time."""
     times: list[datetime] = []
-    for case in list_cases(tx):
-        if case.kind is REGISTRATION:
-            asked = find_history(tx, case)
-            prompts = _forecast_case(tx, case, case.deadline.at, None, mails=mails)
+    for schedule in list_schedules(tx):
+        if schedule.kind is REGISTRATION:
+            asked = find_history(tx, schedule)
+            prompts = _forecast_schedule(tx, schedule, schedule.deadline.at, None, mails=mails)
             times += (prompt.at for prompt in prompts if not asked.get(prompt.member.id))
     return min(times, default=None)

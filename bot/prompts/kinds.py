@@ -138,7 +138,7 @@ def identify_part(prompt: Prompt) -> Hashable:
     reminder = ASKING.get(prompt.kind)
     if reminder is None:
         return prompt.key
-    return reminder.name_question(), prompt.subject_id, prompt.unit, prompt.deadline
+    return reminder.name_question(), prompt.subject_id, prompt.data, prompt.deadline
 
 
 def list_duties(

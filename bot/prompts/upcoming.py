@@ -9,7 +9,6 @@ from datetime import datetime
 from bot.domain.meetings.agenda import SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import NOTICE, Routine
-from bot.domain.prompts.prompts import Due
 from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
@@ -20,7 +19,7 @@ from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.kinds import REMINDERS
-from bot.prompts.planning import Case, find_history, list_cases, list_needed
+from bot.prompts.planning import Schedule, find_history, list_needed, list_schedules
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,29 +51,31 @@ class Forecast:
 def list_sendings(tx: Transaction, meeting: Meeting, *, mails: bool = True) -> list[Sending]:
     """The coming messages in order. Requests that nobody needs any more are left out."""
     merged: dict[tuple[str, datetime | None], Sending] = {}
-    listed = (case for case in list_cases(tx) if case.kind.label)
-    cases = (case for case in listed if case.kind.belongs_to(tx, case.deadline, meeting))
-    for sending in (sending for case in cases for sending in _forecast(tx, case, mails=mails)):
+    listed = (schedule for schedule in list_schedules(tx) if schedule.kind.label)
+    schedules = (schedule for schedule in listed if schedule.kind.belongs_to(tx, schedule.deadline, meeting))
+    for sending in (sending for schedule in schedules for sending in _forecast(tx, schedule, mails=mails)):
         key = sending.kind, None if sending.kind == SESSION.name else sending.first
         known = merged.get(key, sending)
         merged[key] = replace(known, last=sending.last, readers=known.readers | sending.readers)
     return sorted(merged.values(), key=lambda sending: sending.first)
 
 
-def _forecast(tx: Transaction, case: Case, *, mails: bool) -> Iterator[Sending]:
-    history = find_history(tx, case)
-    concerned = [*case.kind.recipients(PlanningContext(tx, case.deadline, case.rule, history))]
+def _forecast(tx: Transaction, schedule: Schedule, *, mails: bool) -> Iterator[Sending]:
+    history = find_history(tx, schedule)
+    concerned = [*schedule.kind.recipients(PlanningContext(tx, schedule.deadline, schedule.rule, history))]
     ignored = {one.member.id: [*history.get(one.member.id, ())] for one in concerned}
-    dues = [Due(occasion, occasion.at, occasion == case.occasions[-1]) for occasion in case.occasions]
-    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if case.is_posted_in_channels else 0
-    for due in (due for due in dues if due.at > tx.now):
-        asked = (one for one in concerned if one.since <= due.at)
-        needing = (one for one in asked if due in list_needed(case, dues, ignored[one.member.id]))
-        readers = list_reached(tx, case.kind, needing, case.deadline.subject_id, at=due.at, mails=mails)
+    times = [replace(time, is_last=time == schedule.times[-1]) for time in schedule.times]
+    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if schedule.is_posted_in_channels else 0
+    for time in (time for time in times if time.at > tx.now):
+        asked = (one for one in concerned if one.since <= time.at)
+        needing = (one for one in asked if time in list_needed(schedule, times, ignored[one.member.id]))
+        readers = list_reached(
+            tx, schedule.kind, needing, schedule.deadline.subject_id, at=time.at, mails=mails
+        )
         for reader in readers:
-            ignored[reader].append(due.at)
-        if readers or case.kind.asks_nothing:
-            yield Sending(case.kind.name, due.at, due.at, frozenset(readers), channels)
+            ignored[reader].append(time.at)
+        if readers or schedule.kind.asks_nothing:
+            yield Sending(schedule.kind.name, time.at, time.at, frozenset(readers), channels)
 
 
 def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Forecast]:

@@ -2,15 +2,15 @@
 
 from bot.sending.retrying_store import RetryingStore, log_failure
 from bot.sending.sender import BEGINS, LEASE, Messengers, OutgoingMessage, Sender
-from bot.sending.workers import Job, Workers
+from bot.sending.workers import SendTask, Workers
 
 __all__ = [
     "BEGINS",
     "LEASE",
-    "Job",
     "Messengers",
     "OutgoingMessage",
     "RetryingStore",
+    "SendTask",
     "Sender",
     "Workers",
     "log_failure",

@@ -17,13 +17,13 @@ CONCURRENT = 12
 LOOKS_EVERY = 1.0
 """Seconds between two looks for new messages."""
 
-Job = Callable[[], Awaitable[None]]
+SendTask = Callable[[], Awaitable[None]]
 
 
 class Claims(Protocol):
     """The source of a worker's messages."""
 
-    async def claim(self, connection: Connection, room: int) -> Sequence[Job]:
+    async def claim(self, connection: Connection, room: int) -> Sequence[SendTask]:
         """Leases up to `room` posts and some edits, and returns a job for each."""
 
     async def begin(self) -> None:
@@ -86,7 +86,7 @@ class Worker:
         woken.cancel()
         self._woken.clear()
 
-    async def _run_job(self, job: Job) -> None:
+    async def _run_job(self, job: SendTask) -> None:
         try:
             await job()
         except Exception as error:  # noqa: BLE001 - the message is sent again when its lease ends

@@ -367,7 +367,7 @@ def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Messag
         if len(times) > len({*times}):
             yield f"twice at once: {prompt.kind}", message.text
         most = sum(len(rule.at) + len(rule.before) for rule in rules if rule.about == prompt.kind)
-        if prompt.kind in ASKING and prompt.unit != ASKED and 0 < most < len(times):
+        if prompt.kind in ASKING and prompt.data != ASKED and 0 < most < len(times):
             yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
 
 

@@ -67,7 +67,7 @@ def test_a_workspace_of_another_organisation_gives_nobody_a_mandate_and_the_secr
     (prompt,) = _asked_whether_same(listed)
     card = listed.do(lambda tx: encode_reply(Reply(_card(tx, prompt))))
     assert "writes from a workspace of" in card
-    listed.says("sol", f"same #{prompt.subject_id} as #{prompt.unit} yes")
+    listed.says("sol", f"same #{prompt.subject_id} as #{prompt.data} yes")
     assert HARBOUR in listed.writes("U1", name="Ana Reyes", mail=ANA)
 
 

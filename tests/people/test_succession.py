@@ -103,7 +103,7 @@ def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(delegated:
         lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SAME_PERSON.name]
     )
     assert len(asked) == 1
-    delegated.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].unit} yes")
+    delegated.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].data} yes")
 
     (ben,) = delegated.do(lambda tx: tx.people.find_by_address("ben@example.org"))
     assert delegated.do(lambda tx: tx.delegations.of_member(ben.id))

@@ -22,7 +22,7 @@ from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped
 from bot.ports import MAIL, Gone, Transaction
 from bot.prompts.forecast import forecast_prompts
-from bot.prompts.planning import Case, list_audience
+from bot.prompts.planning import Schedule, list_audience
 from bot.prompts.upcoming import list_sendings
 from bot.requests import Hints
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming, Prompted
@@ -139,9 +139,9 @@ def test_the_minutes_go_to_everybody_whom_no_channel_reaches(coming: Coming) -> 
     coming.do(
         lambda tx: tx.conversations.follow(tx.conversations.followers(tx.groups.plenary.id)[0].id, None, ())
     )
-    case = Case(rule, MINUTES, Deadline(1, BEGINS, BEGINS + DAY), ())
+    schedule = Schedule(rule, MINUTES, Deadline(1, BEGINS, BEGINS + DAY), ())
 
-    audience = coming.do(lambda tx: list_audience(tx, case, {}))
+    audience = coming.do(lambda tx: list_audience(tx, schedule, {}))
 
     assert {one.member.name for one, _ in audience} == {"clerk", "ana", "al", "ben", "bo"}
 

@@ -132,7 +132,7 @@ def test_what_an_earlier_version_has_sent_is_not_repeated(
         tell(tx, "update-due:40320m", REPORT_DUE, find_group(tx).id, [lea], deadline=begins)
 
     with monkeypatch.context() as old_version:
-        old_version.setattr("bot.prompts.planning.list_cases", lambda _: ())
+        old_version.setattr("bot.prompts.planning.list_schedules", lambda _: ())
         bot.do(send_old)
         assert count_days(bot.later(days=1), REPORT, begins) == [27]
     bot.do(replan_prompts)

@@ -8,7 +8,7 @@ from datetime import datetime
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Due, Occasion, may_remind
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, SendTime, may_remind
 from bot.facts.meetings import read_meeting
 from bot.facts.prompts import replan_prompts
 from bot.meetings.planning import plan_meeting
@@ -85,7 +85,7 @@ def test_what_plenary_will_do_leaves_out_the_third_request(with_ana: Prompted) -
 def test_a_rule_without_a_limit_keeps_all_its_times(bot: Prompted) -> None:
     (rule,) = bot.do(lambda tx: [rule for rule in tx.community.prompts if rule.about == "registration"])
     deadline = Deadline(1, BEGINNING_OF_TIME, bot.now + 9 * DAY)
-    third = Due(Occasion("third", bot.now), bot.now, last=False)
+    third = SendTime.nominal("third", bot.now)
     ignored = [bot.now - 9 * DAY, bot.now - 5 * DAY]
 
     assert not may_remind(rule, deadline, third, ignored)

@@ -13,7 +13,7 @@ from bot.domain.people.people import Platform
 from bot.ports import Overloaded
 from bot.ports.messenger import Connection
 from bot.sending import Workers, log_failure
-from bot.sending.workers import CONCURRENT, Job
+from bot.sending.workers import CONCURRENT, SendTask
 from tests.rigs.waiting import comes
 
 pytestmark = pytest.mark.usefixtures("looks_only_when_woken")
@@ -34,7 +34,7 @@ class Queue:
         self.free = asyncio.Event()
         self.calls: list[str] = []
 
-    async def claim(self, connection: Connection, room: int) -> Sequence[Job]:
+    async def claim(self, connection: Connection, room: int) -> Sequence[SendTask]:
         if self.failures:
             self.failures -= 1
             raise ConnectionError
@@ -121,7 +121,7 @@ def test_when_more_came_than_there_was_room_for_nothing_is_claimed_until_there_i
     rooms = []
 
     class Generous(Queue):
-        async def claim(self, connection: Connection, room: int) -> Sequence[Job]:
+        async def claim(self, connection: Connection, room: int) -> Sequence[SendTask]:
             rooms.append(room)
             return await super().claim(connection, room + 2)
 

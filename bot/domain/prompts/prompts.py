@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 
@@ -15,20 +15,22 @@ from bot.domain.prompts.daytime import TIME_TO_ACT, find_latest_decent, find_nex
 
 @dataclass(frozen=True, slots=True)
 class Prompt:
-    """A private message that is planned for one member. It may ask them to act before `deadline`."""
+    """A row of the outbox: one notification for one member, who may have to act before `deadline`."""
 
     key: str
     """unique: the subject, the rule and the reader"""
     kind: str
+    """the `name` of a `Notification` class"""
     subject_id: int
     due_at: datetime
     deadline: datetime
-    unit: str = ""
+    data: str = ""
+    """the notification's other fields. Only its class reads them"""
     member_id: int | None = None
 
 
 ASKED = "asked"
-"""The `unit` of a prompt whose reader has to act, while others are only informed."""
+"""The `data` of a prompt whose reader has to act, while others are only informed."""
 
 
 BEGINNING_OF_TIME = datetime.min.replace(tzinfo=UTC)
@@ -40,7 +42,7 @@ LAST_DAY = timedelta(hours=24)
 MOST_UNANSWERED = 2
 """How many reminders may go unanswered before somebody else is asked too."""
 AFTER_PAUSE = "after a pause"
-"""The occasion on which a reader is asked again because their pause has ended."""
+"""The name of the send time at which a reader is asked again because their pause has ended."""
 LAST_NOTICE = timedelta(days=2)
 """The last reminder of a report comes this long before its deadline, or later."""
 CLOSE = timedelta(days=3)
@@ -72,11 +74,21 @@ class Deadline:
 
 
 @dataclass(frozen=True, slots=True)
-class Occasion:
-    """A time at which a rule sends reminders. `name` identifies it within the rule."""
+class SendTime:
+    """One of the times of a rule, such as “1 week before”, for one deadline."""
 
     name: str
+    """identifies it within the rule"""
+    nominal_at: datetime
+    """as the rule gives it"""
     at: datetime
+    """when the reminder goes out. `schedule_reader` moves it into a reader's working hours"""
+    is_last: bool = False
+    """whether it is a reader's last one, which needs no distance from the one before"""
+
+    @classmethod
+    def nominal(cls, name: str, at: datetime) -> SendTime:
+        return cls(name, at, at)
 
     @property
     def is_opening(self) -> bool:
@@ -84,95 +96,78 @@ class Occasion:
         return self.name == Milestone.OPENING
 
 
-@dataclass(frozen=True, slots=True)
-class Due:
-    """When one reader gets the reminder of an occasion."""
-
-    occasion: Occasion
-    at: datetime
-    last: bool
-    """the last one, which needs no distance from the one before"""
-
-
-def list_occasions(rule: PromptRule, deadline: Deadline) -> tuple[Occasion, ...]:
+def list_send_times(rule: PromptRule, deadline: Deadline) -> tuple[SendTime, ...]:
     """The times at which a rule sends reminders about a deadline, in order."""
-    planned = sorted(
-        _iterate_occasions(rule, deadline), key=lambda occasion: (occasion.at, not occasion.is_opening)
-    )
-    held = [occasion for occasion in planned if occasion.at < deadline.held_until]
+    planned = sorted(_iterate_send_times(rule, deadline), key=lambda time: (time.at, not time.is_opening))
+    held = [time for time in planned if time.at < deadline.held_until]
     left = planned[len(held) :]
     wait = WORTH_WAITING if len(left) > 1 else CLOSE
     if not held or (left and left[0].at <= deadline.held_until + wait):
         return tuple(left)
-    return (Occasion(held[-1].name, deadline.held_until), *left)
+    return (SendTime.nominal(held[-1].name, deadline.held_until), *left)
 
 
-def _iterate_occasions(rule: PromptRule, deadline: Deadline) -> Iterator[Occasion]:
+def _iterate_send_times(rule: PromptRule, deadline: Deadline) -> Iterator[SendTime]:
     for milestone in rule.at:
         length = deadline.at - deadline.runs_from
         into = length / 2 if milestone is Milestone.HALF_WAY else timedelta(0)
-        yield Occasion(milestone.value, deadline.runs_from + into)
+        yield SendTime.nominal(milestone.value, deadline.runs_from + into)
     for before in rule.before:
         if deadline.due_at - before >= deadline.runs_from:
-            yield Occasion(f"{before // timedelta(minutes=1)}m", deadline.due_at - before)
+            yield SendTime.nominal(f"{before // timedelta(minutes=1)}m", deadline.due_at - before)
 
 
-def build_key(rule: PromptRule, occasion: Occasion, deadline: Deadline) -> str:
+def build_key(rule: PromptRule, time: SendTime, deadline: Deadline) -> str:
     """The beginning of the keys of its prompts. It is the same each time it is calculated."""
     instants = (f"{at:%Y-%m-%dT%H:%M}" for at in sorted({deadline.due_at, deadline.at}))
-    key = join_key(rule.slug, occasion.name, deadline.subject_id, *instants)
-    return join_key(key, occasion.at) if occasion.name == AFTER_PAUSE else key
+    key = join_key(rule.slug, time.name, deadline.subject_id, *instants)
+    return join_key(key, time.nominal_at) if time.name == AFTER_PAUSE else key
 
 
 def schedule_reader(
-    occasions: Sequence[Occasion],
+    times: Sequence[SendTime],
     deadline: Deadline,
     zone: str,
     hours: Hours | None,
     apart: timedelta,
     since: datetime,
-) -> tuple[Due, ...]:
+) -> tuple[SendTime, ...]:
     """When one reader gets reminders, from `since` on. All but the last keep a distance of `apart`.
 
     Without `hours`, any time of the day suits.
     """
-    moved = sorted(
-        (
-            (occasion, find_decent(occasion.at, deadline, zone, hours) if hours else occasion.at)
-            for occasion in occasions
-        ),
-        key=lambda pair: (pair[1], pair[0].at),
-    )
-    dues: list[Due] = []
-    for place, (occasion, at) in enumerate(moved):
-        last = place == len(moved) - 1
-        if at < since or (dues and at - dues[-1].at < (timedelta(minutes=1) if last else apart)):
-            continue
-        dues.append(Due(occasion, at, last))
-    return tuple(dues)
+    moved = [replace(one, at=find_decent(one.at, deadline, zone, hours)) if hours else one for one in times]
+    moved.sort(key=lambda time: (time.at, time.nominal_at))
+    kept: list[SendTime] = []
+    for time in moved:
+        is_last = time is moved[-1]
+        gap = timedelta(minutes=1) if is_last else apart
+        if time.at >= since and not (kept and time.at - kept[-1].at < gap):
+            kept.append(replace(time, is_last=is_last))
+    return tuple(kept)
 
 
-def drop_covered(dues: Sequence[Due], sent: Sequence[datetime]) -> tuple[Due, ...]:
+def drop_covered(times: Sequence[SendTime], sent: Sequence[datetime]) -> tuple[SendTime, ...]:
     """The reminders that a reader still needs, after the messages that were `sent` about the same deadline.
 
     A late or extra message replaces a reminder that would follow it closely. One that came on time does not.
     """
     needed = []
-    for place, due in enumerate(dues):
-        margin = CLOSE / 2 if due.last else CLOSE
+    for place, time in enumerate(times):
+        margin = CLOSE / 2 if time.is_last else CLOSE
         if place:
-            margin = min(margin, (due.at - dues[place - 1].at) / 2)
-        if not sent or sent[-1] < due.at - margin:
-            needed.append(due)
+            margin = min(margin, (time.at - times[place - 1].at) / 2)
+        if not sent or sent[-1] < time.at - margin:
+            needed.append(time)
     return tuple(needed)
 
 
-def may_remind(rule: PromptRule, deadline: Deadline, due: Due, ignored: Collection[datetime]) -> bool:
+def may_remind(rule: PromptRule, deadline: Deadline, time: SendTime, ignored: Collection[datetime]) -> bool:
     """Whether a reminder still comes after the reader has ignored the messages that were sent at these times.
 
     The last one before a real deadline always comes.
     """
-    if rule.stops_after is None or (due.last and deadline.unchanged_since is None):
+    if rule.stops_after is None or (time.is_last and deadline.unchanged_since is None):
         return True
     return len(set(ignored)) < rule.stops_after
 

@@ -156,8 +156,8 @@ def render_answer(
     if answer is None:
         return None
     buttons = [build_see_button(election, l10n)]
-    if prompt.unit and candidate.consent is Consent.DECLINED:
-        buttons.insert(0, l10n.button("Ask the next person", "offer", prompt.unit, style=Style.PRIMARY))
+    if prompt.data and candidate.consent is Consent.DECLINED:
+        buttons.insert(0, l10n.button("Ask the next person", "offer", prompt.data, style=Style.PRIMARY))
     return _lead_with(answer, tx, election, l10n, *buttons)
 
 

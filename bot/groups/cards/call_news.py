@@ -60,8 +60,8 @@ def render_news(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer
     if series := tx.calls.get_series(call.id):
         has_calls = call_series.list_coming(tx, series)
         return call_series.render_series(tx, series, member, l10n) if has_calls else None
-    if prompt.unit:
-        outdated = find_outdated({"start": prompt.unit}, list_call_facts(call))
+    if prompt.data:
+        outdated = find_outdated({"start": prompt.data}, list_call_facts(call))
         return _render_changed(tx, call, outdated, member, l10n)
     return None if call.cancelled_at else calls.render_call(tx, call, l10n, reader=member)
 

@@ -252,7 +252,7 @@ def render_apology(
         return None
     if not apologies.is_news(tx, call, prompt, member.id):
         return None
-    person = describe_member(tx, tx.people.member(int(prompt.unit)))
+    person = describe_member(tx, tx.people.member(int(prompt.data)))
     group = tx.groups.get(call.group_id)
     if prompt.kind == apologies.MISSED:
         title = l10n.words("{person} cannot come to the {group} call", person=person, group=group)

@@ -38,7 +38,7 @@ def render_lead_request(
     group = tx.groups.get(prompt.subject_id)
     if tx.now >= prompt.deadline or not reports.is_silent(tx, group, member, prompt.due_at):
         return None
-    quotes = tx.record.quotes([prompt.unit]).values() if prompt.unit else ()
+    quotes = tx.record.quotes([prompt.data]).values() if prompt.data else ()
     return _ask_for_news(tx, [group], member, l10n, *(l10n.prose(quote.words) for quote in quotes))
 
 

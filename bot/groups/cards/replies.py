@@ -129,7 +129,7 @@ def render_replied(
     if update is None or update.withdrawn_at is not None:
         return None
     gathered = (
-        r for r in tx.remarks.of_update(update.id) if r.id >= int(prompt.unit) and r.at <= prompt.due_at
+        r for r in tx.remarks.of_update(update.id) if r.id >= int(prompt.data) and r.at <= prompt.due_at
     )
     replies = [reply for reply in gathered if reply.stands and reply.member_id != member.id]
     if not replies:
@@ -178,7 +178,7 @@ def render_hidden(
     tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """It does not repeat the hidden words. *Edit* shows them to their author."""
-    reply = tx.remarks.get(int(prompt.unit))
+    reply = tx.remarks.get(int(prompt.data))
     if reply is None or not reply.hidden or reply.withdrawn_at:
         return None
     update = expect(tx.updates.get(prompt.subject_id))

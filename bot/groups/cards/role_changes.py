@@ -121,7 +121,7 @@ def render_own_change(
     """Tells somebody what another person has made them; None if that has changed again."""
     group = tx.groups.get(prompt.subject_id)
     role = find_main_role(frozenset(list_held_roles(tx, group.id, member.id)))
-    if (role or OUTSIDE) != prompt.unit:
+    if (role or OUTSIDE) != prompt.data:
         return None
     card = render_own_role(tx, prompt, member, l10n, url)
     return card if role else replace(card, title=l10n.words("You were removed from {group}", group=group))

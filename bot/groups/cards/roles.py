@@ -48,7 +48,7 @@ def render_unrepresented(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     group = tx.groups.get(prompt.subject_id)
-    organisation = tx.organisations.get(read_unit_id(prompt.unit))
+    organisation = tx.organisations.get(read_unit_id(prompt.data))
     if organisation.id in find_represented(tx.memberships.of_group(group.id)):
         return None
     lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
@@ -66,7 +66,7 @@ def render_unrepresented(
 
 def render_represented(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
     group = tx.groups.get(prompt.subject_id)
-    name = tx.organisations.get(read_unit_id(prompt.unit)).name
+    name = tx.organisations.get(read_unit_id(prompt.data)).name
     title = l10n.words("Somebody represents {organisation} in {group} again", organisation=name, group=group)
     return l10n.card(title, l10n.button("Show {group}", "show", group.slug, group=group))
 

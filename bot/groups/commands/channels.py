@@ -228,7 +228,7 @@ def allow_channel(ctx: Context) -> Reply:
         _show_group(ctx, channel.id, ChannelRequest.load(prompt).languages)
         asker = expect(channel_requests.find_asker(ctx.tx, prompt))
         key = channel_requests.build_answer_key(prompt)
-        tell(ctx.tx, key, CHANNEL_ALLOWED, group.id, [asker.id], prompt.unit)
+        tell(ctx.tx, key, CHANNEL_ALLOWED, group.id, [asker.id], prompt.data)
     return Reply(expect(channel_requests.render_allowed(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url)))
 
 

@@ -21,7 +21,7 @@ MOST_RESULTS = 8
 
 
 def _list_votes(tx: Transaction, prompt: Prompt) -> list[Vote]:
-    return [read_vote(tx, int(number)) for number in (prompt.unit or str(prompt.subject_id)).split(",")]
+    return [read_vote(tx, int(number)) for number in (prompt.data or str(prompt.subject_id)).split(",")]
 
 
 def _build_result_buttons(votes: list[Vote], l10n: Localizer) -> Actions | Button:

@@ -301,7 +301,7 @@ def render_corrected(
     card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, l10n)
     if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
         card = l10n.card(title, *card.buttons)
-    changes = next((one.changes for one in minutes.versions if str(one.number) == prompt.unit), [])
+    changes = next((one.changes for one in minutes.versions if str(one.number) == prompt.data), [])
     return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, l10n)
 
 

@@ -30,7 +30,7 @@ def render_sign_in(link: str, l10n: Localizer) -> Card:
 def find_inviter(tx: Transaction, prompt: Prompt) -> Member | None:
     """Who has invited. Invitations of earlier versions do not say, and the person may be gone."""
     with suppress(LookupError, ValueError):
-        return tx.people.member(int(prompt.unit))
+        return tx.people.member(int(prompt.data))
     return None
 
 

@@ -60,7 +60,7 @@ def render_same_person(
     tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     first = tx.people.member(prompt.subject_id)
-    other = tx.people.member(int(prompt.unit))
+    other = tx.people.member(int(prompt.data))
     return l10n.card(
         l10n.words(
             "Are {one} and {other} one person?",

@@ -16,7 +16,7 @@ from bot.views import Card, Strong, Style, Text
 
 def render_cut(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card | None:
     """Tells the secretariat that a connection is cut; None once it works again."""
-    platform, tenant = prompt.unit.split(":", 1)
+    platform, tenant = prompt.data.split(":", 1)
     connection = Platform(platform), tenant
     cut = tx.senders.list_broken().get(connection)
     if cut is None:
@@ -38,7 +38,7 @@ def render_expiring_secret(
     tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
     """Warns the secretariat; None once the settings have another date."""
-    secret = next((secret for secret in list_expiring_secrets(tx) if secret.key == prompt.unit), None)
+    secret = next((secret for secret in list_expiring_secrets(tx) if secret.key == prompt.data), None)
     return l10n.card(describe_expiry(tx, secret, l10n), explain_renewal(l10n)) if secret else None
 
 

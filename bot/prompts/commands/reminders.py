@@ -86,7 +86,7 @@ def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Ite
     for one in forecast_prompts(ctx.tx, ctx.now + horizon, mails=ctx.mails, reader=reader):
         is_named_alike = one.about in _NAMES or REMINDERS[one.about].label
         subject = one.deadline if is_named_alike else one.subject_id
-        alike.setdefault((one.about, one.occasion, subject), []).append(one)
+        alike.setdefault((one.about, one.time_name, subject), []).append(one)
     for prompts in list(alike.values())[: _MOST + 1]:
         yield prompts[0].at, _name_reminder(ctx, prompts[0]), len({one.member.id for one in prompts})
 
@@ -95,7 +95,7 @@ def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
     kind = REMINDERS[one.about]
     if label := _NAMES.get(one.about, kind.label):
         return ctx.l10n.words(label)
-    prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.unit, one.member.id)
+    prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.data, one.member.id)
     return kind.from_prompt(prompt).name_topic(RenderContext.of(ctx.tx, prompt, one.member, ctx.l10n))
 
 

@@ -13,7 +13,7 @@ from bot.domain.spelling import hash_text
 from bot.notifications.options import Redraw
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.ports.outgoing import Message, Shown
+from bot.ports.outgoing import SentMessage, Shown
 from bot.prompts import kinds
 from bot.reply_json import from_json, to_json
 from bot.service.messages.button_check import FindRefused
@@ -43,7 +43,7 @@ def describe_part(prompt: Prompt, card: Card) -> Shown:
 
 def render_message(
     tx: Transaction,
-    message: Message,
+    message: SentMessage,
     reader: Member,
     l10n: Localizer,
     url: str,

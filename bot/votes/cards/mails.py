@@ -34,7 +34,7 @@ def adapt_request(
 def _name_organisation(tx: Transaction, prompt: Prompt) -> str:
     """The organisation that is asked to vote; nothing if people vote for themselves."""
     vote = tx.votes.get(prompt.subject_id)
-    unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote and not vote.rule.personal else None
+    unit = tx.rolls.get_unit(vote.id, prompt.data) if vote and not vote.rule.personal else None
     return unit.name if unit else ""
 
 

@@ -57,7 +57,7 @@ def render_extension(
     steps = facts.list_extensions(tx, vote) if vote else ()
     if vote is None or not steps:
         return None
-    step = steps[int(prompt.unit or 0) - 1]  # without its number, the latest
+    step = steps[int(prompt.data or 0) - 1]  # without its number, the latest
     if follows_outage(step):
         return render_second_deadline(tx, vote, member, l10n)
     if facts.find_call(tx, vote).objections:
@@ -183,7 +183,7 @@ def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
 
 def render_doubt(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
     vote = tx.votes.get(prompt.subject_id)
-    remark = tx.remarks.get(int(prompt.unit))
+    remark = tx.remarks.get(int(prompt.data))
     if vote is None or remark is None or not remark.stands or not is_discussed(vote):
         return None
     buttons = [l10n.button("Write an answer", "comment", stamp_number(vote), form=True)]
@@ -204,7 +204,7 @@ def render_doubt(tx: Transaction, prompt: Prompt, member: Member, l10n: Localize
 def render_hidden(
     tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
 ) -> Card | None:
-    remark = tx.remarks.get(int(prompt.unit))
+    remark = tx.remarks.get(int(prompt.data))
     if remark is None or not remark.hidden or remark.withdrawn_at:
         return None
     edit = l10n.button("Edit", "reword", str(remark.id), form=True)

@@ -55,7 +55,7 @@ def render_no_result(
         return None
     title = l10n.words("No result: vote {number}", number=vote.id)
     buttons = [l10n.button("See result", "result", str(vote.id))]
-    if prompt.unit == ASKED and is_among(member, list_openers(tx, vote)):
+    if prompt.data == ASKED and is_among(member, list_openers(tx, vote)):
         buttons.insert(0, l10n.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
     return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), *buttons)
 
@@ -82,7 +82,7 @@ def render_challenge(
         l10n.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
         l10n.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
     )
-    is_asked = prompt.unit == ASKED and is_among(member, list_judges(tx, vote))
+    is_asked = prompt.data == ASKED and is_among(member, list_judges(tx, vote))
     buttons = (*(ruling if is_asked else ()), l10n.button("See result", "result", str(vote.id)))
     title = l10n.words("The result of vote {number} is challenged", number=vote.id)
     reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in waiting]

@@ -9,7 +9,7 @@ from bot.domain.prompts.prompts import (
     Deadline,
     Prompt,
     build_key,
-    list_occasions,
+    list_send_times,
     schedule_reader,
 )
 from bot.domain.votes.stamps import stamp_number
@@ -34,7 +34,7 @@ def render_reminder(
 ) -> Card | None:
     """Asks somebody to vote, until somebody has voted for their organisation."""
     vote = facts.find_open_vote(tx, prompt.subject_id)
-    unit = facts.find_silent_unit(tx, vote, prompt.unit) if vote else None
+    unit = facts.find_silent_unit(tx, vote, prompt.data) if vote else None
     if vote is None or unit is None or not facts.is_asked(tx, vote, unit, member):
         return None
     last = l10n.say("This is the last reminder.") if _is_last(tx, vote, prompt, member) else ()
@@ -46,7 +46,7 @@ def render_reminder(
 def render_answer(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
     """What a request says once its reader is not asked any more: the ballot, and later the result."""
     vote = tx.votes.get(prompt.subject_id)
-    unit = tx.rolls.get_unit(vote.id, prompt.unit) if vote else None
+    unit = tx.rolls.get_unit(vote.id, prompt.data) if vote else None
     if vote is None or unit is None:
         return render_vote_over(tx, prompt, member, l10n, url)
     if vote.state in COUNTED_STATES:
@@ -81,11 +81,16 @@ def _is_last(tx: Transaction, vote: Vote, prompt: Prompt, member: Member) -> boo
         return False
     deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
     planned = [
-        (due.at, build_key(rule, due.occasion, deadline))
+        (due.at, build_key(rule, due, deadline))
         for rule in tx.community.prompts
         if rule.about == prompt.kind
         for due in schedule_reader(
-            list_occasions(rule, deadline), deadline, member.zone, member.hours, rule.apart, BEGINNING_OF_TIME
+            list_send_times(rule, deadline),
+            deadline,
+            member.zone,
+            member.hours,
+            rule.apart,
+            BEGINNING_OF_TIME,
         )
     ]
     return bool(planned) and prompt.key.startswith(max(planned)[1])

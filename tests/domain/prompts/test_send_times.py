@@ -14,14 +14,7 @@ from hypothesis import strategies as st
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.hours import Hours
 from bot.domain.prompts.daytime import is_decent
-from bot.domain.prompts.prompts import (
-    Deadline,
-    Due,
-    Occasion,
-    find_wanted_time,
-    list_occasions,
-    schedule_reader,
-)
+from bot.domain.prompts.prompts import Deadline, SendTime, find_wanted_time, list_send_times, schedule_reader
 
 MONDAY = datetime(2026, 9, 7, 9, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
@@ -39,7 +32,7 @@ def vote(lasts: timedelta, begins: datetime = MONDAY) -> Deadline:
 
 
 def asked(deadline: Deadline) -> list[tuple[str, timedelta]]:
-    return [(one.name, one.at - deadline.runs_from) for one in list_occasions(BALLOTS, deadline)]
+    return [(one.name, one.at - deadline.runs_from) for one in list_send_times(BALLOTS, deadline)]
 
 
 def due(
@@ -48,8 +41,8 @@ def due(
     hours: Hours = ROUND_THE_CLOCK,
     since: datetime = MONDAY,
 ) -> list[timedelta]:
-    """When a reader gets prompts, for occasions at these times. All times are counted from the start."""
-    among = [Occasion(f"{number}", MONDAY + at) for number, at in enumerate(after)]
+    """When a reader gets prompts, if a rule has these times. All times are counted from the start."""
+    among = [SendTime.nominal(f"{number}", MONDAY + at) for number, at in enumerate(after)]
     found = schedule_reader(among, deadline or vote(9 * DAY), "UTC", hours, DAY, since)
     return [one.at - MONDAY for one in found]
 
@@ -67,7 +60,7 @@ def test_in_a_short_window_nothing_is_counted_back_beyond_its_beginning() -> Non
 
 
 def test_only_the_opening_is_a_notice_that_nothing_mutes() -> None:
-    assert [one.is_opening for one in list_occasions(BALLOTS, vote(6 * DAY))] == [True, False, False, False]
+    assert [one.is_opening for one in list_send_times(BALLOTS, vote(6 * DAY))] == [True, False, False, False]
 
 
 def test_an_occasion_in_the_night_moves_to_the_evening_before() -> None:
@@ -101,12 +94,12 @@ def test_whom_it_concerns_only_later_is_asked_from_then_on() -> None:
 
 
 def test_the_last_is_known_as_such() -> None:
-    among = list_occasions(BALLOTS, vote(6 * DAY))
+    among = list_send_times(BALLOTS, vote(6 * DAY))
 
     found = schedule_reader(among, vote(6 * DAY), "UTC", Hours(), DAY, MONDAY)
 
-    assert found[0] == Due(among[0], MONDAY, last=False)
-    assert [(one.occasion, one.last) for one in found] == [(one, one is among[-1]) for one in among]
+    assert found[0] == SendTime("opening", MONDAY, MONDAY, is_last=False)
+    assert [(one.name, one.is_last) for one in found] == [(one.name, one is among[-1]) for one in among]
 
 
 @pytest.mark.parametrize(
@@ -139,12 +132,12 @@ def test_whoever_is_asked_is_asked_within_the_window_a_day_apart_and_by_day_wher
     hours = Hours(weekends=weekends)
     since = deadline.runs_from + later
 
-    found: Sequence[Due] = schedule_reader(
-        list_occasions(BALLOTS, deadline), deadline, zone, hours, DAY, since
+    found: Sequence[SendTime] = schedule_reader(
+        list_send_times(BALLOTS, deadline), deadline, zone, hours, DAY, since
     )
 
     assert all(since <= one.at < deadline.at for one in found)
-    assert all(other.last or other.at - one.at >= DAY for one, other in pairwise(found))
-    assert not any(one.last for one in found[:-1])
+    assert all(other.is_last or other.at - one.at >= DAY for one, other in pairwise(found))
+    assert not any(one.is_last for one in found[:-1])
     if deadline.at - deadline.runs_from > 4 * DAY:
         assert all(is_decent(one.at, zone, hours) for one in found)
