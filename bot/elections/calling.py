@@ -17,13 +17,12 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.elections.cards import candidates
 from bot.elections.cards.elections import name_election, render_overview, summarise_seats
-from bot.elections.prompts import ELECTION_CALLED
+from bot.elections.cards.notices import ElectionCalled
 from bot.elections.stages import say_in_each
 from bot.elections.timing import plan_close
 from bot.facts.agenda import suggest_items
 from bot.facts.elections import find_voting_group
 from bot.notifications.audience import list_people_in
-from bot.notifications.legacy import tell
 from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.views import Spans
@@ -141,4 +140,4 @@ def _announce(ctx: Context, election: Election) -> None:
     for conversation in {c.id for group_id in group_ids for c in ctx.tx.conversations.followers(group_id)}:
         ctx.tx.slots.show(key, conversation)
     people = {one for group_id in group_ids for one in list_people_in(ctx.tx, group_id)} - {ctx.member.id}
-    tell(ctx.tx, join_key(key, "called"), ELECTION_CALLED, election.id, people, deadline=election.closes_at)
+    ElectionCalled(election.id).send(ctx.tx, people, key=join_key(key, "called"), deadline=election.closes_at)

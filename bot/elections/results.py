@@ -17,7 +17,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote
-from bot.elections.prompts import ELECTION_DRAFTED
+from bot.elections.cards.notices import ElectionDrafted
 from bot.elections.recounts import recount
 from bot.elections.seating import (
     begin_terms,
@@ -37,7 +37,6 @@ from bot.facts.elections import (
 )
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.votes import find_shown_figures, find_withdrawals, read_vote
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes.opening import open_vote, read_profile
@@ -105,7 +104,7 @@ def _try_to_open(tx: Transaction, vote: Vote, seals: Seals) -> None:
         # The earlier vote is closed in any case. The new one stays a draft until the problem is solved,
         # such as an empty roll.
         key, election = Key.ELECTION.of("drafted", vote.id), expect(tx.elections.of_vote(vote.id))
-        tell(tx, key, ELECTION_DRAFTED, election.id, list_secretary_ids(tx))
+        ElectionDrafted(election.id).send(tx, list_secretary_ids(tx), key=key)
 
 
 def apply_result(tx: Transaction, vote: Vote, seals: Seals) -> None:

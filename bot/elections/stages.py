@@ -21,8 +21,8 @@ from bot.domain.votes.drafts import LONGEST_OPTION
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.elections.cards.notices import CandidateNotSeconded, ElectionDrafted, NomineeAnswered
 from bot.elections.cards.seats import name_seats
-from bot.elections.prompts import ELECTION_DRAFTED, NOMINEE_ANSWERED, NOT_STANDING
 from bot.elections.recounts import follow_withdrawal
 from bot.elections.results import seat_winners
 from bot.elections.seating import (
@@ -36,7 +36,6 @@ from bot.elections.timing import close_with_meeting, find_close, list_elections_
 from bot.facts import elections as facts
 from bot.facts.agenda import suggest_items
 from bot.facts.prompts import list_secretary_ids
-from bot.notifications.legacy import tell
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -76,7 +75,9 @@ def end_nominations(
     standing_ids = continue_election(tx, election, localizers, scheduled=False)
     for candidate in tx.elections.candidates(election.id):
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
-            tell(tx, join_key(key, "not-standing"), NOT_STANDING, candidate.id, [candidate.member_id])
+            CandidateNotSeconded(candidate.id).send(
+                tx, [candidate.member_id], key=join_key(key, "not-standing")
+            )
     if not opens:
         return
     for vote in facts.list_current_votes(tx, election):
@@ -200,7 +201,7 @@ def _draft_vote(
     else:
         chairs = [member.id for member in tx.people.list_with_role("chair")]
         key = Key.ELECTION.of(election.id, "drafted", vote.id)
-        tell(tx, key, ELECTION_DRAFTED, election.id, [*list_secretary_ids(tx), *chairs])
+        ElectionDrafted(election.id).send(tx, [*list_secretary_ids(tx), *chairs], key=key)
 
 
 def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> None:
@@ -240,7 +241,7 @@ def report_answer(tx: Transaction, election: Election, candidate: Candidate, con
     if election.state is not ElectionState.NOMINATING:
         readers |= set(list_secretary_ids(tx))
     key = join_key("answer", candidate.id, consent.value, tx.now)
-    tell(tx, key, NOMINEE_ANSWERED, candidate.id, readers, candidate.seat)
+    NomineeAnswered(candidate.id, candidate.seat).send(tx, readers, key=key)
 
 
 def leave_elections(tx: Transaction, member_id: int, localizers: Localizers) -> None:

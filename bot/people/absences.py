@@ -8,8 +8,7 @@ from bot.commands.due_timers import DueTimer
 from bot.domain.instants import END_OF_DAY, to_local, write_moment
 from bot.domain.keys import Key, join_key
 from bot.facts.people import list_mandate_partners
-from bot.notifications.legacy import tell
-from bot.people.prompts import AWAY
+from bot.people.cards.absences import AbsenceChanged
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -21,7 +20,7 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
     tx.people.set(member_id, away_until=until)
     tx.absences.set(member_id, until or tx.now)
     partners = (partner.id for partner in list_mandate_partners(tx, member_id))
-    tell(tx, join_key("away", member_id, tx.now), AWAY, member_id, partners)
+    AbsenceChanged(member_id).send(tx, partners, key=join_key("away", member_id, tx.now))
     payload = {"until": until.isoformat()} if until else {}
     tx.log.append("away" if until else "back", Key.MEMBER.of(member_id), payload, member_id)
 

@@ -7,8 +7,7 @@ from bot.domain.people.codes import SESSION
 from bot.domain.people.people import Closure, IdentityKey, Platform
 from bot.facts.closed_accounts import has_way_in, is_in_question
 from bot.facts.prompts import list_secretary_ids
-from bot.notifications.legacy import tell
-from bot.people.prompts import ACCOUNT_CLOSED
+from bot.people.cards.closed_accounts import AccountClosed
 from bot.ports import Transaction
 
 _OWN_CODES = ("sign-in", "link", "link-pending", "mail-code")
@@ -45,7 +44,7 @@ def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
     asked_about = [account for account in accounts if account.is_in_chat and account.closure is Closure.ASKED]
     if len(asked_about) <= 1 and is_in_question(tx, tx.people.member(member_id)):
         secretaries = set(list_secretary_ids(tx)) - {member_id}
-        tell(tx, join_key("closed", member_id, tx.now), ACCOUNT_CLOSED, member_id, secretaries)
+        AccountClosed(member_id).send(tx, secretaries, key=join_key("closed", member_id, tx.now))
 
 
 def end_sign_ins(tx: Transaction, member_id: int) -> None:

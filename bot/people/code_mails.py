@@ -12,10 +12,15 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import list_kept_accounts
-from bot.notifications.legacy import tell
-from bot.notifications.notification import Notification
+from bot.notifications.notification import Notification, RenderContext
 from bot.people.cards import code_mails as cards
-from bot.people.prompts import MAIL_CODE, MAIL_INVITATION, MAIL_SIGN_IN, MAIL_WELCOME
+from bot.people.cards.code_mails import (
+    AddressCodeMail,
+    InvitationMail,
+    MailWithSecret,
+    SignInMail,
+    WelcomeMail,
+)
 from bot.people.signing_in import is_only_listed, make_code
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -29,11 +34,11 @@ def send_invitation(tx: Transaction, member_id: int, inviter_id: int) -> None:
     """Mails an invitation, at most once a minute to the same address, because people press twice."""
     address = hash_text(tx.people.member(member_id).mail)[:8]
     key = join_key("invitation", f"{tx.now:%Y-%m-%dT%H:%M}", address)
-    tell(tx, key, MAIL_INVITATION, member_id, [member_id], str(inviter_id), tx.now + INVITATION)
+    InvitationMail(member_id, inviter_id).send(tx, [member_id], key=key, deadline=tx.now + INVITATION)
 
 
 def welcome_secretary(tx: Transaction, member_id: int) -> None:
-    plan_mail(tx, MAIL_WELCOME, member_id, INVITATION)
+    plan_mail(tx, WelcomeMail(member_id), INVITATION)
 
 
 def send_sign_in_link(tx: Transaction, address: str, to: str = "") -> None:
@@ -43,7 +48,7 @@ def send_sign_in_link(tx: Transaction, address: str, to: str = "") -> None:
     """
     person = _find_person(tx, address)
     if person:
-        plan_mail(tx, MAIL_SIGN_IN, person.id, SIGN_IN, to)
+        plan_mail(tx, SignInMail(person.id, to), SIGN_IN)
 
 
 def _find_person(tx: Transaction, address: str) -> Member | None:
@@ -69,27 +74,35 @@ def _is_trusted(tx: Transaction, member: Member) -> bool:
     return named or is_listed or tx.mailboxes.get(member.id).address == member.mail
 
 
-def plan_mail(
-    tx: Transaction, kind: type[Notification], member_id: int, within: timedelta, to: str = ""
-) -> None:
-    key = join_key(kind.name, member_id, tx.now)
-    tx.deliveries.plan([Prompt(key, kind.name, member_id, tx.now, tx.now + within, to, member_id)])
+def plan_mail(tx: Transaction, mail: MailWithSecret, within: timedelta) -> None:
+    key = join_key(mail.name, mail.member_id, tx.now)
+    tx.deliveries.plan([mail.to_prompt(key, mail.member_id, tx.now, tx.now + within)])
 
 
 def write_code_mail(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> tuple[str, Card] | None:
+    kind = next(
+        kind
+        for kind in (AddressCodeMail, InvitationMail, SignInMail, WelcomeMail)
+        if kind.name == prompt.kind
+    )
+    return write_mail(kind.from_prompt(prompt), RenderContext.of(tx, prompt, member, l10n, url))
+
+
+def write_mail(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
     """The address and card of a mail with a new secret, stored as a hash. None after its deadline."""
-    if tx.now >= prompt.deadline:
+    tx, member = ctx.tx, ctx.reader
+    if tx.now >= ctx.deadline:
         return None
-    if prompt.kind != MAIL_CODE.name:
-        return _write_sign_in(tx, prompt, member, l10n, url) if _is_trusted(tx, member) else None
+    if not isinstance(mail, AddressCodeMail):
+        return _write_sign_in(mail, ctx) if _is_trusted(tx, member) else None
     asked = tx.mailboxes.get(member.id).asked
     if not asked:
         return None
     code = make_code()
-    tx.codes.issue(code, PROOF, {"member": member.id, "address": asked}, prompt.deadline)
-    return asked, cards.render_code(code, l10n)
+    tx.codes.issue(code, PROOF, {"member": member.id, "address": asked}, ctx.deadline)
+    return asked, cards.render_code(code, ctx.l10n)
 
 
 def make_link(url: str) -> tuple[str, str]:
@@ -102,26 +115,23 @@ def issue_link(tx: Transaction, code: str, member: Member, until: datetime, *, i
     tx.codes.issue(code, "sign-in", {"member": member.id, "address": member.mail if is_listed else ""}, until)
 
 
-def _write_sign_in(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> tuple[str, Card] | None:
+def _write_sign_in(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
     """A link for signing in. For listed people it also proves their address."""
+    tx, member, l10n = ctx.tx, ctx.reader, ctx.l10n
     listed = is_only_listed(tx, member)
-    invited = prompt.kind != MAIL_SIGN_IN.name
+    invited = not isinstance(mail, SignInMail)
     if invited and not listed:
         return None  # they have come another way
-    if prompt.kind == MAIL_INVITATION.name and member.organisation_id is None:
+    if isinstance(mail, InvitationMail) and member.organisation_id is None:
         return None  # they were removed while it waited
-    code, link = make_link(url)
-    until = prompt.deadline if invited else tx.now + SIGN_IN
+    code, link = make_link(ctx.url)
+    until = ctx.deadline if invited else tx.now + SIGN_IN
     issue_link(tx, code, member, until, is_listed=listed)
-    if prompt.kind == MAIL_WELCOME.name:
-        return member.mail, cards.render_welcome(tx, link, until, l10n)
-    if invited:
-        return member.mail, cards.render_invitation(
-            tx, member, cards.find_inviter(tx, prompt), link, until, l10n
-        )
-    return member.mail, cards.render_sign_in(f"{link}&to={quote(prompt.data)}" if prompt.data else link, l10n)
+    if isinstance(mail, SignInMail):
+        return member.mail, cards.render_sign_in(f"{link}&to={quote(mail.path)}" if mail.path else link, l10n)
+    if isinstance(mail, InvitationMail):
+        return member.mail, cards.render_invitation(tx, member, mail.find_inviter(tx), link, until, l10n)
+    return member.mail, cards.render_welcome(tx, link, until, l10n)
 
 
 def move_mail(tx: Transaction, member: Member) -> bool:
@@ -131,9 +141,9 @@ def move_mail(tx: Transaction, member: Member) -> bool:
     """
     tx.people.set(member.id, has_stopped_mail=False)  # somebody at the wrong address may have stopped it
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
-    if not list_kept_accounts(tx, member.id) and tx.deliveries.list_about((MAIL_INVITATION.name,), member.id):
-        key = join_key(MAIL_INVITATION.name, member.id, tx.now)
-        tell(tx, key, MAIL_INVITATION, member.id, [member.id], deadline=tx.now + INVITATION)
+    if not list_kept_accounts(tx, member.id) and tx.deliveries.list_about((InvitationMail.name,), member.id):
+        key = join_key(InvitationMail.name, member.id, tx.now)
+        InvitationMail(member.id).send(tx, [member.id], key=key, deadline=tx.now + INVITATION)
         return True
     accounts = [
         identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB

@@ -9,8 +9,8 @@ from bot.domain.people.delegations import Delegation, Rank, find_present_holders
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.organisations import list_people_of
-from bot.notifications.legacy import tell
-from bot.people.prompts import DELEGATE, HANDOVER_ORGANISATION
+from bot.people.cards.delegates import DelegateChanged
+from bot.people.cards.handover import OrganisationHandover
 from bot.ports import Transaction
 
 
@@ -28,9 +28,11 @@ def tell_about_delegate(tx: Transaction, mandate: Delegation, informed: Collecti
     """Tells the people of an organisation who votes for it now, and gives the new delegate a summary."""
     organisation = tx.organisations.get(mandate.organisation_id)
     readers = {m.id for m in list_people_of(tx, organisation)} - {mandate.member_id, *informed}
-    tell(tx, join_key("delegate", mandate.id, mandate.reference), DELEGATE, organisation.id, readers)
+    DelegateChanged(organisation.id).send(
+        tx, readers, key=join_key("delegate", mandate.id, mandate.reference)
+    )
     key = join_key("handover", "delegation", mandate.id)
-    tell(tx, key, HANDOVER_ORGANISATION, organisation.id, [mandate.member_id])
+    OrganisationHandover(organisation.id).send(tx, [mandate.member_id], key=key)
 
 
 def find_present_holder(

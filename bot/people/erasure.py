@@ -11,9 +11,8 @@ from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
 from bot.facts.channel_people import leave_out_erased
 from bot.facts.minutes import plan_indexing
-from bot.notifications.legacy import tell
+from bot.people.cards.own_data import ErasurePlanned
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
-from bot.people.prompts import TO_BE_FORGOTTEN
 from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.people import Mention
@@ -38,7 +37,9 @@ def schedule_erasure(tx: Transaction, person: Member, by: int | None, after: tim
     tx.erasures.request(person.id, by, due_at)
     tx.log.append("forgetting-asked", Key.MEMBER.of(person.id), {"due": due_at.isoformat()}, by)
     if by != person.id:
-        tell(tx, join_key("forgetting", person.id), TO_BE_FORGOTTEN, person.id, [person.id], deadline=due_at)
+        ErasurePlanned(person.id).send(
+            tx, [person.id], key=join_key("forgetting", person.id), deadline=due_at
+        )
     return due_at
 
 

@@ -8,9 +8,9 @@ from bot.domain import zones
 from bot.domain.people.people import Likeness, Platform, compare_members, find_profile_changes
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_account_owner, is_admitted_alone
+from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.enrolment import enrol, may_enrol_at_once
 from bot.people.merging import ask_whether_same, join_members
-from bot.people.prompts import SAME_PERSON
 from bot.people.workspaces import ask_to_admit
 from bot.phrases import Localizers
 from bot.ports import Transaction
@@ -140,9 +140,10 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
         except Refusal:  # both can vote in an open vote; it is tried again later
             return sender
         return replace(sender, member=kept, identity=replace(sender.identity, member_id=kept.id))
-    asked = {posted.prompt.data for posted in tx.deliveries.list_about((SAME_PERSON.name,), sender.member.id)}
+    questions = tx.deliveries.list_about((SamePersonSuspected.name,), sender.member.id)
+    asked = {SamePersonSuspected.from_prompt(posted.prompt).other_id for posted in questions}
     for other in candidates:
-        if str(other.id) not in asked:
+        if other.id not in asked:
             if tx.is_snapshot:
                 raise NotIntroduced
             ask_whether_same(tx, sender.member, other)

@@ -5,20 +5,19 @@ from __future__ import annotations
 from bot.domain.groups.groups import IN_CHARGE
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.organisations import Organisation, Unlisted
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal, phrase
-from bot.elections.prompts import SEAT_VACANT
+from bot.elections.cards.seats import SeatVacated
 from bot.elections.stages import leave_elections
 from bot.facts.organisations import list_people_of
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_own_actions
 from bot.groups.joining import leave_group
-from bot.notifications.legacy import tell
+from bot.people.cards.claims import ClaimRefused
+from bot.people.cards.leaving import ActionOwnerLeft, PersonLeft
 from bot.people.claims import end_claim
-from bot.people.prompts import ACTION_OWNERLESS, LEFT, REFUSED_CLAIM
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Button
@@ -72,11 +71,11 @@ def leave_organisation(
     is_last = not organisation.is_person and not list_people_of(tx, organisation)
     readers |= secretaries if was_in_charge or is_last else set()
     key = join_key("left", person.id, organisation.id, tx.now)
-    tell(tx, key, LEFT, person.id, readers - {by}, organisation_unit(organisation.id))
+    PersonLeft(person.id, organisation.id).send(tx, readers - {by}, key=key)
     for action in actions:
-        tell(tx, join_key(key, Key.ACTION.of(action.id)), ACTION_OWNERLESS, action.id, secretaries)
+        ActionOwnerLeft(action.id).send(tx, secretaries, key=join_key(key, Key.ACTION.of(action.id)))
     for seat in vacated:
-        tell(tx, join_key(key, seat.slug), SEAT_VACANT, seat.id, secretaries)
+        SeatVacated(seat.id).send(tx, secretaries, key=join_key(key, seat.slug))
     tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, by)
 
 
@@ -97,7 +96,7 @@ def end_organisation(tx: Transaction, organisation: Organisation, localizers: Lo
     _unlist(tx, organisation, by)
     for claim in tx.claims.list_open(organisation.id):
         end_claim(tx, claim)
-        tell(tx, join_key("refused", claim.id), REFUSED_CLAIM, claim.id, [claim.member_id])
+        ClaimRefused(claim.id).send(tx, [claim.member_id], key=join_key("refused", claim.id))
     for person in tx.people.list_confirmed(organisation.id):
         leave_organisation(tx, person, tx.organisations.get(organisation.id), localizers, by)
     tx.log.append(

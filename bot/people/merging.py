@@ -11,11 +11,10 @@ from bot.domain.refusal import Refusal
 from bot.facts.closed_accounts import has_way_in
 from bot.facts.merging import find_merging_obstacle, find_personal_vote
 from bot.facts.prompts import list_secretary_ids
-from bot.notifications.legacy import tell
+from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import give_up_own
-from bot.people.prompts import SAME_PERSON
 from bot.ports import Transaction
 
 
@@ -56,7 +55,7 @@ def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
 def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
     first, second = sorted((one.id, other.id))
     secretaries = list_secretary_ids(tx)
-    tell(tx, join_key("same", first, second), SAME_PERSON, one.id, secretaries, str(other.id))
+    SamePersonSuspected(one.id, other.id).send(tx, secretaries, key=join_key("same", first, second))
 
 
 def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:

@@ -4,21 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from typing import Self
 
 from bot.domain.community import Community, Setting, choose_name
 from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Phase, schedule_phases
-from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.settings import Settings, describe_settings, list_timed_profiles
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import VoteState
 from bot.facts.changes import Facts, find_outdated
 from bot.facts.prompts import NEWS_FOR, list_secretary_ids
 from bot.notifications.audience import list_everybody
-from bot.notifications.legacy import PromptKind, read_heard, tell, tell_change
+from bot.notifications.changes import ChangeNotice
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, Position, Redraw
 from bot.people.cards import community_settings as cards
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -49,24 +50,31 @@ def _hash_own_rules(community: Community, profile: Profile) -> str:
     return hash_text(repr(rules))[:12]
 
 
-def _render_new_rules(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    changed = find_outdated(read_heard(prompt), _collect_facts(tx.community))
-    votes = list(_render_votes(tx, changed, l10n))
-    if votes:
-        votes.append(l10n.text("Open votes keep their rules.", Style.MUTED))
-    if _DAY not in changed:
-        return l10n.card(l10n.words("New rules for votes"), *votes) if votes else None
-    meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
-    new_day = cards.name_new_day(tx.community, l10n)
-    return l10n.card(
-        l10n.words("A new meeting day, and new rules for votes") if votes else new_day,
-        l10n.paragraph(f"{new_day}.") if votes else None,
-        l10n.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
-        *votes,
-        l10n.button("Meetings", "meetings"),
-    )
+class CommunityRulesChanged(ChangeNotice):
+    """Tells everybody of a new meeting day or of new rules for votes."""
+
+    name = "new-rules"
+    reason = gettext_noop("Everybody hears of a new meeting day and of new rules for votes.")
+    redraw = Redraw.BUTTONS_ONLY
+    position = Position.FIRST
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        changed = find_outdated(self.heard, _collect_facts(tx.community))
+        votes = list(_render_votes(tx, changed, l10n))
+        if votes:
+            votes.append(l10n.text("Open votes keep their rules.", Style.MUTED))
+        if _DAY not in changed:
+            return l10n.card(l10n.words("New rules for votes"), *votes) if votes else None
+        meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
+        new_day = cards.name_new_day(tx.community, l10n)
+        return l10n.card(
+            l10n.words("A new meeting day, and new rules for votes") if votes else new_day,
+            l10n.paragraph(f"{new_day}.") if votes else None,
+            l10n.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
+            *votes,
+            l10n.button("Meetings", "meetings"),
+        )
 
 
 def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[Text]:
@@ -79,26 +87,36 @@ def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[
         )
 
 
-def _render_lost(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in prompt.data.split())
-    return l10n.card(
-        l10n.words("The community file has replaced a setting"),
-        l10n.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
-        *cards.render_overview(tx, l10n),
-        l10n.button("Settings", "settings"),
-    )
+class SettingsOverruled(Notification):
+    """Tells the secretariat that the community file has replaced values that were set in chat."""
+
+    name = "settings-lost"
+    audience = Audience(right=Action.ADMINISTER)
+    redraw = Redraw.BUTTONS_ONLY
+
+    settings: tuple[Setting, ...]
+
+    def render(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in self.settings)
+        return l10n.card(
+            l10n.words("The community file has replaced a setting"),
+            l10n.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
+            *cards.render_overview(ctx.tx, l10n),
+            l10n.button("Settings", "settings"),
+        )
+
+    def dump(self) -> tuple[int, str]:
+        return 0, " ".join(self.settings)
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:  # noqa: ARG003
+        known = {one.value for one in Setting}
+        return cls(tuple(Setting(key) for key in data.split() if key in known))
 
 
-NEW_RULES = PromptKind(
-    "new-rules",
-    _render_new_rules,
-    is_moment=True,
-    waits=True,
-    collects=True,
-    comes_first=True,
-    why=gettext_noop("Everybody hears of a new meeting day and of new rules for votes."),
-)
-SETTINGS_LOST = PromptKind("settings-lost", _render_lost, is_moment=True, right=Action.ADMINISTER)
+NEW_RULES = CommunityRulesChanged  # alias
+SETTINGS_LOST = SettingsOverruled  # alias
 
 
 def follow_new_rules(tx: Transaction, before: Community) -> None:
@@ -108,7 +126,7 @@ def follow_new_rules(tx: Transaction, before: Community) -> None:
     facts = _collect_facts(tx.community)
     known = _collect_facts(before)
     heard = {name: known.get(name, value) for name, value in facts.items()}  # a new profile changes no rule
-    tell_change(tx, NEW_RULES, 0, heard, facts, list_everybody(tx), tx.now + NEWS_FOR)
+    CommunityRulesChanged.send_change(tx, 0, heard, facts, list_everybody(tx), tx.now + NEWS_FOR)
 
 
 def _update_drafts(tx: Transaction, before: Community) -> None:
@@ -140,8 +158,6 @@ def _take_back_reminders(tx: Transaction, before: Community) -> None:
 def tell_lost_settings(tx: Transaction, lost: Settings) -> None:
     """Tells the secretaries of values from chat that no longer hold, unless the file says the same."""
     values = describe_settings(tx.community)
-    keys = " ".join(
-        key for key, value in lost.items() if value != values[key] or key in tx.community.overruled
-    )
+    keys = tuple(key for key, value in lost.items() if value != values[key] or key in tx.community.overruled)
     if keys:
-        tell(tx, join_key(SETTINGS_LOST.name, tx.now), SETTINGS_LOST, 0, list_secretary_ids(tx), keys)
+        SettingsOverruled(keys).send(tx, list_secretary_ids(tx), key=join_key(SettingsOverruled.name, tx.now))

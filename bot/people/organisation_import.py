@@ -24,12 +24,11 @@ from bot.facts.prompts import list_secretary_ids
 from bot.groups.joining import join_group, represent_leads
 from bot.groups.lifecycle import plan_next_step
 from bot.groups.names import make_slug
-from bot.notifications.legacy import tell
+from bot.people.cards.claims import ClaimConfirmed
 from bot.people.claims import end_waiting
 from bot.people.enrolment import enrol
 from bot.people.list_planning import index_organisations
 from bot.people.merging import ask_whether_same
-from bot.people.prompts import CONFIRMED
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 
@@ -138,7 +137,7 @@ def _confirm(tx: Transaction, member: Member, home: int | None, by: int | None) 
     if (claim := find_claim(tx, member)) and not tx.join_wishes.of_member(
         member.id
     ):  # a wish is answered too
-        tell(tx, join_key("confirmed", claim.id), CONFIRMED, claim.id, [member.id])
+        ClaimConfirmed(claim.id).send(tx, [member.id], key=join_key("confirmed", claim.id))
     if home is None:
         return enrol(tx, member)
     tx.people.set(member.id, organisation_id=home)

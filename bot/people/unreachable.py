@@ -9,7 +9,7 @@ from itertools import islice
 from bot.domain.people.people import Member, Unreachable
 from bot.facts.addresses import find_private_address
 from bot.facts.closed_accounts import list_kept_accounts
-from bot.people.prompts import MAIL_INVITATION
+from bot.people.cards.code_mails import InvitationMail
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.ports.outgoing import PromptState
@@ -41,7 +41,7 @@ def find_obstacle(tx: Transaction, member: Member, invited: Invited | None = Non
     if not accounts and not member.mail:
         return Unreachable.ADDRESSLESS
     if invited is None:
-        mails = tx.deliveries.list_about((MAIL_INVITATION.name,), member.id)
+        mails = tx.deliveries.list_about((InvitationMail.name,), member.id)
         fate: str = mails[-1].fate if mails else ""
     else:
         _, fate = invited.get(member.id, (None, ""))
@@ -61,5 +61,5 @@ def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, Unrea
 
 
 def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, Unreachable]]:
-    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    invited = tx.deliveries.latest_by_member(InvitationMail.name)
     return [(member, why) for member in members if (why := find_obstacle(tx, member, invited))]

@@ -12,8 +12,12 @@ from bot.domain.people.people import IdentityKey, Unreachable
 from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.prompts import list_secretary_ids, replan_prompts
 from bot.notifications.audience import list_secretaries
-from bot.notifications.legacy import tell
-from bot.people.prompts import ADMITTED, CONNECTION_CUT, SECRET_EXPIRES, WORKSPACE_WAITS
+from bot.people.cards.workspaces import (
+    ClientSecretExpiring,
+    ConnectionCut,
+    WorkspaceAdmitted,
+    WorkspaceWaiting,
+)
 from bot.ports import Transaction
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation, Tenant
@@ -39,7 +43,7 @@ def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
     tenant = expect(tx.tenants.get(*connection))
     if tenant.admitted_at is None:
         secretaries = [asked.member.id for asked in list_secretaries(tx)]
-        tell(tx, join_key("installed", tenant.id), WORKSPACE_WAITS, tenant.id, secretaries)
+        WorkspaceWaiting(tenant.id).send(tx, secretaries, key=join_key("installed", tenant.id))
     return tenant
 
 
@@ -52,7 +56,7 @@ def admit_workspace(tx: Transaction, connection: Connection, owner_id: int | Non
     if has_waited:
         keys = (IdentityKey(platform, key, user) for user in tx.accounts.list_ids(platform, key))
         waiting = {account.member_id for account in map(tx.accounts.get, keys) if account} - {by}
-        tell(tx, join_key("admitted", tenant.id), ADMITTED, tenant.id, waiting)
+        WorkspaceAdmitted(tenant.id).send(tx, waiting, key=join_key("admitted", tenant.id))
     tx.log.append("tenant-admitted", Key.TENANT.of(tenant.id), {"platform": platform.value, "key": key}, by)
 
 
@@ -98,17 +102,11 @@ def tell_about_cuts(tx: Transaction) -> None:
     replan_prompts(tx)  # writes to `senders` cause no planning
     secretaries = [asked.member.id for asked in list_secretaries(tx)]
     for (platform, tenant), cut in tx.senders.list_broken().items():
-        place = join_key(platform.value, tenant)
-        tell(
-            tx,
-            join_key("cut", place, f"{cut.since:%Y-%m-%dT%H:%M:%S}"),
-            CONNECTION_CUT,
-            0,
-            secretaries,
-            place,
-        )
+        key = join_key("cut", join_key(platform.value, tenant), f"{cut.since:%Y-%m-%dT%H:%M:%S}")
+        ConnectionCut(platform, tenant).send(tx, secretaries, key=key)
 
 
 def warn_about_secrets(tx: Transaction) -> None:
     for secret in list_expiring_secrets(tx):
-        tell(tx, secret.key, SECRET_EXPIRES, 0, list_secretary_ids(tx), secret.key, secret.expires_at)
+        warning = ClientSecretExpiring(secret.key)
+        warning.send(tx, list_secretary_ids(tx), key=secret.key, deadline=secret.expires_at)

@@ -8,8 +8,9 @@ from bot.commands.context import Context
 from bot.domain.community import choose_name
 from bot.domain.people.delegations import Place, read_unit_id, seat_unit
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.people import list_places
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Redraw
 from bot.people.cards.delegates import name_body
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -47,28 +48,39 @@ def render_absence(tx: Transaction, member: Member, l10n: Localizer) -> tuple[tu
     return ((l10n.words("Away until"), l10n.say("{at}", at=until)),) if until else ()
 
 
-def render_absence_notice(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Tells somebody with the same mandate that its holder is away or back."""
-    absent = tx.people.member(prompt.subject_id)
-    until = absent.find_absence_end(tx.now)
-    if until is None:
-        title = l10n.words("{person} is back.", person=absent.name)
-        headline = []
-    else:
-        title = l10n.words("{person} is away", person=absent.name)
-        mine = [h.unit for h in describe_mandates(tx, absent.id, l10n) if h.place.alternate_id == member.id]
-        headline = [
-            l10n.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
-            *(
-                l10n.text(
-                    "Until then you stand in for {unit}: you vote and get the reminders.", unit=Strong(unit)
-                )
-                for unit in dict.fromkeys(mine)
-            ),
-        ]
-    return l10n.card(title, *headline, l10n.button("See votes", "votes"))
+class AbsenceChanged(Notification):
+    """Tells those who share a mandate with somebody that this person is away or back."""
+
+    name = "away"
+    redraw = Redraw.BUTTONS_ONLY
+
+    member_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        absent = tx.people.member(self.member_id)
+        until = absent.find_absence_end(tx.now)
+        if until is None:
+            title = l10n.words("{person} is back.", person=absent.name)
+            headline = []
+        else:
+            title = l10n.words("{person} is away", person=absent.name)
+            mine = [
+                h.unit
+                for h in describe_mandates(tx, absent.id, l10n)
+                if h.place.alternate_id == ctx.reader.id
+            ]
+            headline = [
+                l10n.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
+                *(
+                    l10n.text(
+                        "Until then you stand in for {unit}: you vote and get the reminders.",
+                        unit=Strong(unit),
+                    )
+                    for unit in dict.fromkeys(mine)
+                ),
+            ]
+        return l10n.card(title, *headline, l10n.button("See votes", "votes"))
 
 
 def render_stand_in(ctx: Context, mandate: Held) -> Text:

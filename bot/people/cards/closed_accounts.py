@@ -4,28 +4,49 @@ from __future__ import annotations
 
 from bot.commands.proposals import EDIT
 from bot.domain.people.people import Member, Unreachable
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.facts.closed_accounts import has_way_in, is_in_question, list_closed_accounts
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, ToDo
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Actions, Button, Card, Element, Spans, Strong, Style
 
 
-def render_question(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str, *, mails: bool = True
-) -> Card | None:
-    person = tx.people.member(prompt.subject_id)
-    if not is_in_question(tx, person):
-        return None
-    return l10n.card(
-        _word_question(tx, person, l10n),
-        l10n.paragraph(*_explain_question(tx, person, l10n)),
-        *_offer_leaving(tx, person, l10n, Style.PRIMARY),
-        _offer_staying(tx, person, l10n, mails=mails),
-    )
+class AccountClosed(Notification):
+    """Asks the secretariat whether somebody has left, after a platform has closed their account."""
+
+    name = "account-closed"
+    audience = Audience(right=Action.ADMINISTER)
+    to_do = ToDo.ON_DESK
+
+    member_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        person = tx.people.member(self.member_id)
+        if not is_in_question(tx, person):
+            return None
+        return l10n.card(
+            _word_question(tx, person, l10n),
+            l10n.paragraph(*_explain_question(tx, person, l10n)),
+            *_offer_leaving(tx, person, l10n, Style.PRIMARY),
+            _offer_staying(tx, person, l10n, mails=ctx.has_mail_server),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        person = ctx.tx.people.member(self.member_id)
+        if person.organisation_id is None:
+            return l10n.card(l10n.words("{person} has left", person=person.name))
+        is_back = not list_closed_accounts(ctx.tx, person.id)
+        return l10n.card(
+            l10n.words("{person} stays", person=person.name),
+            l10n.text("The account is open again.") if is_back else None,
+        )
 
 
 def render_entry(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> tuple[Element, ...]:
@@ -34,17 +55,6 @@ def render_entry(tx: Transaction, person: Member, l10n: Localizer, *, mails: boo
     return (
         l10n.paragraph(question, " ", *_explain_question(tx, person, l10n)),
         Actions((*_offer_leaving(tx, person, l10n), _offer_staying(tx, person, l10n, mails=mails))),
-    )
-
-
-def render_outcome(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    person = tx.people.member(prompt.subject_id)
-    if person.organisation_id is None:
-        return l10n.card(l10n.words("{person} has left", person=person.name))
-    is_back = not list_closed_accounts(tx, person.id)
-    return l10n.card(
-        l10n.words("{person} stays", person=person.name),
-        l10n.text("The account is open again.") if is_back else None,
     )
 
 

@@ -5,18 +5,86 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
+from typing import Self
 
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.people.mail import InvitationProgress
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.domain.refusal import to_type
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
+from bot.notifications.audience import INVITATION_KIND
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, Timing
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Strong, Style, Text, link_button
+
+
+class MailWithSecret(Notification):
+    """An email with a code or a link, which `bot.people.code_mails` writes when it is sent."""
+
+    audience = Audience(right=Action.HELP)
+    has_secret = True
+
+    member_id: int
+
+
+class AddressCodeMail(MailWithSecret):
+    """Sends a code to the address that a member wants to prove."""
+
+    name = "mail-code"
+    topic = gettext_noop("A code for your mail address")
+    reason = gettext_noop("If you have not asked for it, do nothing: no mail will come here.")
+    timing = Timing.URGENT
+
+
+class SignInMail(MailWithSecret):
+    """Sends a link to somebody who has asked to sign in."""
+
+    name = "mail-sign-in"
+    topic = gettext_noop("Your link to sign in")
+    reason = gettext_noop("If you have not asked for it, do nothing: nobody is signed in.")
+    timing = Timing.URGENT
+
+    path: str = ""
+    """the page that the link leads to"""
+
+
+class WelcomeMail(MailWithSecret):
+    """Sends a link to the first secretary, once Plenary is set up."""
+
+    name = "mail-welcome"
+    topic = gettext_noop("Your link to sign in")
+    reason = gettext_noop("You get this because Plenary was set up with your address.")
+
+
+class InvitationMail(MailWithSecret):
+    """Invites somebody whom the secretariat has listed."""
+
+    name = INVITATION_KIND
+    topic = gettext_noop("Your invitation")
+
+    inviter_id: int | None = None
+
+    def find_inviter(self, tx: Transaction) -> Member | None:
+        """Who has invited. Invitations of earlier versions do not say, and the person may be gone."""
+        if self.inviter_id is not None:
+            with suppress(LookupError):
+                return tx.people.member(self.inviter_id)
+        return None
+
+    def explain(self, ctx: RenderContext) -> Text:
+        inviter = self.find_inviter(ctx.tx)
+        if inviter and inviter.mail:
+            return ctx.l10n.text("Not you? Ignore this mail, or write to {address}.", address=inviter.mail)
+        return ctx.l10n.text("Not you? Ignore this mail.")
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:
+        return cls(subject_id, int(data) if data.isdecimal() else None)
 
 
 def render_sign_in(link: str, l10n: Localizer) -> Card:
@@ -25,13 +93,6 @@ def render_sign_in(link: str, l10n: Localizer) -> Card:
         Actions((link_button(l10n.words("Sign in"), link, Style.PRIMARY),)),
         l10n.text("It signs you in. It works once, for 10 minutes. Do not share it.", Style.MUTED),
     )
-
-
-def find_inviter(tx: Transaction, prompt: Prompt) -> Member | None:
-    """Who has invited. Invitations of earlier versions do not say, and the person may be gone."""
-    with suppress(LookupError, ValueError):
-        return tx.people.member(int(prompt.data))
-    return None
 
 
 def render_invitation(
@@ -99,13 +160,6 @@ def _offer_link(label: str, link: str, until: datetime, l10n: Localizer) -> tupl
         Actions((link_button(label, link, Style.PRIMARY),)),
         l10n.text("The link works once, until {at}.", Style.MUTED, at=until),
     )
-
-
-def explain_invitation(tx: Transaction, prompt: Prompt, _: Member, l10n: Localizer) -> Text:
-    inviter = find_inviter(tx, prompt)
-    if inviter and inviter.mail:
-        return l10n.text("Not you? Ignore this mail, or write to {address}.", address=inviter.mail)
-    return l10n.text("Not you? Ignore this mail.")
 
 
 def render_welcome(tx: Transaction, link: str, until: datetime, l10n: Localizer) -> Card:

@@ -6,11 +6,13 @@ from collections.abc import Iterator
 
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.facts.merging import find_merging_obstacle
 from bot.facts.organisations import has_organisations, list_mandates_held
 from bot.facts.people import describe_member, find_account_owner, name_own_organisation
-from bot.phrases import Localizer
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, Redraw, ToDo
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Fields, Strong, Style, Text
 
@@ -56,28 +58,38 @@ def render_entry(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
     return l10n.fields(((label, words) for label, words in pairs if words))
 
 
-def render_same_person(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    first = tx.people.member(prompt.subject_id)
-    other = tx.people.member(int(prompt.data))
-    return l10n.card(
-        l10n.words(
-            "Are {one} and {other} one person?",
-            one=describe_member(tx, first),
-            other=describe_member(tx, other),
-        ),
-        l10n.text("{person} has the mail address of somebody on the register.", person=Strong(first.name)),
-        *_list_foreign_workspaces(tx, first, other, l10n),
-        *render_pair(tx, first, other, l10n),
-        l10n.text("If they are two people, do nothing.", Style.MUTED),
-    )
+class SamePersonSuspected(Notification):
+    """Asks the secretariat whether two entries with the same mail address are one person."""
 
+    name = "same-person"
+    topic = gettext_noop("Is this one person?")
+    audience = Audience(right=Action.ADMINISTER)
+    to_do = ToDo.LISTED
 
-def render_same_person_over(
-    _tx: Transaction, _prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card:
-    return l10n.card(l10n.words("Is this one person?"), l10n.text("The two accounts are joined now."))
+    member_id: int
+    other_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        first = tx.people.member(self.member_id)
+        other = tx.people.member(self.other_id)
+        return l10n.card(
+            l10n.words(
+                "Are {one} and {other} one person?",
+                one=describe_member(tx, first),
+                other=describe_member(tx, other),
+            ),
+            l10n.text(
+                "{person} has the mail address of somebody on the register.", person=Strong(first.name)
+            ),
+            *_list_foreign_workspaces(tx, first, other, l10n),
+            *render_pair(tx, first, other, l10n),
+            l10n.text("If they are two people, do nothing.", Style.MUTED),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        return l10n.card(l10n.words("Is this one person?"), l10n.text("The two accounts are joined now."))
 
 
 def _list_foreign_workspaces(
@@ -93,14 +105,22 @@ def _list_foreign_workspaces(
         )
 
 
-def render_link_request(
-    tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Asks whether the account that entered a code belongs to the same person, until the code is gone."""
-    if tx.codes.peek(join_key("pending", member.id), "link-pending") is None:
-        return None
-    return l10n.card(
-        l10n.words("Link an account"),
-        l10n.text("Somebody entered your linking code from another account. Was that you?"),
-        l10n.button("See and confirm", "link", "pending", style=Style.PRIMARY),
-    )
+class AccountLinkRequested(Notification):
+    """Asks a member whether the account that entered their code is theirs, until the code is gone."""
+
+    name = "link"
+    topic = gettext_noop("Link an account")
+    audience = Audience(right=Action.HELP)
+    redraw = Redraw.BUTTONS_ONLY
+
+    member_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        if ctx.tx.codes.peek(join_key("pending", ctx.reader.id), "link-pending") is None:
+            return None
+        return l10n.card(
+            l10n.words("Link an account"),
+            l10n.text("Somebody entered your linking code from another account. Was that you?"),
+            l10n.button("See and confirm", "link", "pending", style=Style.PRIMARY),
+        )

@@ -5,8 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.people.people import OFFICES, Member
+from bot.domain.policy import Action
 from bot.facts.elections import name_held_seats, name_seat
-from bot.phrases import Cell, Localizer
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
+from bot.phrases import Cell, Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Strong
 
@@ -40,3 +43,16 @@ def render_elected_offices(tx: Transaction, member: Member, l10n: Localizer) -> 
             yield l10n.text("This stays as it is: {seats}.", seats=Strong(name_seat(tx, seat.slug, l10n)))
             change = l10n.button("Name somebody else", "seat", seat.slug, form=True)
             yield Actions((change, l10n.button("Make it vacant", "vacate", seat.slug, form=True)))
+
+
+class OfficeChanged(Notification):
+    """Tells somebody which offices they hold, after they got or lost one."""
+
+    name = "office"
+    topic = gettext_noop("Offices")
+    audience = Audience(right=Action.HELP)
+
+    member_id: int
+
+    def render(self, ctx: RenderContext) -> Card:
+        return render_offices(ctx.tx, ctx.reader, ctx.l10n)

@@ -8,8 +8,10 @@ from datetime import timedelta
 from bot.commands.access import find_actor
 from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, Kept
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.facts.people import name_organisation
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
@@ -111,27 +113,34 @@ def render_consequences(l10n: Localizer) -> Fields:
     return l10n.fields(pairs)
 
 
-def render_erasure_notice(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Warns somebody of an erasure that they did not ask for. None once it is cancelled."""
-    erasure = tx.erasures.get(member.id)
-    if erasure is None or erasure.done_at or erasure.due_at != prompt.deadline:
-        return None
-    why = (
-        l10n.text(
-            "You have not been here for {time}.", time=write_period(tx.community.keep[Kept.PEOPLE], l10n)
+class ErasurePlanned(Notification):
+    """Warns somebody of an erasure that they did not ask for, unless it is cancelled."""
+
+    name = "to-be-forgotten"
+    topic = gettext_noop("An erasure of your data was planned")
+    audience = Audience(right=Action.HELP)
+
+    member_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        erasure = tx.erasures.get(ctx.reader.id)
+        if erasure is None or erasure.done_at or erasure.due_at != ctx.deadline:
+            return None
+        why = (
+            l10n.text(
+                "You have not been here for {time}.", time=write_period(tx.community.keep[Kept.PEOPLE], l10n)
+            )
+            if erasure.asked_by is None
+            else l10n.text("{person} asked for it.", person=tx.people.member(erasure.asked_by).name)
         )
-        if erasure.asked_by is None
-        else l10n.text("{person} asked for it.", person=tx.people.member(erasure.asked_by).name)
-    )
-    buttons = (
-        l10n.button("Keep me", "keep", style=Style.PRIMARY),
-        l10n.button("What is kept", "my data"),
-    )
-    headline = l10n.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
-    offered = () if _is_shut_out(tx, member) else buttons
-    return l10n.card(l10n.words("You will be forgotten here"), headline, why, *offered)
+        buttons = (
+            l10n.button("Keep me", "keep", style=Style.PRIMARY),
+            l10n.button("What is kept", "my data"),
+        )
+        headline = l10n.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
+        offered = () if _is_shut_out(tx, ctx.reader) else buttons
+        return l10n.card(l10n.words("You will be forgotten here"), headline, why, *offered)
 
 
 def _is_shut_out(tx: Transaction, member: Member) -> bool:

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from typing import Self
+
 from bot.domain.community import choose_name
-from bot.domain.people.people import Member, Platform
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.keys import join_key
+from bot.domain.people.people import Platform
+from bot.domain.policy import Action
 from bot.facts.client_secrets import ClientSecret, list_expiring_secrets
-from bot.phrases import Localizer
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, Redraw
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL, Connection
 from bot.ports.outgoing import BrokenConnection
@@ -14,32 +19,63 @@ from bot.ports.people import Tenant
 from bot.views import Card, Strong, Style, Text
 
 
-def render_cut(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card | None:
-    """Tells the secretariat that a connection is cut; None once it works again."""
-    platform, tenant = prompt.data.split(":", 1)
-    connection = Platform(platform), tenant
-    cut = tx.senders.list_broken().get(connection)
-    if cut is None:
-        return None
-    if connection == BY_MAIL:
-        title = l10n.words("My mail does not go out")
-        headline = l10n.text("Since {at} the mail server takes nothing from me.", at=cut.since)
-    else:
-        title = l10n.words("A workspace is cut off")
-        headline = l10n.text(
-            "Since {at} nobody in {workspace} gets anything from me.",
-            at=cut.since,
-            workspace=Strong(name_workspace(tx.tenants.get(*connection), connection[0], l10n)),
-        )
-    return l10n.card(title, headline, *explain_repair(connection, cut, l10n))
+class ConnectionCut(Notification):
+    """Tells the secretariat that a connection is cut, until it works again."""
+
+    name = "connection-cut"
+    topic = gettext_noop("A connection was cut")
+    audience = Audience(right=Action.ADMINISTER)
+
+    platform: Platform
+    tenant: str
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        connection = self.platform, self.tenant
+        cut = ctx.tx.senders.list_broken().get(connection)
+        if cut is None:
+            return None
+        if connection == BY_MAIL:
+            title = l10n.words("My mail does not go out")
+            headline = l10n.text("Since {at} the mail server takes nothing from me.", at=cut.since)
+        else:
+            title = l10n.words("A workspace is cut off")
+            headline = l10n.text(
+                "Since {at} nobody in {workspace} gets anything from me.",
+                at=cut.since,
+                workspace=Strong(name_workspace(ctx.tx.tenants.get(*connection), connection[0], l10n)),
+            )
+        return l10n.card(title, headline, *explain_repair(connection, cut, l10n))
+
+    def dump(self) -> tuple[int, str]:
+        return 0, join_key(self.platform.value, self.tenant)
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:  # noqa: ARG003
+        platform, tenant = data.split(":", 1)
+        return cls(Platform(platform), tenant)
 
 
-def render_expiring_secret(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Warns the secretariat; None once the settings have another date."""
-    secret = next((secret for secret in list_expiring_secrets(tx) if secret.key == prompt.data), None)
-    return l10n.card(describe_expiry(tx, secret, l10n), explain_renewal(l10n)) if secret else None
+class ClientSecretExpiring(Notification):
+    """Warns the secretariat that a client secret expires, until the settings have another date."""
+
+    name = "secret-expires"
+    topic = gettext_noop("A secret had to be renewed")
+    audience = Audience(right=Action.ADMINISTER)
+
+    secret_key: str
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        secret = next((one for one in list_expiring_secrets(ctx.tx) if one.key == self.secret_key), None)
+        return l10n.card(describe_expiry(ctx.tx, secret, l10n), explain_renewal(l10n)) if secret else None
+
+    def dump(self) -> tuple[int, str]:
+        return 0, self.secret_key
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:  # noqa: ARG003
+        return cls(data)
 
 
 def describe_expiry(tx: Transaction, secret: ClientSecret, l10n: Localizer) -> str:
@@ -77,18 +113,26 @@ def explain_repair(connection: Connection, cut: BrokenConnection, l10n: Localize
     return remedy, l10n.text("The platform says: {reason}", Style.MUTED, reason=cut.reason)
 
 
-def render_waiting_workspace(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    tenant = next((waiting for waiting in tx.tenants.list_waiting() if waiting.id == prompt.subject_id), None)
-    if tenant is None:
-        return None
-    name = name_workspace(tenant, tenant.platform, l10n)
-    return l10n.card(
-        l10n.words("{workspace} wants to take part", workspace=name),
-        l10n.text("Somebody there has installed me. Until you admit it, its people only see the help."),
-        l10n.button("Admit", "admit", tenant.key, style=Style.PRIMARY),
-    )
+class WorkspaceWaiting(Notification):
+    """Asks the secretariat to admit a workspace in which somebody has installed the app."""
+
+    name = "workspace-waits"
+    topic = gettext_noop("A workspace wanted to take part")
+    audience = Audience(right=Action.ADMINISTER)
+
+    tenant_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        tenant = next((one for one in ctx.tx.tenants.list_waiting() if one.id == self.tenant_id), None)
+        if tenant is None:
+            return None
+        name = name_workspace(tenant, tenant.platform, l10n)
+        return l10n.card(
+            l10n.words("{workspace} wants to take part", workspace=name),
+            l10n.text("Somebody there has installed me. Until you admit it, its people only see the help."),
+            l10n.button("Admit", "admit", tenant.key, style=Style.PRIMARY),
+        )
 
 
 def render_greeting(tx: Transaction, workspace: str, *, admitted: bool, l10n: Localizer) -> Card:
@@ -109,10 +153,19 @@ def render_greeting(tx: Transaction, workspace: str, *, admitted: bool, l10n: Lo
     return l10n.card(l10n.words("I am installed"), done, after)
 
 
-def render_admitted(tx: Transaction, _prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
+class WorkspaceAdmitted(Notification):
     """Tells somebody who had to wait that their workspace is admitted."""
-    community = choose_name(tx.community.names, l10n.language)
-    return l10n.card(
-        l10n.words("You can now take part in {community}", community=community),
-        l10n.button("My to-do list", "home", style=Style.PRIMARY),
-    )
+
+    name = "admitted"
+    audience = Audience(right=Action.HELP)
+    redraw = Redraw.BUTTONS_ONLY
+
+    tenant_id: int
+
+    def render(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        community = choose_name(ctx.tx.community.names, l10n.language)
+        return l10n.card(
+            l10n.words("You can now take part in {community}", community=community),
+            l10n.button("My to-do list", "home", style=Style.PRIMARY),
+        )

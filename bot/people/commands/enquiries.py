@@ -13,8 +13,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.text_limits import check_text
 from bot.facts.prompts import list_secretary_ids
-from bot.notifications.legacy import tell
-from bot.people.prompts import ENQUIRY, ENQUIRY_REPLY
+from bot.people.cards.enquiries import EnquiryAnswered, EnquiryReceived
 from bot.requests import Reply
 
 router = Router()
@@ -50,7 +49,7 @@ def contact(ctx: Context) -> Reply:
                 "You have written {count} times today.", count=len(waiting), remedy="Wait for a reply first."
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
-        tell(ctx.tx, Key.ENQUIRY.of(enquiry.id), ENQUIRY, enquiry.id, secretaries)
+        EnquiryReceived(enquiry.id).send(ctx.tx, secretaries, key=Key.ENQUIRY.of(enquiry.id))
         title = ctx.l10n.words("Send this to the secretariat?")
         ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send the message"))
     return ctx.show(
@@ -95,6 +94,6 @@ def reply(ctx: Context) -> Reply:
     title = ctx.l10n.words("Send this to {person}?", person=writer.name)
     ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send the reply"))
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
-    tell(ctx.tx, Key.ENQUIRY.of(enquiry.id, "reply"), ENQUIRY_REPLY, enquiry.id, [writer.id])
+    EnquiryAnswered(enquiry.id).send(ctx.tx, [writer.id], key=Key.ENQUIRY.of(enquiry.id, "reply"))
     title = ctx.l10n.words("{person} gets your reply", person=writer.name)
     return ctx.show(title, ctx.l10n.paragraph(text))
