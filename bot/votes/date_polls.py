@@ -2,50 +2,99 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from dataclasses import replace
+
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.facts.groups import list_member_ids
+from bot.facts.groups import is_in_poll, list_member_ids
 from bot.facts.prompts import NEWS_FOR
-from bot.notifications.legacy import PromptKind, tell
-from bot.phrases import Localizer, gettext_noop
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Timing
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
-from bot.views import Text
-from bot.votes.cards import quick_polls as cards
+from bot.views import Actions, Button, Card, Text
+from bot.votes.cards.quick_polls import render_private
 
-_TOPIC = gettext_noop("Quick poll")
+
+class DatePollNotice(Notification):
+    """A poll for a date as a private message."""
+
+    topic = gettext_noop("Quick poll")
+    timing = Timing.IN_WORKING_HOURS
+
+    poll_id: int
+
+    def _render_poll(self, ctx: RenderContext) -> Card | None:
+        """A private message is in its reader's zone already."""
+        poll = ctx.tx.quick_polls.get(self.poll_id)
+        if poll is None or not is_in_poll(ctx.tx, poll, ctx.reader):
+            return None
+        return replace(render_private(ctx.tx, poll, ctx.l10n, ctx.reader.id), own=None)
+
+
+class DatePollOpened(DatePollNotice):
+    """Asks a group's people for a date, until they have answered or the poll closes."""
+
+    name = "date-asked"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        poll = ctx.tx.quick_polls.get(self.poll_id)
+        if (
+            poll is None
+            or not poll.is_open(ctx.tx.now)
+            or ctx.tx.quick_polls.get_answer(poll.id, ctx.reader.id)
+        ):
+            return None
+        return self._render_poll(ctx)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return self._render_poll(ctx)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        group = ctx.tx.groups.get(_get_group_id(ctx.tx, self.poll_id))
+        return ctx.l10n.text("You are in {group}, which is looking for a date.", group=group)
+
+    def adapt_for_mail(self, ctx: RenderContext, card: Card) -> Card:
+        """Each link names its date, because a mail has one reader and enough room."""
+        poll = expect(ctx.tx.quick_polls.get(self.poll_id))
+
+        def name_date(button: Button) -> Button:
+            at = poll.instants.get(int(button.args[1])) if button.command == "answer" else None
+            if at is None:
+                return button
+            return replace(button, label=f"{button.label} · {ctx.l10n.day_and_hour(at, ctx.reader.zone)}")
+
+        body = (
+            replace(part, buttons=tuple(map(name_date, part.buttons))) if isinstance(part, Actions) else part
+            for part in card.body
+        )
+        return replace(card, body=tuple(body))
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
+        return (_get_group_id(tx, subject_id),)
+
+
+class DatePollClosed(DatePollNotice):
+    """Tells the person who asked for a date the result, when the time has run out."""
+
+    name = "date-found"
+    reason = gettext_noop("You asked this question.")
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        return self._render_poll(ctx)
 
 
 def _get_group_id(tx: Transaction, poll_id: int) -> int:
     return expect(expect(tx.quick_polls.get(poll_id)).group_id)
 
 
-def _explain_request(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
-    group = tx.groups.get(_get_group_id(tx, prompt.subject_id))
-    return l10n.text("You are in {group}, which is looking for a date.", group=group)
-
-
-DATE_ASKED = PromptKind(
-    "date-asked",
-    cards.render_request,
-    afterwards=cards.render_message,
-    topic=_TOPIC,
-    why=_explain_request,
-    waits=True,
-    by_mail=cards.adapt_for_mail,
-    channels=lambda tx, poll_id: (_get_group_id(tx, poll_id),),
-)
-DATE_FOUND = PromptKind(
-    "date-found", cards.render_message, topic=_TOPIC, why=gettext_noop("You asked this question."), waits=True
-)
-
-
 def ask_for_date(tx: Transaction, poll: QuickPoll) -> None:
     """Sends a poll to the people of its group who are in none of its channels."""
     people = list_member_ids(tx, expect(poll.group_id)) - {poll.asker_id}
-    tell(tx, Key.POLL.of(poll.id, "asked"), DATE_ASKED, poll.id, people, deadline=poll.closes_at)
+    DatePollOpened(poll.id).send(tx, people, key=Key.POLL.of(poll.id, "asked"), deadline=poll.closes_at)
 
 
 def tell_date(tx: Transaction, poll: QuickPoll) -> None:
@@ -53,4 +102,8 @@ def tell_date(tx: Transaction, poll: QuickPoll) -> None:
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
         key = Key.POLL.of(poll.id, "found")
         deadline = min([tx.now + NEWS_FOR, *(at for at in poll.instants.values() if at > tx.now)])
-        tell(tx, key, DATE_FOUND, poll.id, [poll.asker_id], deadline=deadline)
+        DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)
+
+
+DATE_ASKED = DatePollOpened  # alias
+DATE_FOUND = DatePollClosed  # alias

@@ -2,60 +2,120 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
-from bot.domain.community import PromptRule
-from bot.domain.profiles import Kind
+from bot.domain.people.people import Member
+from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import Deadline
+from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
 from bot.facts.prompts import NEWS_FOR
 from bot.notifications.audience import Recipient, list_people_in, list_recipients
-from bot.notifications.legacy import OldReminder
-from bot.notifications.reminder import History, PlanningContext
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway
+from bot.notifications.reminder import PlanningContext, Reminder
+from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.votes.cards import group_notices, notices
-from bot.votes.prompts import CALLED, VOTE
+from bot.views import Card, Spans, Text, join_sentences
+from bot.votes.cards.consensus import say_call_end
+from bot.votes.cards.consensus_notices import ConsensusCallOpened
+from bot.votes.cards.notice_bases import ExpiringVoteNotice
+from bot.votes.cards.own_ballots import render_own_view
+from bot.votes.cards.questions import build_details_button, name_question, say_who_decides
+from bot.votes.reminders import VoteReminder
 
 
-def _list_group_votes(tx: Transaction) -> Iterator[Deadline]:
-    """The deadline is after the close, so that a short vote wakes nobody who has nothing to do in it."""
-    for vote in facts.list_open_votes(tx):
-        if vote.opened_at and vote.group_id != tx.groups.plenary.id:
-            yield Deadline(vote.id, vote.opened_at, vote.closes_at + NEWS_FOR)
+class GroupVoteOpened(ExpiringVoteNotice, Reminder):
+    """Tells a group's members about its open vote, if they are not asked to cast it."""
+
+    name = facts.GROUP_NOTICE
+    audience = Audience(if_away=IfAway.SKIP, is_optional=True)
+    whom = "members"
+    has_start = True
+    asks_nothing = True
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        """The deadline is after the close, so that a short vote wakes nobody who has nothing to do in it."""
+        for vote in facts.list_open_votes(tx):
+            if vote.opened_at and vote.group_id != tx.groups.plenary.id:
+                yield Deadline(vote.id, vote.opened_at, vote.closes_at + NEWS_FOR)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        tx = ctx.tx
+        vote = facts.read_vote(tx, ctx.deadline.subject_id)
+        people = list_people_in(tx, vote.group_id) - {facts.find_opener(tx, vote)}
+        kinds = (cls.name, *VoteReminder.list_names(), *ConsensusCallOpened.list_names())
+        people -= {*tx.messages.list_readers(kinds, vote.id)}
+        if not people:
+            return []
+        if vote.rule.kind is Kind.CONSENSUS:
+            aware = facts.list_asked(tx, vote)
+        else:
+            aware = {one.member.id for one in VoteReminder.recipients(ctx) if one.since <= tx.now}
+            aware |= {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
+        return list_recipients(tx, people - aware)
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
+        return (facts.read_vote(tx, subject_id).group_id,)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """An open vote, and who votes for the reader. If that becomes the reader, it is their ballot."""
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        if vote is None:
+            return None
+        question = name_question(vote.rule, l10n)
+        if vote.rule.kind is Kind.CONSENSUS:
+            title = question
+            words = (*say_who_decides(tx, vote, l10n), l10n.words(": "), *say_call_end(tx, vote, l10n), ".")
+        else:
+            acting = tx.voters.find_unit_of(vote, ctx.reader.id)
+            if acting and facts.is_asked(tx, vote, acting[0], ctx.reader):
+                return render_own_view(tx, vote, acting[0], ctx.reader, l10n, ctx.url)
+            group = tx.groups.get(vote.group_id).title_in(l10n.language)
+            title = l10n.words("{group} votes: {question}", group=group, question=question)
+            words = _say_who_votes(tx, vote, acting[0] if acting else _find_unit(tx, vote, ctx.reader), l10n)
+        return l10n.card(
+            title,
+            l10n.paragraph(*words),
+            l10n.button("Comment", "comment", stamp_number(vote), form=True),
+            build_details_button(vote, l10n),
+        )
+
+    def explain(self, ctx: RenderContext) -> Text:
+        group = ctx.tx.groups.get(facts.read_vote(ctx.tx, self.vote_id).group_id)
+        return ctx.l10n.text("You get this because you take part in {community}.", community=group)
 
 
-def _list_unaware(tx: Transaction, deadline: Deadline, rule: PromptRule, history: History) -> list[Recipient]:
-    vote = facts.read_vote(tx, deadline.subject_id)
-    people = list_people_in(tx, vote.group_id) - {facts.find_opener(tx, vote)}
-    people -= {
-        *tx.messages.list_readers((facts.GROUP_NOTICE, *VOTE.list_names(), *CALLED.list_names()), vote.id)
-    }
-    if not people:
-        return []
-    if vote.rule.kind is Kind.CONSENSUS:
-        aware = facts.list_asked(tx, vote)
-    else:
-        aware = {
-            one.member.id
-            for one in VOTE.recipients(PlanningContext(tx, deadline, rule, history))
-            if one.since <= tx.now
-        }
-        aware |= {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
-    return list_recipients(tx, people - aware)
+def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
+    """The member's organisation, if it is on the roll."""
+    if vote.rule.body != Body.GROUP or vote.rule.personal or member.organisation_id is None:
+        return None
+    return tx.rolls.get_unit(vote.id, facts.find_voting_unit(tx, member.organisation_id).id)
 
 
-GROUP_VOTE = OldReminder(
-    facts.GROUP_NOTICE,
-    group_notices.render_notice,
-    afterwards=notices.render_vote_over,
-    topic=VOTE.topic,
-    deadlines=_list_group_votes,
-    readers=_list_unaware,
-    channels=lambda tx, vote_id: (facts.read_vote(tx, vote_id).group_id,),
-    whom="members",
-    why=group_notices.explain_notice,
-    has_start=True,
-    asks_nothing=True,
-    optional=True,
-    skips_absent=True,
-)
+def _say_who_votes(tx: Transaction, vote: Vote, unit: Unit | None, l10n: Localizer) -> Spans:
+    closing = l10n.say("Closes {at}.", at=vote.closes_at)
+    if unit is None:
+        return join_sentences(l10n.say("You have no vote in it."), closing)
+    if facts.stays_out(tx, vote, unit):
+        state = l10n.say("{organisation} stays out of this vote.", organisation=unit.name)
+        return join_sentences(state, closing)
+    voters = tx.voters.of_unit(vote, unit.id)
+    if not voters:
+        state = l10n.say("Nobody votes for {organisation} yet.", organisation=unit.name)
+        return join_sentences(state, closing)
+    voter_id, _ = voters[0]
+    return l10n.say(
+        "{person} votes for {organisation}, until {at}.",
+        person=tx.people.member(voter_id).name,
+        organisation=unit.name,
+        at=vote.closes_at,
+    )
+
+
+GROUP_VOTE = GroupVoteOpened  # alias

@@ -14,10 +14,10 @@ from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
+from bot.votes.cards.minutes_news import MinutesCommented
+from bot.votes.cards.notices import VoteQuestionUnclear
 from bot.votes.officers import list_certifiers
-from bot.votes.prompts import MINUTES_COMMENT, UNCLEAR
 
 _SUBJECTS: Mapping[str, Key] = {
     Key.VOTE: Key.VOTE,
@@ -115,10 +115,11 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark
     publish_remark(ctx.tx, remark, "commented")
     if kind is RemarkKind.UNCLEAR:
         concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
-        tell(ctx.tx, join_key("unclear", remark.id), UNCLEAR, vote.id, concerned, str(remark.id))
+        key = join_key(VoteQuestionUnclear.name, remark.id)
+        VoteQuestionUnclear(vote.id, remark.id).send(ctx.tx, concerned, key=key)
     elif find_minutes_of(ctx.tx, vote):
         secretaries = {member.id for member in list_certifiers(ctx.tx)} - {ctx.member.id}
-        tell(ctx.tx, join_key(MINUTES_COMMENT.name, remark.id), MINUTES_COMMENT, remark.id, secretaries)
+        MinutesCommented(remark.id).send(ctx.tx, secretaries, key=join_key(MinutesCommented.name, remark.id))
     return remark
 
 

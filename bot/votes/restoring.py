@@ -13,8 +13,9 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
 from bot.ports.record import Epoch
+from bot.votes.cards.officers import VoteSuspended
 from bot.votes.officers import list_openers
-from bot.votes.prompts import SUSPENDED, ask_officers
+from bot.votes.prompts import ask_officers
 
 GRACE = timedelta(days=1)
 """Overdue timers wait this long, so that people can check first."""
@@ -69,4 +70,4 @@ def _suspend(tx: Transaction, vote: Vote, epoch: Epoch) -> None:
     tx.votes.set_state(vote.id, VoteState.SUSPENDED)
     tx.vote_history.add_step(vote.id, StepKind.SUSPENDED)
     tx.log.append("vote-suspended", Key.VOTE.of(vote.id), {"epoch": epoch.number})
-    ask_officers(tx, vote, SUSPENDED, list_openers(tx, vote), epoch.number)
+    ask_officers(tx, vote, VoteSuspended, list_openers(tx, vote), epoch.number)

@@ -14,6 +14,7 @@ from bot.facts.routine import find_vote_item, has_missed_item, wake_routine, wil
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes import prompts
+from bot.votes.cards.officers import VoteNotOpened
 from bot.votes.officers import list_openers
 from bot.votes.opening import open_vote
 
@@ -59,4 +60,4 @@ def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
 
 def _leave_to_openers(tx: Transaction, vote: Vote) -> None:
     tx.routine.hold(Routine.OPEN, vote.id)
-    prompts.ask_officers(tx, vote, prompts.NOT_OPENED, list_openers(tx, vote), tx.now.isoformat())
+    prompts.ask_officers(tx, vote, VoteNotOpened, list_openers(tx, vote), tx.now.isoformat())

@@ -10,13 +10,13 @@ from operator import attrgetter
 from bot.domain.instants import to_local
 from bot.domain.meetings.corrections import Change, Correction
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import find_minutes_of
 from bot.facts.votes import read_vote
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
-from bot.ports import Transaction
 from bot.views import Card, Spans, Style, join_sentences, plain
 from bot.votes.cards import remarks
 
@@ -64,20 +64,28 @@ def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correcti
     return replace(card, title=plain(title), body=(names, *card.body))
 
 
-def render_comment(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    remark = tx.remarks.get(prompt.subject_id)
-    if remark is None or remark.vote_id is None or not remark.stands:
-        return None
-    minutes = find_minutes_of(tx, read_vote(tx, remark.vote_id))
-    if minutes is None:
-        return None
-    meeting = read_meeting(tx, minutes.meeting_id)
-    return l10n.card(
-        l10n.words("{person} comments on the minutes", person=tx.people.member(remark.member_id).name),
-        remarks.render_text(remark, l10n),
-        l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
-        l10n.button("Correct it", "edit-minutes", str(meeting.id)),
-        l10n.button("Read the minutes", "web", f"notes/{meeting.id}"),
-    )
+class MinutesCommented(Notification):
+    """Tells the secretariat that somebody has commented on the minutes."""
+
+    name = "note-comment"
+    topic = gettext_noop("A comment on the minutes")
+    audience = Audience(right=Action.DECIDE)
+
+    remark_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        remark = tx.remarks.get(self.remark_id)
+        if remark is None or remark.vote_id is None or not remark.stands:
+            return None
+        minutes = find_minutes_of(tx, read_vote(tx, remark.vote_id))
+        if minutes is None:
+            return None
+        meeting = read_meeting(tx, minutes.meeting_id)
+        return l10n.card(
+            l10n.words("{person} comments on the minutes", person=tx.people.member(remark.member_id).name),
+            remarks.render_text(remark, l10n),
+            l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
+            l10n.button("Correct it", "edit-minutes", str(meeting.id)),
+            l10n.button("Read the minutes", "web", f"notes/{meeting.id}"),
+        )

@@ -4,147 +4,196 @@ from __future__ import annotations
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
-from bot.domain.profiles import Kind
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.consensus import follows_outage
 from bot.domain.votes.history import RULINGS, StepKind, find_last_step
 from bot.domain.votes.remarks import is_discussed
 from bot.domain.votes.stamps import stamp_number
-from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
+from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.facts import votes as facts
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Timing
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
-from bot.votes.cards import history, own_ballots, questions, votes
+from bot.votes.cards import history, own_ballots, questions
 from bot.votes.cards.ballots import build_ballot_buttons
-from bot.votes.cards.consensus import render_second_deadline, render_stopped_clock
-from bot.votes.cards.questions import build_details_button, name_question
+from bot.votes.cards.consensus import render_second_deadline
+from bot.votes.cards.notice_bases import ExpiringVoteNotice, VoteNotice, render_vote_state
 from bot.votes.cards.remarks import name_author, quote_doubt
-from bot.votes.cards.results import say_outcome
 from bot.votes.cards.withdrawals import render_withdrawn
+from bot.votes.reminders import render_answered_request
 
 
-def render_reserve(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
+class AlternateVoted(VoteNotice):
     """Tells a delegate that the alternate has voted, and whose vote counts."""
-    vote = facts.find_open_vote(tx, prompt.subject_id)
-    acting = facts.find_casting_unit(tx, vote, member.id) if vote else None
-    if vote is None or acting is None:
-        return None
-    organisation = Strong(acting[0].name)
-    own = facts.find_own_ballot(tx, vote, *acting)
-    body: tuple[Element | Button, ...]
-    if own and own.member_id == member.id:
-        counts = l10n.text(
-            "The alternate of {organisation} has voted. Your own vote counts.", organisation=organisation
+
+    name = "reserve"
+
+    unit_id: str
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        acting = facts.find_casting_unit(tx, vote, ctx.reader.id) if vote else None
+        if vote is None or acting is None:
+            return None
+        organisation = Strong(acting[0].name)
+        own = facts.find_own_ballot(tx, vote, *acting)
+        body: tuple[Element | Button, ...]
+        if own and own.member_id == ctx.reader.id:
+            counts = l10n.text(
+                "The alternate of {organisation} has voted. Your own vote counts.", organisation=organisation
+            )
+            body = (counts, l10n.button("Change", "change", stamp_number(vote)))
+        else:
+            replaces = l10n.text(
+                "The alternate of {organisation} has voted. "
+                "Your vote replaces that one if you vote until {at}.",
+                organisation=organisation,
+                at=vote.closes_at,
+            )
+            body = (replaces, build_ballot_buttons(tx, vote, l10n))
+        title = l10n.words("Your alternate has voted: vote {number}", number=vote.id)
+        question = questions.render_question(tx, vote, l10n, ctx.url)[1:]
+        return questions.render_news(vote, title, l10n, *question, *body)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return render_answered_request(ctx, self.vote_id, self.unit_id)
+
+
+class VoteExtended(ExpiringVoteNotice):
+    """Tells the voters that a vote closes later."""
+
+    name = "extended"
+    timing = Timing.IN_WORKING_HOURS
+
+    extension_number: int | None
+    """counted from 1; None in old messages, which show the latest extension"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        steps = facts.list_extensions(tx, vote) if vote else ()
+        if vote is None or not steps:
+            return None
+        step = steps[(self.extension_number or 0) - 1]
+        if follows_outage(step):
+            return render_second_deadline(tx, vote, ctx.reader, l10n)
+        if facts.find_call(tx, vote).objections:
+            return None
+        acting = tx.voters.find_unit_of(vote, ctx.reader.id)
+        silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
+        see = l10n.button("Details", "vote", str(vote.id))
+        return questions.render_news(
+            vote,
+            l10n.words("Vote {number} closes later", number=vote.id),
+            l10n,
+            l10n.text("It now closes {at}.", at=vote.closes_at),
+            l10n.text("Reason: {reason}", Style.MUTED, reason=step.reason),
+            *questions.render_question(tx, vote, l10n, ctx.url)[1:],
+            *(own_ballots.render_own_ballot(tx, vote, *acting, ctx.reader, l10n) if acting else ()),
+            *render_withdrawn(tx, vote, l10n),
+            *(build_ballot_buttons(tx, vote, l10n).buttons if silent else (see,)),
         )
-        body = (counts, l10n.button("Change", "change", stamp_number(vote)))
-    else:
-        replaces = l10n.text(
-            "The alternate of {organisation} has voted. Your vote replaces that one if you vote until {at}.",
-            organisation=organisation,
+
+
+class VoteClosedInOutage(VoteNotice):
+    """Tells those who had not voted that the vote closed during an outage."""
+
+    name = "missed-close"
+    timing = Timing.IN_WORKING_HOURS
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None or not vote.was_counted_late:
+            return None
+        title = l10n.words("Vote {number} closed while I was out of service", number=vote.id)
+        line = l10n.text("It closed {at}. No vote of yours had arrived.", at=vote.ended_at)
+        see = l10n.button("See result", "result", str(vote.id))
+        return questions.render_news(vote, title, l10n, line, see)
+
+
+class ChallengeDecided(VoteNotice):
+    """Tells the people concerned whether a challenge of a result was accepted."""
+
+    name = "ruled"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None:
+            return None
+        step = expect(find_last_step(ctx.tx.vote_history.steps(vote.id), RULINGS))
+        upheld = step.kind is StepKind.UPHELD
+        title = (
+            l10n.words("Challenge accepted: vote {number} is cancelled", number=vote.id)
+            if upheld
+            else l10n.words("Challenge rejected: vote {number}", number=vote.id)
+        )
+        # The state of a cancelled vote gives the reason.
+        reason = () if upheld else (l10n.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
+        button = l10n.button("Details", "vote", str(vote.id))
+        return render_with_state(ctx.tx, vote, l10n, title, *reason, button)
+
+
+class VoteCancelled(VoteNotice):
+    """Tells a vote's authors and those who have voted that it is cancelled."""
+
+    name = "voided"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None or vote.state is not VoteState.VOID:
+            return None
+        title = l10n.words("Vote {number} is cancelled", number=vote.id)
+        hint = l10n.text("No vote in it counts. If it is run again, I ask the voters again.")
+        button = l10n.button("Details", "vote", str(vote.id))
+        return render_with_state(ctx.tx, vote, l10n, title, hint, button)
+
+
+class VoteResumed(Notification):
+    """Asks the voters to check their ballots when a vote goes on after a restore."""
+
+    name = "resumed"
+
+    vote_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None or vote.state is not VoteState.OPEN:
+            return None
+        hint = l10n.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
+        button = l10n.button("Details", "vote", str(vote.id), style=Style.PRIMARY)
+        title = l10n.words("Vote {number} goes on: check your vote", number=vote.id)
+        return render_with_state(
+            ctx.tx, vote, l10n, title, history.render_restored(ctx.tx, l10n), hint, button
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return render_vote_state(ctx, self.vote_id)
+
+
+class BallotRecorded(ExpiringVoteNotice):
+    """Tells an organisation's voters that the secretariat has recorded its ballot."""
+
+    name = "recorded"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None or vote.state is not VoteState.OPEN:
+            return None
+        title = l10n.words("The secretariat recorded your vote: vote {number}", number=vote.id)
+        line = l10n.text(
+            "It follows your organisation’s written instruction. You can change it until {at}.",
             at=vote.closes_at,
         )
-        body = (replaces, build_ballot_buttons(tx, vote, l10n))
-    title = l10n.words("Your alternate has voted: vote {number}", number=vote.id)
-    question = questions.render_question(tx, vote, l10n, url)[1:]
-    return questions.render_news(vote, title, l10n, *question, *body)
-
-
-def render_extension(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    vote = facts.find_open_vote(tx, prompt.subject_id)
-    steps = facts.list_extensions(tx, vote) if vote else ()
-    if vote is None or not steps:
-        return None
-    step = steps[int(prompt.data or 0) - 1]  # without its number, the latest
-    if follows_outage(step):
-        return render_second_deadline(tx, vote, member, l10n)
-    if facts.find_call(tx, vote).objections:
-        return None
-    acting = tx.voters.find_unit_of(vote, member.id)
-    silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
-    see = l10n.button("Details", "vote", str(vote.id))
-    return questions.render_news(
-        vote,
-        l10n.words("Vote {number} closes later", number=vote.id),
-        l10n,
-        l10n.text("It now closes {at}.", at=vote.closes_at),
-        l10n.text("Reason: {reason}", Style.MUTED, reason=step.reason),
-        *questions.render_question(tx, vote, l10n, url)[1:],
-        *(own_ballots.render_own_ballot(tx, vote, *acting, member, l10n) if acting else ()),
-        *render_withdrawn(tx, vote, l10n),
-        *(build_ballot_buttons(tx, vote, l10n).buttons if silent else (see,)),
-    )
-
-
-def render_missed_close(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not vote.was_counted_late:
-        return None
-    title = l10n.words("Vote {number} closed while I was out of service", number=vote.id)
-    line = l10n.text("It closed {at}. No vote of yours had arrived.", at=vote.ended_at)
-    see = l10n.button("See result", "result", str(vote.id))
-    return questions.render_news(vote, title, l10n, line, see)
-
-
-def render_ruling(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None:
-        return None
-    step = expect(find_last_step(tx.vote_history.steps(vote.id), RULINGS))
-    upheld = step.kind is StepKind.UPHELD
-    title = (
-        l10n.words("Challenge accepted: vote {number} is cancelled", number=vote.id)
-        if upheld
-        else l10n.words("Challenge rejected: vote {number}", number=vote.id)
-    )
-    # The state of a cancelled vote gives the reason.
-    reason = () if upheld else (l10n.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
-    button = l10n.button("Details", "vote", str(vote.id))
-    return render_with_state(tx, vote, l10n, title, *reason, button)
-
-
-def render_voided(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.VOID:
-        return None
-    title = l10n.words("Vote {number} is cancelled", number=vote.id)
-    hint = l10n.text("No vote in it counts. If it is run again, I ask the voters again.")
-    button = l10n.button("Details", "vote", str(vote.id))
-    return render_with_state(tx, vote, l10n, title, hint, button)
-
-
-def render_resumed(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.OPEN:
-        return None
-    hint = l10n.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
-    button = l10n.button("Details", "vote", str(vote.id), style=Style.PRIMARY)
-    title = l10n.words("Vote {number} goes on: check your vote", number=vote.id)
-    return render_with_state(tx, vote, l10n, title, history.render_restored(tx, l10n), hint, button)
-
-
-def render_recorded(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.OPEN:
-        return None
-    title = l10n.words("The secretariat recorded your vote: vote {number}", number=vote.id)
-    line = l10n.text(
-        "It follows your organisation’s written instruction. You can change it until {at}.", at=vote.closes_at
-    )
-    button = l10n.button("Details", "vote", str(vote.id))
-    return render_with_state(tx, vote, l10n, title, line, button)
+        button = l10n.button("Details", "vote", str(vote.id))
+        return render_with_state(ctx.tx, vote, l10n, title, line, button)
 
 
 def render_with_state(
@@ -154,63 +203,55 @@ def render_with_state(
 
 
 def render_vote_over(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
-    """The question and the state of a vote, once a message about it has nothing else to say."""
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None:
-        return None
-    details = build_details_button(vote, l10n) if vote.opened_at else None
-    return l10n.card(name_question(vote.rule, l10n), *_render_fate(tx, vote, l10n), details)
+    return render_vote_state(RenderContext.of(tx, prompt, member, l10n, url), prompt.subject_id)
 
 
-def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """It has no turnout, so that a ballot does not change everybody's message."""
-    if vote.state in COUNTED_STATES:
-        return [l10n.paragraph(*say_outcome(tx, vote, l10n))]
-    if vote.state is VoteState.VOID:
-        return [l10n.text("Cancelled.")]
-    if vote.state is VoteState.SUSPENDED:
-        return history.render_suspended(tx, vote, l10n)
-    if vote.state is not VoteState.OPEN:
-        return votes.render_unopened(vote, l10n)
-    call = facts.find_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
-    if call and call.objections:
-        return [render_stopped_clock(call, l10n)]
-    ends_at = call.ends_at if call else vote.closes_at
-    return [l10n.text("It needs nothing from you now, and closes {at}.", at=ends_at)]
+class VoteQuestionUnclear(ExpiringVoteNotice):
+    """Tells a vote's mover and opener that somebody finds its question unclear."""
+
+    name = "unclear"
+
+    remark_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = tx.votes.get(self.vote_id)
+        remark = tx.remarks.get(self.remark_id)
+        if vote is None or remark is None or not remark.stands or not is_discussed(vote):
+            return None
+        buttons = [l10n.button("Write an answer", "comment", stamp_number(vote), form=True)]
+        if vote.state in LIVE_STATES and facts.find_opener(tx, vote) == ctx.reader.id:
+            cancel = l10n.words("Cancel the vote")
+            buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))
+        return questions.render_news(
+            vote,
+            l10n.words("Question unclear: vote {number}", number=vote.id),
+            l10n,
+            l10n.text(
+                "{person}: “{text}”", person=Strong(name_author(tx, remark)), text=quote_doubt(remark, l10n)
+            ),
+            Actions(tuple(buttons)),
+        )
 
 
-def render_doubt(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    remark = tx.remarks.get(int(prompt.data))
-    if vote is None or remark is None or not remark.stands or not is_discussed(vote):
-        return None
-    buttons = [l10n.button("Write an answer", "comment", stamp_number(vote), form=True)]
-    if vote.state in LIVE_STATES and facts.find_opener(tx, vote) == member.id:
-        cancel = l10n.words("Cancel the vote")
-        buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))
-    return questions.render_news(
-        vote,
-        l10n.words("Question unclear: vote {number}", number=vote.id),
-        l10n,
-        l10n.text(
-            "{person}: “{text}”", person=Strong(name_author(tx, remark)), text=quote_doubt(remark, l10n)
-        ),
-        Actions(tuple(buttons)),
-    )
+class VoteRemarkHidden(ExpiringVoteNotice):
+    """Tells the author of a remark on a vote that the secretariat has hidden it."""
 
+    name = "hidden"
 
-def render_hidden(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    remark = tx.remarks.get(int(prompt.data))
-    if remark is None or not remark.hidden or remark.withdrawn_at:
-        return None
-    edit = l10n.button("Edit", "reword", str(remark.id), form=True)
-    return l10n.card(
-        l10n.words("Your text is hidden: vote {number}", number=prompt.subject_id),
-        l10n.text("Hidden by the secretariat: {reason}", reason=remark.hidden),
-        l10n.prose(remark.markdown),
-        Actions((edit,)),
-    )
+    remark_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        remark = ctx.tx.remarks.get(self.remark_id)
+        if remark is None or not remark.hidden or remark.withdrawn_at:
+            return None
+        edit = l10n.button("Edit", "reword", str(remark.id), form=True)
+        return l10n.card(
+            l10n.words("Your text is hidden: vote {number}", number=self.vote_id),
+            l10n.text("Hidden by the secretariat: {reason}", reason=remark.hidden),
+            l10n.prose(remark.markdown),
+            Actions((edit,)),
+        )

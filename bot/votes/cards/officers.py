@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from bot.domain.counting.motion import NO, YES
 from bot.domain.people.delegations import Rank
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import ASKED, Prompt
+from bot.domain.policy import Action
+from bot.domain.prompts.prompts import Deadline
 from bot.domain.votes.history import (
     WITHOUT_RESULT,
     Step,
@@ -18,75 +20,113 @@ from bot.domain.votes.history import (
 from bot.domain.votes.quorum import Past, list_usual_voters
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
+from bot.facts.hall import is_show_of_hands
+from bot.notifications.audience import Recipient
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway, ToDo
+from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Style, Text
 from bot.votes.cards import history, votes
+from bot.votes.cards.notice_bases import ExpiringVoteNotice, OfficerRequest, VoteNotice, render_vote_state
 from bot.votes.cards.notices import render_with_state
 from bot.votes.cards.questions import name_question, render_news
 from bot.votes.officers import is_among, list_chairs, list_judges, list_lot_drawers, list_openers
+from bot.votes.reminders import find_last_extension, list_vote_deadlines
 
 
-def render_tie(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not awaits_chair(vote) or not is_among(member, list_chairs(tx, vote.group_id)):
-        return None
-    choices = (
-        Button(l10n.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key)) for key in (YES, NO)
-    )
-    title = l10n.words("Tie: you decide, vote {number}", number=vote.id)
-    return render_with_state(tx, vote, l10n, title, *choices)
+class VoteTied(OfficerRequest, ExpiringVoteNotice):
+    """Asks the chairs to break a tie."""
+
+    name = "tie"
+    to_do = ToDo.LISTED
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        vote = ctx.tx.votes.get(self.vote_id)
+        if (
+            vote is None
+            or not awaits_chair(vote)
+            or not is_among(ctx.reader, list_chairs(ctx.tx, vote.group_id))
+        ):
+            return None
+        choices = (
+            Button(ctx.l10n.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key))
+            for key in (YES, NO)
+        )
+        title = ctx.l10n.words("Tie: you decide, vote {number}", number=vote.id)
+        return render_with_state(ctx.tx, vote, ctx.l10n, title, *choices)
 
 
-def render_lot(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not awaits_lot(vote) or not is_among(member, list_lot_drawers(tx, vote)):
-        return None
-    button = l10n.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
-    title = l10n.words("A lot decides: your number, vote {number}", number=vote.id)
-    return render_with_state(tx, vote, l10n, title, button)
+class VoteNeedsLot(OfficerRequest, ExpiringVoteNotice):
+    """Asks those who draw the lot for their numbers, when a lot decides a tie."""
+
+    name = "lot"
+    to_do = ToDo.LISTED
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None or not awaits_lot(vote) or not is_among(ctx.reader, list_lot_drawers(ctx.tx, vote)):
+            return None
+        button = ctx.l10n.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
+        title = ctx.l10n.words("A lot decides: your number, vote {number}", number=vote.id)
+        return render_with_state(ctx.tx, vote, ctx.l10n, title, button)
 
 
-def render_no_result(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
-        return None
-    title = l10n.words("No result: vote {number}", number=vote.id)
-    buttons = [l10n.button("See result", "result", str(vote.id))]
-    if prompt.data == ASKED and is_among(member, list_openers(tx, vote)):
-        buttons.insert(0, l10n.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
-    return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), *buttons)
+class VoteWithoutResult(OfficerRequest, ExpiringVoteNotice):
+    """Tells a vote's authors and officers that it has no result. Its openers can run it again."""
+
+    name = "no-result"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = tx.votes.get(self.vote_id)
+        if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
+            return None
+        title = l10n.words("No result: vote {number}", number=vote.id)
+        buttons = [l10n.button("See result", "result", str(vote.id))]
+        if self.is_asked and is_among(ctx.reader, list_openers(tx, vote)):
+            buttons.insert(0, l10n.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
+        return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), *buttons)
 
 
-def render_certify(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or not facts.is_ready_to_certify(tx, vote):
-        return None
-    button = l10n.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
-    title = l10n.words("Result to make final: vote {number}", number=vote.id)
-    return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), button)
+class ResultToCertify(OfficerRequest, ExpiringVoteNotice):
+    """Asks the secretariat to make a result final, once the time for challenges is over."""
+
+    name = "certify"
+    audience = Audience(right=Action.DECIDE)
+    to_do = ToDo.ON_DESK
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = tx.votes.get(self.vote_id)
+        if vote is None or not facts.is_ready_to_certify(tx, vote):
+            return None
+        button = l10n.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
+        title = l10n.words("Result to make final: vote {number}", number=vote.id)
+        return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), button)
 
 
-def render_challenge(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    waiting = list_open_challenges(tx.vote_history.steps(prompt.subject_id)) if vote else ()
-    if vote is None or not waiting:
-        return None
-    ruling = (
-        l10n.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
-        l10n.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
-    )
-    is_asked = prompt.data == ASKED and is_among(member, list_judges(tx, vote))
-    buttons = (*(ruling if is_asked else ()), l10n.button("See result", "result", str(vote.id)))
-    title = l10n.words("The result of vote {number} is challenged", number=vote.id)
-    reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in waiting]
-    return render_with_state(tx, vote, l10n, title, *reasons, *buttons)
+class ResultChallenged(OfficerRequest, ExpiringVoteNotice):
+    """Asks the judges to decide on a challenge, and informs the mover and the secretariat."""
+
+    name = "challenged"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = tx.votes.get(self.vote_id)
+        waiting = list_open_challenges(tx.vote_history.steps(self.vote_id)) if vote else ()
+        if vote is None or not waiting:
+            return None
+        ruling = (
+            l10n.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
+            l10n.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
+        )
+        is_asked = self.is_asked and is_among(ctx.reader, list_judges(tx, vote))
+        buttons = (*(ruling if is_asked else ()), l10n.button("See result", "result", str(vote.id)))
+        title = l10n.words("The result of vote {number} is challenged", number=vote.id)
+        reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in waiting]
+        return render_with_state(tx, vote, l10n, title, *reasons, *buttons)
 
 
 def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, l10n: Localizer) -> Text:
@@ -95,22 +135,35 @@ def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, l10n: Loca
     return l10n.text("{organisation}: {reason}", Style.NOTICE, organisation=name, reason=step.reason)
 
 
-def render_suspended(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.SUSPENDED or not is_among(member, list_openers(tx, vote)):
-        return None
-    buttons = (
-        l10n.button("Let it go on", "resume", str(vote.id)),
-        l10n.button("Cancel a vote", "void", str(vote.id)),
-    )
-    hint = l10n.text(
-        "Let it go on if people have time until {at} to vote again. Otherwise cancel it and run it again.",
-        at=vote.closes_at,
-    )
-    title = l10n.words("You decide whether vote {number} goes on", number=vote.id)
-    return render_with_state(tx, vote, l10n, title, history.render_restored(tx, l10n), hint, *buttons)
+class VoteSuspended(OfficerRequest):
+    """Asks the openers whether a vote goes on after a restore."""
+
+    name = "suspended"
+    to_do = ToDo.LISTED
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = tx.votes.get(self.vote_id)
+        if (
+            vote is None
+            or vote.state is not VoteState.SUSPENDED
+            or not is_among(ctx.reader, list_openers(tx, vote))
+        ):
+            return None
+        buttons = (
+            l10n.button("Let it go on", "resume", str(vote.id)),
+            l10n.button("Cancel a vote", "void", str(vote.id)),
+        )
+        hint = l10n.text(
+            "Let it go on if people have time until {at} to vote again. "
+            "Otherwise cancel it and run it again.",
+            at=vote.closes_at,
+        )
+        title = l10n.words("You decide whether vote {number} goes on", number=vote.id)
+        return render_with_state(tx, vote, l10n, title, history.render_restored(tx, l10n), hint, *buttons)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return render_vote_state(ctx, self.vote_id)
 
 
 def _render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Element:
@@ -118,62 +171,91 @@ def _render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Element:
     return votes.render_outcome(tx, vote, l10n)[0]
 
 
-def render_suggestion(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != member.id:
-        return None
-    drafted = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
-    if drafted.member_id is None or not is_among(member, list_openers(tx, vote)):
-        return None
-    person = tx.people.member(drafted.member_id).name
-    return l10n.card(
-        name_question(vote.rule, l10n),
-        l10n.text(
-            "{person} suggests this vote for {group}.", person=person, group=tx.groups.get(vote.group_id)
-        ),
-        l10n.button("Prepare the vote", "drafts", str(vote.id), style=Style.PRIMARY),
-        l10n.button("Discard", "discard", str(vote.id)),
-    )
+class VoteSuggested(ExpiringVoteNotice):
+    """Tells a group's lead that a member suggests a vote."""
+
+    name = "suggested"
+    audience = Audience(if_away=IfAway.HOLD)
+    to_do = ToDo.LISTED
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = tx.votes.get(self.vote_id)
+        if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != ctx.reader.id:
+            return None
+        drafted = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
+        if drafted.member_id is None or not is_among(ctx.reader, list_openers(tx, vote)):
+            return None
+        person = tx.people.member(drafted.member_id).name
+        return l10n.card(
+            name_question(vote.rule, l10n),
+            l10n.text(
+                "{person} suggests this vote for {group}.", person=person, group=tx.groups.get(vote.group_id)
+            ),
+            l10n.button("Prepare the vote", "drafts", str(vote.id), style=Style.PRIMARY),
+            l10n.button("Discard", "discard", str(vote.id)),
+        )
 
 
 LOOKED_AT = 20
 """Number of past votes that show who usually votes."""
 
 
-def render_forecast(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Warns the opener that votes are missing. Only the secretariat may know who has not voted."""
-    vote = facts.find_open_vote(tx, prompt.subject_id)
-    if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
-        return None
-    cast = tx.ballots.turnout(vote.id).cast
-    likely = list_usual_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
-    usual = l10n.count(
-        "Of those missing, {count} usually votes.", "Of those missing, {count} usually vote.", len(likely)
-    )
-    body: list[Element] = [
-        l10n.text(
-            "Vote {number} has {cast} of the {needed} votes it needs. Closes {at}.",
-            needed=cast + missing,
-            number=vote.id,
-            cast=cast,
-            at=vote.closes_at,
-        ),
-        l10n.paragraph(*usual) if likely else l10n.text("Ask those who have not voted.", Style.NOTICE),
-    ]
-    if likely and "secretary" in member.community_roles:
-        names = ", ".join(unit.name for unit in likely)
-        body.append(l10n.text("Usually voting: {names}.", names=names))
-    if 0 < len(likely) < missing:
-        body.append(l10n.text("That is not enough. Contact the others too.", Style.NOTICE))
-    title = l10n.words("Quorum at half-time: vote {number}", number=vote.id)
-    buttons = [l10n.button("Details", "vote", str(vote.id))]
-    if is_among(member, list_openers(tx, vote)):
-        buttons.append(l10n.button("Extend the vote", "extend", str(vote.id)))
-    return render_news(vote, title, l10n, *body, *buttons)
+class QuorumReminder(ExpiringVoteNotice, Reminder):
+    """Warns the opener of an open vote that it has too few ballots."""
+
+    name = "forecast"
+    audience = Audience(if_away=IfAway.SKIP)
+    whom = "opener"
+    has_start = True
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        """A show of hands is left out, because its opener is in the room and sees the count."""
+        for vote, deadline in list_vote_deadlines(tx):
+            if not is_show_of_hands(tx, vote) and facts.count_missing_ballots(tx, vote):
+                yield deadline
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
+        if vote := facts.find_open_vote(ctx.tx, ctx.deadline.subject_id):
+            opener = ctx.tx.people.member(facts.find_opener(ctx.tx, vote))
+            yield Recipient(opener, since=find_last_extension(ctx.tx, vote))
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """Only the secretariat may know who has not voted."""
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
+            return None
+        cast = tx.ballots.turnout(vote.id).cast
+        likely = list_usual_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
+        usual = l10n.count(
+            "Of those missing, {count} usually votes.", "Of those missing, {count} usually vote.", len(likely)
+        )
+        body: list[Element] = [
+            l10n.text(
+                "Vote {number} has {cast} of the {needed} votes it needs. Closes {at}.",
+                needed=cast + missing,
+                number=vote.id,
+                cast=cast,
+                at=vote.closes_at,
+            ),
+            l10n.paragraph(*usual) if likely else l10n.text("Ask those who have not voted.", Style.NOTICE),
+        ]
+        if likely and "secretary" in ctx.reader.community_roles:
+            names = ", ".join(unit.name for unit in likely)
+            body.append(l10n.text("Usually voting: {names}.", names=names))
+        if 0 < len(likely) < missing:
+            body.append(l10n.text("That is not enough. Contact the others too.", Style.NOTICE))
+        title = l10n.words("Quorum at half-time: vote {number}", number=vote.id)
+        buttons = [l10n.button("Details", "vote", str(vote.id))]
+        if is_among(ctx.reader, list_openers(tx, vote)):
+            buttons.append(l10n.button("Extend the vote", "extend", str(vote.id)))
+        return render_news(vote, title, l10n, *body, *buttons)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        return ctx.l10n.text("You opened vote {number}, which had too few votes.", number=self.vote_id)
 
 
 def _list_past_votes(tx: Transaction) -> list[Past]:
@@ -181,33 +263,46 @@ def _list_past_votes(tx: Transaction) -> list[Past]:
     return [(frozenset(vote.rule.units), tx.ballots.units_that_voted(vote.id)) for vote in closed]
 
 
-def render_key_lost(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
+class VoteKeyLost(OfficerRequest, VoteNotice):
     """Tells the secretariat that a sealed vote is void, and whom to ask."""
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None:
-        return None
-    title = l10n.words("Vote {number} is cancelled", number=vote.id)
-    remedy = l10n.text(
-        "Ask the operator where the key went: every server needs the same keys folder, and "
-        "nothing may tidy it up. Then have the vote run again."
-    )
-    return render_news(vote, title, l10n, votes.render_lost_key(l10n), remedy)
+
+    name = "key-lost"
+    audience = Audience(right=Action.ADMINISTER)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None:
+            return None
+        title = l10n.words("Vote {number} is cancelled", number=vote.id)
+        remedy = l10n.text(
+            "Ask the operator where the key went: every server needs the same keys folder, and "
+            "nothing may tidy it up. Then have the vote run again."
+        )
+        return render_news(vote, title, l10n, votes.render_lost_key(l10n), remedy)
 
 
-def render_not_opened(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    vote = tx.votes.get(prompt.subject_id)
-    if vote is None or vote.state is not VoteState.DRAFT or not is_among(member, list_openers(tx, vote)):
-        return None
-    return l10n.card(
-        l10n.words("I could not open vote {number}", number=vote.id),
-        l10n.paragraph(name_question(vote.rule, l10n)),
-        l10n.text("Open it yourself. If it still cannot open, I tell you why."),
-        l10n.button("See the draft", *facts.find_draft_command(tx, vote), style=Style.PRIMARY),
-    )
+class VoteNotOpened(OfficerRequest, ExpiringVoteNotice):
+    """Asks the openers to open a scheduled vote that could not open on its own."""
+
+    name = "not-opened"
+    to_do = ToDo.LISTED
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = ctx.tx.votes.get(self.vote_id)
+        if (
+            vote is None
+            or vote.state is not VoteState.DRAFT
+            or not is_among(ctx.reader, list_openers(ctx.tx, vote))
+        ):
+            return None
+        return l10n.card(
+            l10n.words("I could not open vote {number}", number=vote.id),
+            l10n.paragraph(name_question(vote.rule, l10n)),
+            l10n.text("Open it yourself. If it still cannot open, I tell you why."),
+            l10n.button("See the draft", *facts.find_draft_command(ctx.tx, vote), style=Style.PRIMARY),
+        )
 
 
 def offer_challenge(tx: Transaction, vote: Vote, member_id: int, l10n: Localizer) -> tuple[Actions, ...]:

@@ -12,16 +12,14 @@ from bot.commands.access import Asker, has_right
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
-from bot.domain.expecting import expect
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.instants import read_instant
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.drafts import split_link
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
-from bot.facts.groups import is_in_poll
 from bot.facts.people import mention
 from bot.facts.votes import find_shown_figures
 from bot.phrases import Localizer
@@ -90,47 +88,6 @@ def render_private(tx: Transaction, poll: QuickPoll, l10n: Localizer, reader: in
     """A request for a date has no numbers before the close, or each answer would change everybody's copy."""
     is_request = poll.dates and poll.group_id is not None and reader != poll.asker_id
     return render_poll(tx, poll, l10n, reader, has_counts=not (is_request and poll.is_open(tx.now)))
-
-
-def render_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> views.Card | None:
-    """The poll as a private message, until its reader has answered or it closes."""
-    poll = tx.quick_polls.get(prompt.subject_id)
-    if poll is None or not poll.is_open(tx.now) or tx.quick_polls.get_answer(poll.id, member.id):
-        return None
-    return render_message(tx, prompt, member, l10n, url)
-
-
-def render_message(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> views.Card | None:
-    """The poll as a private message, which is in its reader's zone already."""
-    poll = tx.quick_polls.get(prompt.subject_id)
-    if poll is None or not is_in_poll(tx, poll, member):
-        return None
-    return replace(render_private(tx, poll, l10n, member.id), own=None)
-
-
-def adapt_for_mail(
-    tx: Transaction, prompt: Prompt, member: Member, card: views.Card, l10n: Localizer, _url: str
-) -> views.Card:
-    """Each link names its date, because a mail has one reader and enough room."""
-    poll = expect(tx.quick_polls.get(prompt.subject_id))
-
-    def name_date(button: views.Button) -> views.Button:
-        at = poll.instants.get(int(button.args[1])) if button.command == "answer" else None
-        if at is None:
-            return button
-        return replace(button, label=f"{button.label} · {l10n.day_and_hour(at, member.zone)}")
-
-    body = (
-        replace(part, buttons=tuple(map(name_date, part.buttons)))
-        if isinstance(part, views.Actions)
-        else part
-        for part in card.body
-    )
-    return replace(card, body=tuple(body))
 
 
 def _may_plan(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:

@@ -17,6 +17,8 @@ from bot.facts.votes import lock_vote
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.votes import officers, prompts
+from bot.votes.cards.notices import ChallengeDecided
+from bot.votes.cards.officers import ResultChallenged
 from bot.votes.cards.questions import quote_question
 from bot.votes.choosers import choose_vote
 from bot.votes.closing import announce, void_vote
@@ -57,7 +59,7 @@ def challenge(ctx: Context) -> Reply:
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     prompts.ask_judges(ctx.tx, vote)
-    prompts.inform_members(ctx.tx, vote, prompts.CHALLENGED, readers, unit.id)
+    prompts.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), readers, unit.id)
     announce(ctx.tx, vote, ctx.after)
     wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
@@ -166,7 +168,8 @@ def _is_upheld(ctx: Context) -> bool:
 def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None:
     people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
     readers = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
-    prompts.inform_members(ctx.tx, vote, prompts.RULED, readers, len(ctx.tx.vote_history.steps(vote.id)))
+    step_number = len(ctx.tx.vote_history.steps(vote.id))
+    prompts.inform_members(ctx.tx, ChallengeDecided(vote.id), readers, step_number)
 
 
 def _require_certifiable(ctx: Context) -> None:

@@ -31,12 +31,12 @@ from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_vote_item, wake_routine, will_plenary_take
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
-from bot.notifications.legacy import tell
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
 from bot.votes import new_votes
 from bot.votes.cards import questions
 from bot.votes.cards.ballots import render_options
+from bot.votes.cards.officers import VoteSuggested
 from bot.votes.choosers import choose_vote
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
@@ -44,7 +44,6 @@ from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draf
 from bot.votes.endorsements import PARAMS, is_handed_in
 from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
-from bot.votes.prompts import SUGGESTED
 from bot.votes.two_thirds import TWO_THIRDS
 
 router = Router()
@@ -124,7 +123,7 @@ def suggest(ctx: Context) -> Reply:
                 remedy="You can send another one after that.",
             )
         vote = create_draft(ctx, group, profile, rule, lead.id)
-        tell(ctx.tx, join_key("suggested", vote.id), SUGGESTED, vote.id, [lead.id])
+        VoteSuggested(vote.id).send(ctx.tx, [lead.id], key=join_key(VoteSuggested.name, vote.id))
         ctx.propose(
             ctx.l10n.words("Send this to {person}?", person=lead.name),
             questions.quote_question(vote, ctx.l10n),

@@ -15,13 +15,12 @@ from bot.domain.votes.history import StepKind, check_reason
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
-from bot.notifications.legacy import tell
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
+from bot.votes.cards.notices import VoteExtended
 from bot.votes.choosers import choose_vote
 from bot.votes.commands.closing import REASON
 from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener, offer_vote
-from bot.votes.prompts import EXTENDED
 
 router = Router()
 
@@ -129,6 +128,6 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, 
     tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
     details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-extended", key, details, by)
-    occurrence = join_key(EXTENDED.name, vote.id, closes_at)
+    occurrence = join_key(VoteExtended.name, vote.id, closes_at)
     number = len(facts.list_extensions(tx, vote))
-    tell(tx, occurrence, EXTENDED, vote.id, readers, str(number), deadline=closes_at)
+    VoteExtended(vote.id, number).send(tx, readers, key=occurrence, deadline=closes_at)

@@ -31,7 +31,7 @@ from bot.votes.commands.poll_answers import (
 )
 from bot.votes.commands.quick_polls import check_may_ask, plan_close, read_close
 from bot.votes.date_options import write_instants
-from bot.votes.date_polls import DATE_ASKED
+from bot.votes.date_polls import DatePollOpened
 
 router = Router()
 
@@ -73,7 +73,7 @@ def _has_other_answers(ctx: Context, poll: QuickPoll) -> bool:
 
 def _was_mailed(ctx: Context, poll: QuickPoll) -> bool:
     """The links in a mail name the options by their numbers, and cannot be changed."""
-    readers = ctx.tx.messages.list_readers(DATE_ASKED.list_names(), poll.id)
+    readers = ctx.tx.messages.list_readers(DatePollOpened.list_names(), poll.id)
     return not all(reads_in_chat(ctx.tx, reader) for reader in ctx.tx.people.list_by_ids(readers))
 
 

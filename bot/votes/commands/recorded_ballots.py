@@ -20,12 +20,13 @@ from bot.facts.votes import find_voting_unit, lock_vote
 from bot.requests import Reply
 from bot.views import Style, Text
 from bot.votes.cards.ballots import name_choice
+from bot.votes.cards.notices import BallotRecorded
 from bot.votes.cards.votes import render_participation
 from bot.votes.casting import refuse_not_open, seal_ballot
 from bot.votes.choices import read_choice
 from bot.votes.choosers import choose_vote
 from bot.votes.lookup import find_vote
-from bot.votes.prompts import RECORDED, inform_members
+from bot.votes.prompts import inform_members
 
 router = Router()
 
@@ -83,7 +84,7 @@ def ballot(ctx: Context) -> Reply:
         recorded.nonce,
     )
     voters = [ctx.tx.people.member(m) for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
-    inform_members(ctx.tx, vote, RECORDED, voters, unit.id, len(ctx.tx.vote_history.steps(vote.id)))
+    inform_members(ctx.tx, BallotRecorded(vote.id), voters, unit.id, len(ctx.tx.vote_history.steps(vote.id)))
     return ctx.done(
         "Vote recorded",
         ctx.l10n.text(

@@ -13,10 +13,11 @@ from bot.domain.votes.votes import Vote, VoteState, can_be_resumed
 from bot.facts.votes import read_vote
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
+from bot.votes.cards.notices import VoteResumed
 from bot.votes.cards.votes import render_vote
 from bot.votes.choosers import choose_vote
 from bot.votes.lookup import find_vote, lock_as_opener
-from bot.votes.prompts import RESUMED, inform_members
+from bot.votes.prompts import inform_members
 
 router = Router()
 
@@ -56,7 +57,7 @@ def resume(ctx: Context) -> Reply:
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
     voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
-    inform_members(tx, vote, RESUMED, map(tx.people.member, voters), tx.epochs.current().number)
+    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voters), tx.epochs.current().number)
     card = render_vote(tx, read_vote(tx, vote.id), ctx.l10n, ctx.url)
     facts = card.drop_buttons(card.buttons).body  # the reader may have no vote
     return ctx.show(card.title, *facts, ctx.button("Details", "vote", str(vote.id)))

@@ -1,0 +1,131 @@
+"""The private messages about a consensus call."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from bot.domain.instants import to_local
+from bot.domain.votes.consensus import list_objections
+from bot.domain.votes.votes import Vote
+from bot.facts import votes as facts
+from bot.facts.meetings import read_meeting
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Redraw, Timing
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Actions, Button, Card, Element, Style
+from bot.votes.cards import questions
+from bot.votes.cards.consensus import (
+    build_own_buttons,
+    build_retract_button,
+    may_withdraw,
+    quote_objection,
+    render_clock,
+    render_minutes_call,
+    render_resumed_clock,
+    render_speaker,
+    render_stopped_clock,
+)
+from bot.votes.cards.minutes_news import add_corrections
+from bot.votes.cards.notice_bases import ExpiringVoteNotice
+from bot.votes.reminders import list_in_session
+
+
+class ConsensusCallOpened(ExpiringVoteNotice):
+    """Tells everybody on the roll that a consensus call has opened, and until when they can object."""
+
+    name = "called"
+    timing = Timing.VOTE_REQUEST
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        if vote is None:
+            return None
+        if minutes := tx.minutes.find_by_call(vote.id):
+            meeting = read_meeting(tx, minutes.meeting_id)
+            month = l10n.month(to_local(meeting.starts_at, meeting.zone))
+            title = l10n.words("{month}’s minutes are ready", month=month)
+            card = render_minutes_call(tx, vote, minutes.meeting_id, title, ctx.reader, l10n)
+            return add_corrections(card, meeting, minutes.list_opening_changes(vote.id), l10n)
+        call = facts.find_call(tx, vote)
+        buttons = build_own_buttons(tx, vote, ctx.reader, l10n)
+        if call.objections:
+            return _render_message(tx, vote, l10n, ctx.url, render_clock(call, l10n), *buttons)
+        body: tuple[Element, ...] = (
+            render_clock(call, l10n),
+            *render_speaker(tx, vote, ctx.reader, l10n),
+            Actions(buttons),
+            l10n.text("If you agree, there is nothing to do.", Style.MUTED),
+        )
+        return _render_message(tx, vote, l10n, ctx.url, *body)
+
+    @classmethod
+    def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
+        return list_in_session(tx, subject_id)
+
+
+class ObjectionNotice(ExpiringVoteNotice):
+    """News about an objection, for the people on the roll and those who can put the call to a vote."""
+
+    timing = Timing.IN_WORKING_HOURS
+
+    step_number: int | None
+    """its place in the history of the vote, from 1; None in old messages, where it means the latest"""
+
+
+class ObjectionRaised(ObjectionNotice):
+    """Tells the people in a consensus call that somebody objects."""
+
+    name = "objected"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """Shows one objection, so that later ones do not change everybody's message."""
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        if vote is None:
+            return None
+        state = facts.find_call(tx, vote)
+        until_then = tx.vote_history.steps(vote.id)[: self.step_number]
+        standing = [one for one in list_objections(until_then)[-1:] if one in state.objections]
+        buttons = [l10n.button("Details", "vote", str(vote.id))]
+        if not standing:
+            return questions.render_news(vote, l10n.words("An objection was withdrawn."), l10n, *buttons)
+        if may_withdraw(tx, vote, state, ctx.reader):
+            buttons.insert(0, build_retract_button(vote, l10n))
+        if ctx.reader.id in facts.list_possible_movers(tx, vote):
+            buttons.insert(0, l10n.button("Put it to a vote", "move", str(vote.id), style=Style.PRIMARY))
+        objection = quote_objection(tx, vote, standing[0], l10n)
+        clock = render_stopped_clock(state, l10n)
+        card = _render_message(tx, vote, l10n, ctx.url, objection, clock, *buttons)
+        if tx.minutes.find_by_call(vote.id):
+            return replace(card, title=l10n.words("Somebody objects to the minutes"))
+        return card
+
+
+class ObjectionWithdrawn(ObjectionNotice):
+    """Tells the people in a consensus call that an objection was withdrawn."""
+
+    name = "retracted"
+    redraw = Redraw.BUTTONS_ONLY
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = facts.find_open_vote(ctx.tx, self.vote_id)
+        if vote is None:
+            return None
+        return questions.render_news(
+            vote,
+            l10n.words("An objection was withdrawn."),
+            l10n,
+            render_resumed_clock(ctx.tx, vote, l10n),
+            *build_own_buttons(ctx.tx, vote, ctx.reader, l10n),
+            l10n.button("Details", "vote", str(vote.id)),
+        )
+
+
+def _render_message(tx: Transaction, vote: Vote, l10n: Localizer, url: str, *body: Element | Button) -> Card:
+    asked = questions.render_question(tx, vote, l10n, url)
+    card = l10n.card(questions.name_vote_with_group(tx, vote, l10n), *asked, *body)
+    return questions.put_question_first(card, vote, l10n)

@@ -1,0 +1,80 @@
+"""The base classes of private messages about a vote."""
+
+from __future__ import annotations
+
+from typing import Self
+
+from bot.domain.profiles import Kind
+from bot.domain.prompts.prompts import ASKED
+from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts import votes as facts
+from bot.notifications.notification import Notification, RenderContext
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Card, Element
+from bot.votes.cards import history, votes
+from bot.votes.cards.consensus import render_stopped_clock
+from bot.votes.cards.questions import build_details_button, name_question
+from bot.votes.cards.results import say_outcome
+
+
+class VoteNotice(Notification):
+    """A private message about a vote."""
+
+    vote_id: int
+
+    def name_topic(self, ctx: RenderContext) -> str:
+        return ctx.l10n.words("Vote {number}", number=self.vote_id)
+
+
+class ExpiringVoteNotice(VoteNotice):
+    """A message that shows the state of its vote once it has nothing else to say."""
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return render_vote_state(ctx, self.vote_id)
+
+
+class OfficerRequest(Notification):
+    """Asks an officer to act in a vote. Others may get the same message without its buttons."""
+
+    vote_id: int
+    is_asked: bool
+    """False if the reader is only informed"""
+
+    @property
+    def asks_reader(self) -> bool:
+        return self.is_asked
+
+    def dump(self) -> tuple[int, str]:
+        return self.vote_id, ASKED if self.is_asked else ""
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:
+        return cls(subject_id, is_asked=data == ASKED)
+
+
+def render_vote_state(ctx: RenderContext, vote_id: int) -> Card | None:
+    """The question and the state of a vote, once a message about it has nothing else to say."""
+    l10n = ctx.l10n
+    vote = ctx.tx.votes.get(vote_id)
+    if vote is None:
+        return None
+    details = build_details_button(vote, l10n) if vote.opened_at else None
+    return l10n.card(name_question(vote.rule, l10n), *_render_fate(ctx.tx, vote, l10n), details)
+
+
+def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """It has no turnout, so that a ballot does not change everybody's message."""
+    if vote.state in COUNTED_STATES:
+        return [l10n.paragraph(*say_outcome(tx, vote, l10n))]
+    if vote.state is VoteState.VOID:
+        return [l10n.text("Cancelled.")]
+    if vote.state is VoteState.SUSPENDED:
+        return history.render_suspended(tx, vote, l10n)
+    if vote.state is not VoteState.OPEN:
+        return votes.render_unopened(vote, l10n)
+    call = facts.find_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
+    if call and call.objections:
+        return [render_stopped_clock(call, l10n)]
+    ends_at = call.ends_at if call else vote.closes_at
+    return [l10n.text("It needs nothing from you now, and closes {at}.", at=ends_at)]

@@ -1,0 +1,70 @@
+"""The result of a vote as a private message."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.domain.votes.votes import COUNTED_STATES, VoteState
+from bot.facts.votes import read_vote
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, Timing
+from bot.phrases import gettext_noop
+from bot.ports import Transaction
+from bot.views import Card, Text, plain
+from bot.votes.cards import endorsements, own_ballots, questions
+from bot.votes.cards.notice_bases import VoteNotice
+from bot.votes.cards.results import name_outcome, render_outcome_with_seats
+from bot.votes.cards.winners import render_winners
+
+
+class ResultNotice(VoteNotice):
+    """The result of a vote, with the reader's own ballot."""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = read_vote(tx, self.vote_id)
+        if vote.state not in (*COUNTED_STATES, VoteState.VOID) or vote.result is None:
+            return None
+        details = questions.build_details_button(vote, l10n)
+        if endorsed := endorsements.say_endorsed(tx, vote, l10n):
+            title = plain(endorsed).removesuffix(".")
+            return l10n.card(title, *own_ballots.render_own_vote(tx, vote, ctx.reader, l10n), details)
+        question = questions.name_question(vote.rule, l10n)
+        outcome = plain(name_outcome(vote.result, l10n)).rstrip(".").partition(":")[0].strip()
+        is_counted = vote.state in COUNTED_STATES
+        return l10n.card(
+            l10n.words("{outcome}: {question}", outcome=outcome, question=question),
+            *(render_outcome_with_seats(tx, vote, l10n) if is_counted else render_winners(tx, vote, l10n)),
+            # The person who cancels a vote sees this message first, while the ballots are still hidden.
+            *(own_ballots.render_own_vote(tx, vote, ctx.reader, l10n) if is_counted else ()),
+            *endorsements.render_worth(tx, vote, l10n),
+            details,
+        )
+
+
+class VoteResult(ResultNotice):
+    """Tells the result of a vote to the people who would not see it otherwise."""
+
+    name = "result"
+    timing = Timing.UNLESS_WEEK_IS_FULL
+    audience = Audience(is_optional=True, skips_browser=True)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        vote = read_vote(ctx.tx, self.vote_id)
+        if ctx.tx.voters.find_unit_of(vote, ctx.reader.id):
+            return ctx.l10n.text("You get this because you could vote.")
+        return ctx.l10n.text(
+            "You get this because you take part in {community}.", community=ctx.tx.groups.get(vote.group_id)
+        )
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
+        return (read_vote(tx, subject_id).group_id,)
+
+
+class OwnVoteResult(ResultNotice):
+    """Tells the opener of a vote how it has ended."""
+
+    name = "own-result"
+    reason = gettext_noop("You get this because you opened the vote.")
+    timing = Timing.IN_WORKING_HOURS

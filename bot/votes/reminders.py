@@ -1,0 +1,208 @@
+"""Asks people to vote: once when a vote opens, and then with reminders until they have voted."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from datetime import datetime
+
+from bot.domain.profiles import Kind, Secrecy
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, build_key, list_occasions, schedule_reader
+from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
+from bot.facts import votes as facts
+from bot.facts.hall import is_show_of_hands
+from bot.facts.meetings import list_attendees, read_meeting
+from bot.notifications.audience import Recipient
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Timing, ToDo
+from bot.notifications.reminder import PlanningContext, Reminder
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Actions, Card, Link, Style, Text, join_sentences
+from bot.votes.cards import endorsements, votes
+from bot.votes.cards.ballots import name_choice
+from bot.votes.cards.notice_bases import VoteNotice, render_vote_state
+from bot.votes.cards.own_ballots import render_own_view, render_request, say_not_voted, say_voted
+from bot.votes.cards.questions import (
+    build_details_button,
+    name_question,
+    say_until_when_changeable,
+    say_who_decides,
+)
+from bot.votes.cards.results import say_outcome
+from bot.votes.cards.rule_words import say_short_secrecy
+from bot.votes.cards.withdrawals import say_withdrawn
+
+MOST_OPEN_VOTES = 1000
+"""Maximum number of open votes to check, those that close first."""
+
+
+class BallotRequest(VoteNotice):
+    """Asks somebody to vote, until somebody has voted for their organisation."""
+
+    timing = Timing.VOTE_REQUEST
+
+    unit_id: str
+    """the organisation or person on the roll for whom the reader votes"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        unit = facts.find_silent_unit(tx, vote, self.unit_id) if vote else None
+        if vote is None or unit is None or not facts.is_asked(tx, vote, unit, ctx.reader):
+            return None
+        last = l10n.say("This is the last reminder.") if self._is_last(ctx, vote) else ()
+        secret = () if vote.rule.secrecy is Secrecy.OPEN else say_short_secrecy(vote.rule, l10n)
+        words = join_sentences(say_not_voted(vote, unit, l10n), last, secret)
+        return render_request(tx, vote, words, l10n, ctx.url)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return render_answered_request(ctx, self.vote_id, self.unit_id)
+
+    def adapt_for_mail(self, ctx: RenderContext, card: Card) -> Card:
+        """The subject names the group, and only the answers are buttons."""
+        l10n = ctx.l10n
+        vote = facts.read_vote(ctx.tx, self.vote_id)
+        group = ctx.tx.groups.get(vote.group_id).title_in(l10n.language)
+        details = build_details_button(vote, l10n)
+        return l10n.card(
+            l10n.words("{group}: {question}", group=group, question=card.title),
+            l10n.paragraph(*say_who_decides(ctx.tx, vote, l10n), style=Style.MUTED),
+            l10n.paragraph(card.title, style=Style.HEADING),
+            *(part for part in card.body if not isinstance(part, Actions)),
+            Actions(tuple(button for button in card.buttons if button != details)),
+            l10n.paragraph(Link(l10n.words("Read more first"), f"{ctx.url}/votes/{vote.id}")),
+        )
+
+    @classmethod
+    def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
+        return list_in_session(tx, subject_id)
+
+    def _name_organisation(self, tx: Transaction) -> str:
+        """The organisation that is asked to vote; nothing if people vote for themselves."""
+        vote = tx.votes.get(self.vote_id)
+        unit = tx.rolls.get_unit(vote.id, self.unit_id) if vote and not vote.rule.personal else None
+        return unit.name if unit else ""
+
+    def _is_last(self, ctx: RenderContext, vote: Vote) -> bool:
+        """Whether the community's rules plan no later reminder for this reader."""
+        if vote.opened_at is None or is_show_of_hands(ctx.tx, vote):
+            return False
+        deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
+        zone, hours = ctx.reader.zone, ctx.reader.hours
+        planned = [
+            (due.at, build_key(rule, due.occasion, deadline))
+            for rule in ctx.tx.community.prompts
+            if rule.about == self.name
+            for due in schedule_reader(
+                list_occasions(rule, deadline), deadline, zone, hours, rule.apart, BEGINNING_OF_TIME
+            )
+        ]
+        return bool(planned) and ctx.key.startswith(max(planned)[1])
+
+
+class VoteOpened(BallotRequest):
+    """Asks the voters for their ballots when a vote opens."""
+
+    name = "opening"
+
+    def explain(self, ctx: RenderContext) -> Text:
+        if name := self._name_organisation(ctx.tx):
+            return ctx.l10n.text("You get this because you vote for {organisation}.", organisation=name)
+        return ctx.l10n.text("You get this because you can vote.")
+
+
+class VoteReminder(BallotRequest, Reminder):
+    """Reminds the voters of each organisation that has not voted, before the vote closes."""
+
+    name = "vote"
+    whom = "voters"
+    has_start = True
+    opening = VoteOpened
+    to_do = ToDo.NOT_LISTED  # the list finds open votes without their messages
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        """The closing times of the open votes. A consensus call needs no ballots."""
+        for vote, deadline in list_vote_deadlines(tx):
+            if vote.rule.kind is not Kind.CONSENSUS:
+                yield deadline
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
+        tx = ctx.tx
+        vote = facts.find_open_vote(tx, ctx.deadline.subject_id)
+        if vote is None:
+            return
+        extended_at = find_last_extension(tx, vote)
+        silent_units = facts.list_silent_units(tx, vote)
+        tx.read_people(silent_units)
+        for unit in silent_units:
+            for member, asked_since in facts.list_voters(tx, vote, unit.id):
+                yield Recipient(member, cls(vote.id, unit.id), since=max(asked_since, extended_at))
+
+    @classmethod
+    def can_nudge(cls, _tx: Transaction, _deadline: Deadline) -> bool:
+        return True
+
+    def explain(self, ctx: RenderContext) -> Text:
+        if name := self._name_organisation(ctx.tx):
+            return ctx.l10n.text(
+                "{organisation} had not voted yet in vote {number}.", organisation=name, number=self.vote_id
+            )
+        return ctx.l10n.text("You had not voted yet in vote {number}.", number=self.vote_id)
+
+
+def list_vote_deadlines(tx: Transaction) -> Iterator[tuple[Vote, Deadline]]:
+    """The open votes, each with the time from its opening to its close."""
+    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MOST_OPEN_VOTES):
+        if vote.opened_at and vote.closes_at > tx.now:
+            yield vote, Deadline(vote.id, vote.opened_at, vote.closes_at)
+
+
+def find_last_extension(tx: Transaction, vote: Vote) -> datetime:
+    """The last time the close was postponed. The voters were told then, so earlier prompts are obsolete."""
+    return max((step.at for step in facts.list_extensions(tx, vote)), default=BEGINNING_OF_TIME)
+
+
+def list_in_session(tx: Transaction, vote_id: int) -> Collection[int]:
+    """The people who take part in a session of the vote's meeting now."""
+    vote = tx.votes.get(vote_id)
+    if vote is None or vote.meeting_id is None:
+        return ()
+    is_sitting = any(session.admits(tx.now) for session in tx.sessions.of_meeting(vote.meeting_id))
+    return list_attendees(tx, read_meeting(tx, vote.meeting_id)) if is_sitting else ()
+
+
+def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> Card | None:
+    """What a request says once its reader is not asked any more: the ballot, and later the result."""
+    tx, l10n = ctx.tx, ctx.l10n
+    vote = tx.votes.get(vote_id)
+    unit = tx.rolls.get_unit(vote.id, unit_id) if vote else None
+    if vote is None or unit is None:
+        return render_vote_state(ctx, vote_id)
+    if vote.state in COUNTED_STATES:
+        return _render_counted(tx, vote, unit, l10n)
+    if vote.state is not VoteState.OPEN:
+        return votes.render_vote(tx, vote, l10n, ctx.url)
+    if all(voter_id != ctx.reader.id for voter_id, _ in tx.voters.of_unit(vote, unit.id)):
+        return render_vote_state(ctx, vote_id)
+    ballot = facts.find_counting_ballot(tx, vote, unit)
+    if ballot is None:
+        return render_own_view(tx, vote, unit, ctx.reader, l10n, ctx.url)
+    until = say_until_when_changeable(vote, l10n)
+    words = join_sentences(
+        say_voted(tx, vote, unit, ballot, ctx.reader, l10n), say_withdrawn(tx, vote, l10n), until
+    )
+    change = l10n.button("Change", "change", stamp_number(vote))
+    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), change)
+
+
+def _render_counted(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) -> Card:
+    ballot = facts.find_counting_ballot(tx, vote, unit) if vote.rule.secrecy is Secrecy.OPEN else None
+    choice = name_choice(vote.rule, ballot.choice, l10n) if ballot else ""
+    own = l10n.say("Your vote: {choice}.", choice=choice) if choice else ()
+    outcome = endorsements.say_endorsed(tx, vote, l10n) or say_outcome(tx, vote, l10n)
+    words = join_sentences(outcome, own)
+    details = build_details_button(vote, l10n)
+    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), details)
