@@ -11,7 +11,8 @@ from bot.domain.groups.groups import OVER, Group, can_be_joined
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_postable_groups
-from bot.groups import prompts, publishing
+from bot.groups import publishing
+from bot.groups.cards.report_messages import ReportReminder
 from bot.groups.joining import build_outsider_refusal
 from bot.groups.unposted import ANSWERED_WITHIN, list_awaiting_news
 from bot.phrases import gettext_noop
@@ -80,7 +81,7 @@ def _list_asked_groups(ctx: Context) -> Sequence[Group]:
     """The groups whose request for news or for a report waits for the reader's answer."""
     if awaiting := list_awaiting_news(ctx.tx, ctx.member):
         return awaiting
-    requests = ctx.tx.messages.list_sent_to(ctx.member.id, 1, [prompts.REPORT_DUE.name])
+    requests = ctx.tx.messages.list_sent_to(ctx.member.id, 1, [ReportReminder.name])
     groups = (
         ctx.tx.groups.get(p.subject_id) for p, sent_at in requests if sent_at >= ctx.now - ANSWERED_WITHIN
     )

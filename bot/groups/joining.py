@@ -7,10 +7,9 @@ from bot.domain.groups.memberships import Membership
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
+from bot.groups.cards.joining import GroupJoined
 from bot.groups.lifecycle import activate_if_ready, plan_next_step
-from bot.groups.prompts import JOINED
 from bot.groups.unrepresented import start_unrepresented_terms
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
 
 
@@ -33,7 +32,7 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
         tx.join_wishes.drop(member.id, group_id)
         if can_be_joined(group := tx.groups.get(group_id)):
             join_group(tx, group, member.id, member.organisation_id, role)
-        tell(tx, join_key("joined", group_id, tx.now), JOINED, group_id, [member.id])
+        GroupJoined(group_id).send(tx, [member.id], key=join_key("joined", group_id, tx.now))
     return bool(wishes)
 
 

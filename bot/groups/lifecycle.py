@@ -12,19 +12,16 @@ from bot.facts.agenda import suggest_to_coming
 from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.call_series import follow_group, take_call_step
-from bot.groups.prompts import COME_TO, REST, TOLD_WITHIN
+from bot.groups.cards.lifecycle import COME_TO, GroupRestProposed
+from bot.groups.notices import TOLD_WITHIN, GroupNotice
 from bot.groups.standing import settle_standings, warn_organisations
 from bot.groups.unrepresented import remove_unrepresented
-from bot.notifications.legacy import tell
-from bot.notifications.notification import Notification
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
 
-def take_step(
-    tx: Transaction, group_id: int, step: GroupStep, kind: type[Notification] | None = None, about: str = ""
-) -> None:
-    """Takes a step and tells the group. `kind` replaces the usual message; `about` is its detail."""
+def take_step(tx: Transaction, group_id: int, step: GroupStep, notice: GroupNotice | None = None) -> None:
+    """Takes a step and tells the group. `notice` replaces the usual message."""
     before = tx.groups.get(group_id)
     tx.groups.add_step(group_id, step)
     decision = tx.log.quote(step.decision, step.member_id) if step.member_id else ""
@@ -32,18 +29,16 @@ def take_step(
     concerned = list_member_ids(tx, group_id)
     if before.state is GroupState.PROPOSED:
         concerned |= {s.member_id for s in tx.groups.steps(group_id)[:1] if s.member_id}
-    tell_members(tx, group_id, kind or COME_TO[step.state], concerned - {step.member_id}, about)
+    tell_members(tx, notice or COME_TO[step.state](group_id), concerned - {step.member_id})
     plan_next_step(tx, tx.groups.get(group_id))
     follow_group(tx, group_id)
     suggest_to_coming(tx)
 
 
-def tell_members(
-    tx: Transaction, group_id: int, kind: type[Notification], members: Iterable[int | None], about: str = ""
-) -> None:
+def tell_members(tx: Transaction, notice: GroupNotice, members: Iterable[int | None]) -> None:
     """Tells members about a step, but not at night."""
-    key = join_key(kind.name, group_id, tx.now)
-    tell(tx, key, kind, group_id, filter(None, members), about, tx.now + TOLD_WITHIN)
+    key = join_key(notice.name, notice.group_id, tx.now)
+    notice.send(tx, filter(None, members), key=key, deadline=tx.now + TOLD_WITHIN)
 
 
 def close_if_over(tx: Transaction, group_id: int) -> None:
@@ -79,7 +74,7 @@ def advance_group(tx: Transaction, group_id: int) -> None:
         group = tx.groups.get(group_id)
     if proposed := find_group_life(tx, group).rest_proposal(tx.now):
         asked = list_focal_point_ids(tx, group_id) | set(list_secretary_ids(tx))
-        tell(tx, join_key("group-rest", group_id, proposed[1]), REST, group_id, asked)
+        GroupRestProposed(group_id).send(tx, asked, key=join_key("group-rest", group_id, proposed[1]))
     plan_next_step(tx, group)
 
 

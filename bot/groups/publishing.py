@@ -19,12 +19,11 @@ from bot.facts.groups import find_lead, list_focal_point_ids, list_lead_ids, lis
 from bot.facts.meetings import find_coming_meeting, is_asked_for
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.reports import list_groups_without_report
-from bot.groups import prompts
+from bot.groups.cards.report_messages import ReportReminder, TroubleReported, UpdateCopied
 from bot.groups.cards.reports import render_content, render_saved
-from bot.groups.chat_updates import DELETED
+from bot.groups.chat_updates import UpdateDeleted
 from bot.groups.lifecycle import wake_group
 from bot.groups.report_drafts import has_copying_draft, list_copied, list_copying_reports, list_saved
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
 
 _REPLACED = "replaces"
@@ -70,7 +69,8 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     ctx.tx.updates.withdraw(update.id, hidden, is_deleted=ctx.request.is_deleted)
     ctx.log(name_removal(update, hidden), Key.UPDATE.of(update.id))
     if ctx.request.is_deleted:
-        tell(ctx.tx, join_key(DELETED.name, update.id, ctx.now), DELETED, update.id, [update.member_id])
+        key = join_key(UpdateDeleted.name, update.id, ctx.now)
+        UpdateDeleted(update.id).send(ctx.tx, [update.member_id], key=key)
     if not update.is_report:
         _tell_of_copies(ctx.tx, expect(ctx.tx.updates.get(update.id)))
 
@@ -91,7 +91,7 @@ def _tell_of_copies(tx: Transaction, gone: Update) -> None:
     """Only the leads can take an update's words out of a stored text. Without leads, the secretariat can."""
     if has_copying_draft(tx, gone) or list_copying_reports(tx, gone):
         readers = list_lead_ids(tx, gone.group_id) or list_secretary_ids(tx)
-        tell(tx, join_key("update-copied", gone.id), prompts.UPDATE_COPIED, gone.id, readers)
+        UpdateCopied(gone.id).send(tx, readers, key=join_key("update-copied", gone.id))
 
 
 def keep_draft(
@@ -184,7 +184,7 @@ def send_report(
     if report.state in TROUBLED:
         focal = list_focal_point_ids(tx, group.id)
         key = join_key("report", report.id, report.state)
-        tell(tx, key, prompts.REPORT_TROUBLE, report.id, focal - {ctx.member.id})
+        TroubleReported(report.id).send(tx, focal - {ctx.member.id}, key=key)
     ctx.log("report-edited" if before else "report-sent", Key.UPDATE.of(report.id), group=group.slug)
     return report
 
@@ -217,7 +217,7 @@ def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
     meeting = find_coming_meeting(ctx.tx)
     if not roles or meeting is None or group not in list_groups_without_report(ctx.tx, meeting):
         return None
-    if roles & IN_CHARGE and is_asked_for(ctx.tx, meeting, prompts.REPORT_DUE.name):
+    if roles & IN_CHARGE and is_asked_for(ctx.tx, meeting, ReportReminder.name):
         return meeting
-    reminded = ctx.tx.messages.sending_times(prompts.REPORT_DUE.list_names(), group.id, meeting.starts_at)
+    reminded = ctx.tx.messages.sending_times(ReportReminder.list_names(), group.id, meeting.starts_at)
     return meeting if ctx.member.id in reminded else None

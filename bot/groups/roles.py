@@ -8,12 +8,11 @@ from bot.domain.groups.groups import IN_CHARGE, JOINABLE, Group, Role
 from bot.domain.groups.memberships import Membership
 from bot.domain.groups.roles import BY_RANK, OUTSIDE, RoleChange, add_role, find_main_role
 from bot.domain.keys import Key, join_key
-from bot.domain.people.delegations import organisation_unit
 from bot.domain.people.people import Member
 from bot.facts.groups import list_held_roles
+from bot.groups.cards.role_changes import GroupRoleChanged
+from bot.groups.cards.roles import GroupHandedOver, OrganisationUnrepresented
 from bot.groups.joining import join_group, require_confirmed, settle_group
-from bot.groups.prompts import HANDOVER_GROUP, NOT_REPRESENTED, ROLE_CHANGED
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
 
 
@@ -34,10 +33,9 @@ def change_roles(
         _end_roles(tx, group, change, by)
         _give_roles(tx, group, change, by)
         if change.person.id != by and IN_CHARGE.isdisjoint(change.given):
-            role = find_main_role(change.after) or OUTSIDE
-            tell(
-                tx, join_key("role", group.id, role, tx.now), ROLE_CHANGED, group.id, [change.person.id], role
-            )
+            role = find_main_role(change.after)
+            key = join_key("role", group.id, role or OUTSIDE, tx.now)
+            GroupRoleChanged(group.id, role).send(tx, [change.person.id], key=key)
     if all(change.only_joins for change in changes):  # many join at once, and settling reads the whole group
         return ()
     lapsed = settle_group(tx, group)
@@ -67,11 +65,11 @@ def _give_roles(tx: Transaction, group: Group, change: RoleChange, by: int) -> N
         given = tx.memberships.join(group.id, person.id, home, role)
         tx.log.append("role-given", Key.GROUP.of(group.id), {"member": person.id, "role": role.value}, by)
         if role in IN_CHARGE:
-            tell(tx, join_key("handover", "membership", given.id), HANDOVER_GROUP, group.id, [person.id])
+            GroupHandedOver(group.id).send(tx, [person.id], key=join_key("handover", "membership", given.id))
 
 
 def _tell_delegates(tx: Transaction, group: Group, lapsed: Iterable[Membership], by: int) -> None:
     for last in lapsed:
         delegates = {held.member_id for held in tx.delegations.of_organisation(last.organisation_id)}
-        unit = organisation_unit(last.organisation_id)
-        tell(tx, join_key("unrepresented", last.id), NOT_REPRESENTED, group.id, delegates - {by}, unit)
+        key = join_key("unrepresented", last.id)
+        OrganisationUnrepresented(group.id, last.organisation_id).send(tx, delegates - {by}, key=key)

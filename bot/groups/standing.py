@@ -15,11 +15,10 @@ from bot.domain.groups.standing import (
 )
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_lead_ids, list_representative_ids
 from bot.facts.standing import find_group_engagements, find_standing, list_groups_with_standing
-from bot.groups.prompts import STANDING_INACTIVE, STANDING_RISK, TOLD_WITHIN
-from bot.notifications.legacy import tell
+from bot.groups.cards.standing import StandingAtRisk, StandingLost
+from bot.groups.notices import TOLD_WITHIN
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -51,8 +50,8 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
             _record_step(tx, group, step)
             key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)
             readers = list_representative_ids(tx, group.id, step.organisation_id)
-            unit = organisation_unit(step.organisation_id)
-            tell(tx, key, STANDING_RISK, group.id, readers, unit, meeting.starts_at)
+            notice = StandingAtRisk(group.id, step.organisation_id)
+            notice.send(tx, readers, key=key, deadline=meeting.starts_at)
 
 
 def settle_standings(tx: Transaction, meeting_id: int) -> None:
@@ -73,9 +72,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
             leads = list_lead_ids(tx, group.id)
             readers = leads | list_representative_ids(tx, group.id, step.organisation_id)
             until = tx.now + TOLD_WITHIN
-            tell(
-                tx, key, STANDING_INACTIVE, group.id, readers, organisation_unit(step.organisation_id), until
-            )
+            StandingLost(group.id, step.organisation_id).send(tx, readers, key=key, deadline=until)
 
 
 def _list_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:

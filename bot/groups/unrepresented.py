@@ -7,10 +7,8 @@ from datetime import datetime
 from bot.domain.groups.groups import LEADING, Group
 from bot.domain.groups.memberships import UNREPRESENTED, Membership, find_last_representatives
 from bot.domain.keys import Key, join_key
-from bot.domain.people.delegations import organisation_unit
 from bot.facts.groups import list_last_representatives
-from bot.groups.prompts import NOT_REPRESENTED
-from bot.notifications.legacy import tell
+from bot.groups.cards.roles import OrganisationUnrepresented
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -35,8 +33,8 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     leads = {m.member_id for m in memberships if m.role in LEADING and m.until is None}
     for last in (m for m in find_last_representatives(memberships, since) if m.until == since):
         delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}
-        readers, unit = leads | delegates, organisation_unit(last.organisation_id)
-        tell(tx, join_key("left-group", last.id), NOT_REPRESENTED, group_id, readers, unit)
+        key = join_key("left-group", last.id)
+        OrganisationUnrepresented(group_id, last.organisation_id).send(tx, leads | delegates, key=key)
         tx.log.append(
             "organisation-left-group", Key.GROUP.of(group_id), {"organisation": last.organisation_id}
         )

@@ -11,14 +11,17 @@ from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
 from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.prose import quote_plain
 from bot.facts.channels import find_channel_link
 from bot.facts.groups import find_lead, list_group_voters, list_held_roles
 from bot.facts.people import list_confirmers, mention
 from bot.facts.update_buttons import offer_update
 from bot.groups.cards.overview import render_purpose
+from bot.groups.cards.role_changes import render_own_role
 from bot.groups.cards.updates import render_latest_line
+from bot.groups.notices import GroupNotice
+from bot.notifications.notification import RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Link, Spans, Strong, Style, join_sentences
@@ -125,15 +128,25 @@ def _lacks_voter(tx: Transaction, group: Group, organisation: Organisation) -> b
     return not voters and any(profile.body is Body.GROUP for profile in tx.community.profiles)
 
 
-def render_joined(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    """The answer to a wish that was kept until the member was confirmed."""
-    group = tx.groups.get(prompt.subject_id)
-    if list_held_roles(tx, group.id, member.id):
-        return render_welcome(tx, group, member, l10n, has_news=not _has_gone_on(tx, group, prompt.due_at))
-    if can_be_joined(group):
-        return None
-    title = l10n.words("You are confirmed, but {group} takes no new members now", group=group)
-    return l10n.card(title, l10n.button("See groups", "groups"))
+class GroupJoined(GroupNotice):
+    """Answers a wish to join a group, once the member is confirmed."""
+
+    name = "joined"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        group = tx.groups.get(self.group_id)
+        if list_held_roles(tx, group.id, ctx.reader.id):
+            return render_welcome(
+                tx, group, ctx.reader, l10n, has_news=not _has_gone_on(tx, group, ctx.due_at)
+            )
+        if can_be_joined(group):
+            return None
+        title = l10n.words("You are confirmed, but {group} takes no new members now", group=group)
+        return l10n.card(title, l10n.button("See groups", "groups"))
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_own_role(ctx, self.group_id)
 
 
 def _has_gone_on(tx: Transaction, group: Group, since: datetime) -> bool:

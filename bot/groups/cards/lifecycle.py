@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import datetime
+from typing import ClassVar
 
 from bot.domain.groups.groups import ENDED_STATES, WINDING_UP, Group, GroupState
 from bot.domain.groups.lifecycle import GroupLife, RestReason
 from bot.domain.groups.mandates import sort_deliverables
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
+from bot.groups.notices import GroupNotice
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text, join_facts
@@ -105,22 +108,8 @@ def _explain_state(tx: Transaction, group: Group, l10n: Localizer) -> Spans:
     )
 
 
-def render_new_state(
-    state: GroupState, tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    group = tx.groups.get(prompt.subject_id)
-    if group.state is not state:
-        return None
-    buttons = [l10n.button("Show the group", "show", group.slug)]
-    if group.state is GroupState.PROPOSED:
-        buttons.append(l10n.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
-    body = render_ending(tx, group, l10n) or render_last_step(tx, group, l10n)
-    return l10n.card(name_with_state(group, l10n), *body, *buttons)
-
-
-def render_state(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
+def render_state(tx: Transaction, group: Group, l10n: Localizer) -> Card:
     """What an old message about a group's state says."""
-    group = tx.groups.get(prompt.subject_id)
     return l10n.card(
         name_with_state(group, l10n),
         l10n.paragraph(*_explain_state(tx, group, l10n)),
@@ -158,22 +147,141 @@ def render_steps(tx: Transaction, group: Group, l10n: Localizer) -> list[Element
     return [l10n.text("Life of the group", Style.HEADING), *(l10n.paragraph(*line) for line in lines)]
 
 
-def render_rest_proposal(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    group = tx.groups.get(prompt.subject_id)
-    proposed = find_group_life(tx, group).rest_proposal(tx.now)
-    if proposed is None:
-        return None
-    why = (
-        l10n.text("No update, vote or meeting for half a year.")
-        if proposed[0] is RestReason.IDLE
-        else l10n.text("Nobody has led it for four weeks.")
+class GroupRestProposed(GroupNotice):
+    """Asks the focal point and the secretariat whether an idle or leaderless group should become dormant."""
+
+    name = "group-rest"
+    timing = Timing.IN_WORKING_HOURS
+    audience = Audience(right=Action.REST_GROUP, if_away=IfAway.HOLD)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        group = tx.groups.get(self.group_id)
+        proposed = find_group_life(tx, group).rest_proposal(tx.now)
+        if proposed is None:
+            return None
+        why = (
+            l10n.text("No update, vote or meeting for half a year.")
+            if proposed[0] is RestReason.IDLE
+            else l10n.text("Nobody has led it for four weeks.")
+        )
+        return l10n.card(
+            l10n.words("Is it still active? {group}", group=group),
+            why,
+            l10n.text("Shall it rest? A dormant group takes nothing new until an update wakes it."),
+            l10n.button("Make it dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
+            l10n.button("Show the group", "show", group.slug),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_state(ctx.tx, ctx.tx.groups.get(self.group_id), ctx.l10n)
+
+
+class GroupStateNotice(GroupNotice):
+    """Tells of a group's new state. Each state has a subclass."""
+
+    timing = Timing.IN_WORKING_HOURS
+    state: ClassVar[GroupState]
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        group = tx.groups.get(self.group_id)
+        if group.state is not self.state:
+            return None
+        buttons = [l10n.button("Show the group", "show", group.slug)]
+        if group.state is GroupState.PROPOSED:
+            buttons.append(l10n.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
+        body = render_ending(tx, group, l10n) or render_last_step(tx, group, l10n)
+        return l10n.card(name_with_state(group, l10n), *body, *buttons)
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_state(ctx.tx, ctx.tx.groups.get(self.group_id), ctx.l10n)
+
+
+class GroupProposed(GroupStateNotice):
+    """Asks the secretariat to approve a new group."""
+
+    name = "group-proposed"
+    state = GroupState.PROPOSED
+    audience = Audience(right=Action.ADMINISTER)
+
+
+class GroupApproved(GroupStateNotice):
+    """Tells a group's people that it is approved."""
+
+    name = "group-approved"
+    state = GroupState.APPROVED
+
+
+class GroupActive(GroupStateNotice):
+    """Tells a group's people that it has become active."""
+
+    name = "group-active"
+    state = GroupState.ACTIVE
+
+
+class GroupUnderReview(GroupStateNotice):
+    """Tells a group's people that its review has begun."""
+
+    name = "group-under-review"
+    state = GroupState.UNDER_REVIEW
+
+
+class GroupExtended(GroupStateNotice):
+    """Tells a group's people that its mandate is extended."""
+
+    name = "group-extended"
+    state = GroupState.EXTENDED
+
+
+class GroupDormant(GroupStateNotice):
+    """Tells a group's people that it has become dormant."""
+
+    name = "group-dormant"
+    state = GroupState.DORMANT
+
+
+class GroupClosing(GroupStateNotice):
+    """Tells a group's people that it will close after its open votes."""
+
+    name = "group-closing"
+    state = GroupState.CLOSING
+
+
+class GroupCompleting(GroupStateNotice):
+    """Tells a group's people that it will be completed after its open votes."""
+
+    name = "group-completing"
+    state = GroupState.COMPLETING
+
+
+class GroupCompleted(GroupStateNotice):
+    """Tells a group's people that it has completed its work."""
+
+    name = "group-completed"
+    state = GroupState.COMPLETED
+
+
+class GroupClosed(GroupStateNotice):
+    """Tells a group's people that it is closed."""
+
+    name = "group-closed"
+    state = GroupState.CLOSED
+
+
+COME_TO: Mapping[GroupState, type[GroupStateNotice]] = {
+    kind.state: kind
+    for kind in (
+        GroupProposed,
+        GroupApproved,
+        GroupActive,
+        GroupUnderReview,
+        GroupExtended,
+        GroupDormant,
+        GroupClosing,
+        GroupCompleting,
+        GroupCompleted,
+        GroupClosed,
     )
-    return l10n.card(
-        l10n.words("Is it still active? {group}", group=group),
-        why,
-        l10n.text("Shall it rest? A dormant group takes nothing new until an update wakes it."),
-        l10n.button("Make it dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
-        l10n.button("Show the group", "show", group.slug),
-    )
+}
+"""The notice for each new state."""

@@ -2,44 +2,101 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from bot.commands.proposals import EDIT
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.prompts.prompts import AHEAD, Deadline, list_occasions
 from bot.facts import reports
 from bot.facts.addresses import reads_in_chat
 from bot.facts.groups import find_lead
-from bot.facts.meetings import find_coming_meeting, find_meeting_at
+from bot.facts.meetings import build_deadline, find_coming_meeting, find_meeting_at, read_meeting
 from bot.facts.people import mention
 from bot.facts.update_buttons import offer_update
-from bot.phrases import Localizer
+from bot.groups.news_requests import REQUEST_KIND
+from bot.groups.notices import GroupNotice
+from bot.groups.reminders import find_report_due_time
+from bot.notifications.audience import Recipient, list_recipients
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway, Timing
+from bot.notifications.reminder import PlanningContext, Reminder
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Asks, Button, Card, Prose, Spans, Text, TextAnswer, join_sentences
 
 
-def render_planned_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Asks for news before a meeting, once for all groups of a member."""
-    meeting = find_meeting_at(tx, prompt.deadline)
-    groups = reports.list_groups_without_news(tx, member, meeting) if meeting else []
-    return _ask_for_news(tx, groups, member, l10n) if groups else None
+class NewsReminder(Reminder):
+    """Asks a member for news before a meeting, in one message for all their groups."""
+
+    name = "any-news"
+    topic = gettext_noop("Request for news")
+    reason = gettext_noop("Your organisation had not written in your group since the last meeting.")
+    audience = Audience(if_away=IfAway.HOLD)
+    whom = "members"
+    label = gettext_noop("Request for news")
+
+    meeting_id: int
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> list[Deadline]:
+        meeting = find_coming_meeting(tx)
+        return [build_deadline(tx, meeting, cls.name)] if meeting else []
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
+        """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
+        tx = ctx.tx
+        if tx.now > list_occasions(ctx.rule, ctx.deadline)[-1].at + AHEAD:
+            return ()
+        meeting = read_meeting(tx, ctx.deadline.subject_id)
+        silent = {
+            held.member_id
+            for group in reports.list_collecting_groups(tx, meeting)
+            for held in reports.list_silent(tx, group, reports.find_period_start(tx, group, meeting))
+        }
+        return list_recipients(tx, silent)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        meeting = find_meeting_at(tx, ctx.deadline)
+        groups = reports.list_groups_without_news(tx, ctx.reader, meeting) if meeting else []
+        return _ask_for_news(tx, groups, ctx.reader, ctx.l10n) if groups else None
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_request_over(ctx)
+
+    def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
+        return find_report_due_time(tx, deadline)
 
 
-def render_lead_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Asks one person. The prompt's `unit` is the digest of the lead's sentence, which can be erased."""
-    group = tx.groups.get(prompt.subject_id)
-    if tx.now >= prompt.deadline or not reports.is_silent(tx, group, member, prompt.due_at):
-        return None
-    quotes = tx.record.quotes([prompt.data]).values() if prompt.data else ()
-    return _ask_for_news(tx, [group], member, l10n, *(l10n.prose(quote.words) for quote in quotes))
+class NewsRequested(GroupNotice):
+    """Asks the members whom a lead has chosen for news."""
+
+    name = REQUEST_KIND
+    topic = NewsReminder.topic
+    timing = Timing.IN_WORKING_HOURS
+    audience = Audience(if_away=IfAway.HOLD)
+
+    sentence_digest: str
+    """the digest of the lead's sentence, which can be erased; empty without a sentence"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        group = tx.groups.get(self.group_id)
+        if tx.now >= ctx.deadline or not reports.is_silent(tx, group, ctx.reader, ctx.due_at):
+            return None
+        quotes = tx.record.quotes([self.sentence_digest]).values() if self.sentence_digest else ()
+        return _ask_for_news(
+            tx, [group], ctx.reader, ctx.l10n, *(ctx.l10n.prose(quote.words) for quote in quotes)
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_request_over(ctx)
 
 
 def count_silent(silent: int, l10n: Localizer) -> Text:
@@ -58,28 +115,28 @@ def offer_asking(group: Group, l10n: Localizer) -> Button:
     return l10n.button("Choose whom to ask", "ask for news", *args.to_button(), form=True)
 
 
-def render_request_over(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
+def render_request_over(ctx: RenderContext) -> Card:
+    l10n = ctx.l10n
     return l10n.card(
         l10n.words("Request for news"),
-        _explain_end(tx, prompt, member, l10n),
-        offer_update(tx, member, None, l10n),
+        _explain_end(ctx),
+        offer_update(ctx.tx, ctx.reader, None, l10n),
     )
 
 
-def _explain_end(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Text:
-    group_ids = tx.memberships.list_group_ids(member.id)
-    posted = tx.updates.of_organisation(member.organisation_id or 0, prompt.due_at)
-    ours = [
-        update for update in posted if update.group_id in group_ids and update.posted_at <= prompt.deadline
-    ]
-    answer = next((update for update in ours if update.member_id == member.id), ours[0] if ours else None)
-    if answer is None and tx.now < prompt.deadline:
+def _explain_end(ctx: RenderContext) -> Text:
+    tx, l10n = ctx.tx, ctx.l10n
+    group_ids = tx.memberships.list_group_ids(ctx.reader.id)
+    posted = tx.updates.of_organisation(ctx.reader.organisation_id or 0, ctx.due_at)
+    ours = [update for update in posted if update.group_id in group_ids and update.posted_at <= ctx.deadline]
+    answer = next((update for update in ours if update.member_id == ctx.reader.id), ours[0] if ours else None)
+    if answer is None and tx.now < ctx.deadline:
         return l10n.text("You need not answer any more.")
     if answer is None:
         return l10n.text("The time to answer has passed.")
     group = tx.groups.get(answer.group_id).name_in(l10n.language)
-    day = l10n.day(answer.posted_at.astimezone(ZoneInfo(member.zone)).date())
-    if answer.member_id == member.id:
+    day = l10n.day(answer.posted_at.astimezone(ZoneInfo(ctx.reader.zone)).date())
+    if answer.member_id == ctx.reader.id:
         return l10n.text("You answered {group} on {day}.", group=group, day=day)
     person = mention(tx, answer.member_id)
     return l10n.text("{person} answered {group} on {day}.", person=person, group=group, day=day)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from datetime import datetime
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import OVER, Group, Role
@@ -11,41 +13,124 @@ from bot.domain.groups.updates import UpdateDraft
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import AHEAD, MOST_UNANSWERED, Prompt
+from bot.domain.prompts.prompts import AHEAD, MOST_UNANSWERED, Deadline
 from bot.facts import reports
-from bot.facts.groups import list_roles
-from bot.facts.meetings import find_coming_meeting, find_meeting_at, find_report_deadline
+from bot.facts.groups import list_reporting_groups, list_roles
+from bot.facts.meetings import (
+    build_deadline,
+    find_coming_meeting,
+    find_meeting_at,
+    find_report_deadline,
+    is_for_next_meeting,
+    list_coming_meetings,
+)
 from bot.groups.cards.news_requests import offer_asking
 from bot.groups.cards.reports import count_work, name_period, offer_nothing, render_report_notice
 from bot.groups.news_requests import find_audience
+from bot.groups.reminders import GroupLeadReminder, find_report_due_time
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
-from bot.phrases import Localizer
+from bot.notifications.audience import Recipient
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, IfAway, Timing
+from bot.notifications.reminder import PlanningContext
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Asks, Button, Card, Style, Text, TextAnswer, join_facts
 from bot.votes.cards import endorsements
 
 
-def render_report_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    meeting = find_meeting_at(tx, prompt.deadline)
-    group = tx.groups.get(prompt.subject_id)
-    held = list_roles(tx, group, member)
-    if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
-        return None
-    nothing = offer_nothing(group, l10n)
-    can_ask = bool(find_audience(tx, group, member.id).askable)
-    card = l10n.card(
-        _name_deadline(tx, group, meeting, member.zone, l10n),
-        _describe_draft(tx, group, meeting, l10n),
-        *endorsements.render_endorsed_mandates(tx, [group], l10n, url),
-        *_explain_escalation(tx, prompt, member, held, l10n),
-        l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-        replace(offer_asking(group, l10n), label=l10n.words("Ask for news")) if can_ask else None,
-        nothing,
-    )
-    answer = TextAnswer("preview-report", "text", (("group", group.slug),))
-    return replace(card, asks=Asks(text=answer))
+class ReportReminder(GroupLeadReminder):
+    """Asks a group's leads for the report that is missing before a meeting."""
+
+    name = "update"
+    label = gettext_noop("Reports due")
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        for meeting in list_coming_meetings(tx):
+            deadline = build_deadline(tx, meeting, cls.name)
+            yield from (replace(deadline, subject_id=group.id) for group in list_reporting_groups(tx))
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
+        meeting = find_meeting_at(ctx.tx, ctx.deadline.at)
+        if meeting is None or ctx.tx.updates.find_report(ctx.deadline.subject_id, meeting.id):
+            return ()
+        return super().recipients(ctx)
+
+    @classmethod
+    def can_nudge(cls, tx: Transaction, deadline: Deadline) -> bool:
+        return is_for_next_meeting(tx, deadline)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        meeting = find_meeting_at(tx, ctx.deadline)
+        group = tx.groups.get(self.group_id)
+        held = list_roles(tx, group, ctx.reader)
+        if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
+            return None
+        nothing = offer_nothing(group, l10n)
+        can_ask = bool(find_audience(tx, group, ctx.reader.id).askable)
+        card = l10n.card(
+            _name_deadline(tx, group, meeting, ctx.reader.zone, l10n),
+            _describe_draft(tx, group, meeting, l10n),
+            *endorsements.render_endorsed_mandates(tx, [group], l10n, ctx.url),
+            *self._explain_escalation(ctx, held),
+            l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
+            replace(offer_asking(group, l10n), label=l10n.words("Ask for news")) if can_ask else None,
+            nothing,
+        )
+        answer = TextAnswer("preview-report", "text", (("group", group.slug),))
+        return replace(card, asks=Asks(text=answer))
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        """Shows the report in place of the request, or says why it is no longer needed."""
+        tx, l10n = ctx.tx, ctx.l10n
+        meeting = _find_asked_meeting(ctx)
+        report = tx.updates.find_report(self.group_id, meeting.id) if meeting else None
+        if report:
+            return render_report_notice(tx, report, l10n)
+        group = tx.groups.get(self.group_id)
+        title = l10n.words("{group}’s report", group=group)
+        if meeting and meeting.dropped_at:
+            return l10n.card(title, l10n.text("{meeting} is cancelled and needs no report.", meeting=meeting))
+        if meeting and meeting.starts_at <= tx.now:
+            return l10n.card(title, l10n.text("The meeting began without it."))
+        if (
+            meeting
+            and list_roles(tx, group, ctx.reader)
+            and group in reports.list_groups_without_report(tx, meeting)
+        ):
+            return l10n.card(
+                _name_deadline(tx, group, meeting, ctx.reader.zone, l10n),
+                l10n.text("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at),
+                l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
+            )
+        return l10n.card(
+            title, l10n.text("I no longer ask you for it, because the meeting or the group has changed.")
+        )
+
+    def name_topic(self, ctx: RenderContext) -> str:
+        return ctx.l10n.words("{group}’s report", group=ctx.tx.groups.get(self.group_id))
+
+    def explain(self, ctx: RenderContext) -> Text:
+        return ctx.l10n.text(
+            "{group} had no report yet. I ask its leads first, and others after two reminders.",
+            group=ctx.tx.groups.get(self.group_id),
+        )
+
+    def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
+        return find_report_due_time(tx, deadline)
+
+    def _explain_escalation(self, ctx: RenderContext, held: frozenset[str]) -> tuple[Text, ...]:
+        """Explains why somebody is asked who does not lead the group."""
+        if Role.LEAD in held:
+            return ()
+        asked = ctx.tx.messages.sending_times((self.name,), self.group_id, ctx.deadline)
+        others = (len(sent) for reader, sent in asked.items() if reader != ctx.reader.id)
+        if max(others, default=0) < MOST_UNANSWERED:
+            return ()
+        return (ctx.l10n.text("I ask you because nobody has answered so far.", Style.NOTICE),)
 
 
 def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, l10n: Localizer) -> str:
@@ -91,19 +176,6 @@ def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, l10n: Local
     )
 
 
-def _explain_escalation(
-    tx: Transaction, prompt: Prompt, member: Member, held: frozenset[str], l10n: Localizer
-) -> tuple[Text, ...]:
-    """Explains why somebody is asked who does not lead the group."""
-    if Role.LEAD in held:
-        return ()
-    asked = tx.messages.sending_times((prompt.kind,), prompt.subject_id, prompt.deadline)
-    others = (len(sent) for reader, sent in asked.items() if reader != member.id)
-    if max(others, default=0) < MOST_UNANSWERED:
-        return ()
-    return (l10n.text("I ask you because nobody has answered so far.", Style.NOTICE),)
-
-
 def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_post: bool) -> Card:
     """Shows what a lead has answered to the request for the report."""
     number = str(draft.id)
@@ -116,83 +188,83 @@ def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_po
     return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))), is_step=True)
 
 
-def render_report_over(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
-    """Shows the report in place of the request, or says why it is no longer needed."""
-    meeting = _find_asked_meeting(tx, prompt)
-    report = tx.updates.find_report(prompt.subject_id, meeting.id) if meeting else None
-    if report:
-        return render_report_notice(tx, report, l10n)
-    group = tx.groups.get(prompt.subject_id)
-    title = l10n.words("{group}’s report", group=group)
-    if meeting and meeting.dropped_at:
-        return l10n.card(title, l10n.text("{meeting} is cancelled and needs no report.", meeting=meeting))
-    if meeting and meeting.starts_at <= tx.now:
-        return l10n.card(title, l10n.text("The meeting began without it."))
-    if meeting and list_roles(tx, group, member) and group in reports.list_groups_without_report(tx, meeting):
-        return l10n.card(
-            _name_deadline(tx, group, meeting, member.zone, l10n),
-            l10n.text("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at),
-            l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-        )
-    return l10n.card(
-        title, l10n.text("I no longer ask you for it, because the meeting or the group has changed.")
-    )
-
-
-def _find_asked_meeting(tx: Transaction, prompt: Prompt) -> Meeting | None:
+def _find_asked_meeting(ctx: RenderContext) -> Meeting | None:
     """The meeting that a request was for, even if it has moved or is cancelled."""
-    moves = tx.meetings.moves_since(prompt.due_at - AHEAD)
-    moved = {move.meeting_id for move in moves if move.was == prompt.deadline}
-    found = (one for one in tx.meetings.all() if one.starts_at == prompt.deadline or one.id in moved)
+    moves = ctx.tx.meetings.moves_since(ctx.due_at - AHEAD)
+    moved = {move.meeting_id for move in moves if move.was == ctx.deadline}
+    found = (one for one in ctx.tx.meetings.all() if one.starts_at == ctx.deadline or one.id in moved)
     return min(found, key=lambda one: one.dropped_at is not None, default=None)
 
 
-def render_trouble(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
+class TroubleReported(Notification):
     """Tells the focal point that a group needs help or has stalled."""
-    report = tx.updates.get(prompt.subject_id)
-    return render_report(tx, prompt, member, l10n, url) if report and report.state in TROUBLED else None
 
+    name = "report-trouble"
+    timing = Timing.IN_WORKING_HOURS
+    audience = Audience(if_away=IfAway.HOLD)
 
-def render_report(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    report = tx.updates.get(prompt.subject_id)
-    return render_report_notice(tx, report, l10n) if report and report.withdrawn_at is None else None
+    report_id: int
 
+    def render(self, ctx: RenderContext) -> Card | None:
+        report = ctx.tx.updates.get(self.report_id)
+        return self.render_expired(ctx) if report and report.state in TROUBLED else None
 
-def render_copied(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    """Tells a lead that a stored text repeats an update that is gone. It does not repeat the words itself."""
-    update = tx.updates.get(prompt.subject_id)
-    if update is None or update.withdrawn_at is None:
-        return None
-    sent = list_copying_reports(tx, update)
-    coming = find_coming_meeting(tx)
-    past = [report for report in sent if coming is None or report.meeting_id != coming.id]
-    can_change = len(past) < len(sent) or has_copying_draft(tx, update)
-    if not (can_change or past):
-        return None
-    group = tx.groups.get(update.group_id)
-    title = l10n.words("{group}’s report repeats update {number}", group=group, number=update.id)
-    why = (
-        l10n.text("That update is hidden, but its words are still in the text of the report or its draft.")
-        if update.hidden
-        else l10n.text(
-            "That update is withdrawn, but its words are still in the text of the report or its draft."
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        report = ctx.tx.updates.get(self.report_id)
+        return (
+            render_report_notice(ctx.tx, report, ctx.l10n) if report and report.withdrawn_at is None else None
         )
-    )
-    if can_change:
-        change = l10n.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        may_change = list_roles(tx, group, member) and group.state not in OVER
-        return l10n.card(title, why, change if may_change else None)
-    too_late = l10n.text(
-        "The meeting has begun, so you can only take down the whole report. Visitors do not read its text."
-    )
-    return l10n.card(title, why, too_late, l10n.button("Read all", "read-update", str(past[0].id)))
+
+    def name_topic(self, ctx: RenderContext) -> str:
+        report = expect(ctx.tx.updates.get(self.report_id))
+        return ctx.l10n.words("{group}’s report", group=ctx.tx.groups.get(report.group_id))
 
 
-def render_copy_gone(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    update = expect(tx.updates.get(prompt.subject_id))
-    title = l10n.words("{group}’s report", group=tx.groups.get(update.group_id))
-    if update.withdrawn_at is None:
-        return l10n.card(title, l10n.text("Update {number} is back.", number=update.id))
-    return l10n.card(title, l10n.text("It no longer repeats update {number}.", number=update.id))
+class UpdateCopied(Notification):
+    """Tells the leads that a report or its draft repeats an update that is hidden or withdrawn."""
+
+    name = "update-copied"
+    audience = Audience(if_away=IfAway.HOLD)
+
+    update_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """The card does not repeat the words itself."""
+        tx, l10n = ctx.tx, ctx.l10n
+        update = tx.updates.get(self.update_id)
+        if update is None or update.withdrawn_at is None:
+            return None
+        sent = list_copying_reports(tx, update)
+        coming = find_coming_meeting(tx)
+        past = [report for report in sent if coming is None or report.meeting_id != coming.id]
+        can_change = len(past) < len(sent) or has_copying_draft(tx, update)
+        if not (can_change or past):
+            return None
+        group = tx.groups.get(update.group_id)
+        title = l10n.words("{group}’s report repeats update {number}", group=group, number=update.id)
+        why = (
+            l10n.text(
+                "That update is hidden, but its words are still in the text of the report or its draft."
+            )
+            if update.hidden
+            else l10n.text(
+                "That update is withdrawn, but its words are still in the text of the report or its draft."
+            )
+        )
+        if can_change:
+            change = l10n.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
+            may_change = list_roles(tx, group, ctx.reader) and group.state not in OVER
+            return l10n.card(title, why, change if may_change else None)
+        too_late = l10n.text(
+            "The meeting has begun, so you can only take down the whole report. "
+            "Visitors do not read its text."
+        )
+        return l10n.card(title, why, too_late, l10n.button("Read all", "read-update", str(past[0].id)))
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        update = expect(ctx.tx.updates.get(self.update_id))
+        title = l10n.words("{group}’s report", group=ctx.tx.groups.get(update.group_id))
+        if update.withdrawn_at is None:
+            return l10n.card(title, l10n.text("Update {number} is back.", number=update.id))
+        return l10n.card(title, l10n.text("It no longer repeats update {number}.", number=update.id))

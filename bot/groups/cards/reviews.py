@@ -2,53 +2,115 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.groups import ACTIVE_STATES, Group, Role
-from bot.domain.groups.lifecycle import GroupMove, can_take
+from collections.abc import Iterator
+from datetime import timedelta
+
+from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
+from bot.domain.groups.lifecycle import GroupMove, can_take, find_review_date
+from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.groups import find_group_life, list_roles
+from bot.groups.reminders import GroupLeadReminder, list_active_groups
+from bot.notifications.notification import RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Strong, Style
+from bot.views import Actions, Button, Card, Strong, Style, Text
+
+REVIEWED_WITHIN = timedelta(weeks=8)
+"""Time for a review after its due date."""
 
 
-def render_renewal_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    group = tx.groups.get(prompt.subject_id)
-    life = find_group_life(tx, group)
-    if life.mandate is None or group.state not in ACTIVE_STATES or not life.is_to_be_renewed(tx.now):
-        return None
-    day = Strong(l10n.day(life.mandate.charter.end))
-    headline = (
-        l10n.text("The mandate of {group} ended on {day}.", group=group, day=day)
-        if life.is_over(tx.now)
-        else l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
-    )
-    meaning = l10n.text(
-        "Without a decision to renew, extend or complete it, the group goes under review then, and is "
-        "dormant 90 days later."
-    )
-    title = l10n.words("A mandate to renew: {group}", group=group)
-    return l10n.card(title, headline, meaning, Actions(tuple(_offer_renewals(tx, group, member, l10n))))
+class GroupMandateReminder(GroupLeadReminder):
+    """Asks a group's leads to review or renew its mandate."""
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        group = ctx.tx.groups.get(self.group_id)
+        mandate = ctx.tx.mandates.get_current(self.group_id)
+        if mandate is None:
+            return None
+        is_active = group.state in ACTIVE_STATES
+        return l10n.card(
+            l10n.words("The mandate of {group} needs nothing now", group=group),
+            l10n.text("The mandate of {group} ends on {day}.", group=group, day=mandate.charter.end)
+            if is_active
+            else l10n.text("The group no longer works."),
+            l10n.button("Show the mandate", "mandate", group.slug),
+        )
+
+    def explain(self, ctx: RenderContext) -> Text:
+        return ctx.l10n.text(
+            "The mandate of {group} is to be reviewed or renewed. I ask its leads; after two "
+            "unanswered reminders, others too.",
+            group=ctx.tx.groups.get(self.group_id),
+        )
 
 
-def render_mandate_over(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Replaces a request to review or renew a mandate."""
-    group = tx.groups.get(prompt.subject_id)
-    mandate = tx.mandates.get_current(prompt.subject_id)
-    if mandate is None:
-        return None
-    is_active = group.state in ACTIVE_STATES
-    return l10n.card(
-        l10n.words("The mandate of {group} needs nothing now", group=group),
-        l10n.text("The mandate of {group} ends on {day}.", group=group, day=mandate.charter.end)
-        if is_active
-        else l10n.text("The group no longer works."),
-        l10n.button("Show the mandate", "mandate", group.slug),
-    )
+class MandateReviewReminder(GroupMandateReminder):
+    """Asks a group's leads to start the review that is due."""
+
+    name = "review-due"
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        in_force = tx.mandates.all_current()
+        for group in list_active_groups(tx):
+            mandate = in_force.get(group.id)
+            if mandate and group.state is not GroupState.UNDER_REVIEW:
+                due = find_review_date(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
+                yield Deadline(group.id, due, due + REVIEWED_WITHIN, unchanged_since=due)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        group = tx.groups.get(self.group_id)
+        due = find_group_life(tx, group).unreviewed_since(tx.now)
+        if due is None:
+            return None
+        title = l10n.words("A review is due: {group}", group=group)
+        headline = l10n.text(
+            "It is time to review the mandate. What is done, what is left, and is it still right?"
+        )
+        start = l10n.button("Start the review", "review", group.slug, style=Style.PRIMARY)
+        show = l10n.button("Show the mandate", "mandate", group.slug)
+        may_review = bool(list_roles(tx, group, ctx.reader) - {Role.FOCAL_POINT})
+        return l10n.card(title, headline, Actions((start, show) if may_review else (show,)))
+
+
+class MandateRenewalReminder(GroupMandateReminder):
+    """Asks a group's leads to renew its mandate before it ends."""
+
+    name = "mandate-expiring"
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        in_force = tx.mandates.all_current()
+        for group in list_active_groups(tx):
+            mandate = in_force.get(group.id)
+            over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
+            if over_at > tx.now:
+                yield Deadline(group.id, BEGINNING_OF_TIME, over_at)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        group = tx.groups.get(self.group_id)
+        life = find_group_life(tx, group)
+        if life.mandate is None or group.state not in ACTIVE_STATES or not life.is_to_be_renewed(tx.now):
+            return None
+        day = Strong(l10n.day(life.mandate.charter.end))
+        headline = (
+            l10n.text("The mandate of {group} ended on {day}.", group=group, day=day)
+            if life.is_over(tx.now)
+            else l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
+        )
+        meaning = l10n.text(
+            "Without a decision to renew, extend or complete it, the group goes under review then, and is "
+            "dormant 90 days later."
+        )
+        title = l10n.words("A mandate to renew: {group}", group=group)
+        return l10n.card(
+            title, headline, meaning, Actions(tuple(_offer_renewals(tx, group, ctx.reader, l10n)))
+        )
 
 
 def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:
@@ -62,20 +124,3 @@ def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localiz
             l10n.button("Complete it", "group", group.slug, "complete"),
         ]
     return buttons
-
-
-def render_review_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    group = tx.groups.get(prompt.subject_id)
-    due = find_group_life(tx, group).unreviewed_since(tx.now)
-    if due is None:
-        return None
-    title = l10n.words("A review is due: {group}", group=group)
-    headline = l10n.text(
-        "It is time to review the mandate. What is done, what is left, and is it still right?"
-    )
-    start = l10n.button("Start the review", "review", group.slug, style=Style.PRIMARY)
-    show = l10n.button("Show the mandate", "mandate", group.slug)
-    may_review = bool(list_roles(tx, group, member) - {Role.FOCAL_POINT})
-    return l10n.card(title, headline, Actions((start, show) if may_review else (show,)))

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import Self
 
 from bot.domain.groups.groups import IN_CHARGE, JOINABLE, WITHOUT_VOTE, Group, Role
 from bot.domain.groups.roles import BY_RANK, OUTSIDE, RoleChange, Roles, collect_roles, find_main_role
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.groups import list_group_voters, list_held_roles
 from bot.facts.organisations import has_organisations
+from bot.groups.notices import GroupNotice
+from bot.notifications.notification import RenderContext
 from bot.phrases import Localizer, Value
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style, Text
@@ -115,22 +116,43 @@ def _explain_open_votes(tx: Transaction, group: Group, l10n: Localizer) -> Itera
         yield l10n.text("Open votes keep their list of voters and their quorum. Votes already given count.")
 
 
-def render_own_change(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    """Tells somebody what another person has made them; None if that has changed again."""
-    group = tx.groups.get(prompt.subject_id)
-    role = find_main_role(frozenset(list_held_roles(tx, group.id, member.id)))
-    if (role or OUTSIDE) != prompt.data:
-        return None
-    card = render_own_role(tx, prompt, member, l10n, url)
-    return card if role else replace(card, title=l10n.words("You were removed from {group}", group=group))
+class GroupRoleChanged(GroupNotice):
+    """Tells somebody that another person has changed their role in a group."""
+
+    name = "role-changed"
+
+    role: Role | None
+    """their new main role; None if they were removed from the group"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """None if the role has changed again."""
+        group = ctx.tx.groups.get(self.group_id)
+        role = find_main_role(frozenset(list_held_roles(ctx.tx, group.id, ctx.reader.id)))
+        if role != self.role:
+            return None
+        card = render_own_role(ctx, self.group_id)
+        return (
+            card
+            if role
+            else replace(card, title=ctx.l10n.words("You were removed from {group}", group=group))
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_own_role(ctx, self.group_id)
+
+    def dump(self) -> tuple[int, str]:
+        return self.group_id, self.role.value if self.role else OUTSIDE
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:
+        return cls(subject_id, next((role for role in Role if role.value == data), None))
 
 
-def render_own_role(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
+def render_own_role(ctx: RenderContext, group_id: int) -> Card:
     """What the reader is in a group now."""
-    group = tx.groups.get(prompt.subject_id)
-    held = frozenset(list_held_roles(tx, group.id, member.id))
+    l10n = ctx.l10n
+    group = ctx.tx.groups.get(group_id)
+    held = frozenset(list_held_roles(ctx.tx, group.id, ctx.reader.id))
     role = find_main_role(held)
     show = l10n.button("Show the group", "show", group.slug)
     if role is None:

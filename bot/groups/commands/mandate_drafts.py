@@ -19,11 +19,11 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards import mandates as cards
+from bot.groups.cards.mandates import MandateAdopted
 from bot.groups.commands.mandates import find_expiry_refusal, offer_adoption
 from bot.groups.decisions import DECISION, find_named_vote, read_decision
 from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
 from bot.groups.lifecycle import take_step
-from bot.groups.prompts import MANDATE_ADOPTED
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
@@ -262,7 +262,7 @@ def adopt(ctx: Context) -> Reply:
     ctx.tx.mandates.delete_draft(group.id)
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
-    take_step(ctx.tx, group.id, step, MANDATE_ADOPTED, str(mandate.version))
+    take_step(ctx.tx, group.id, step, MandateAdopted(group.id, mandate.version))
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.l10n),
         ctx.l10n.text("It is in force from now on. Its members get a message."),

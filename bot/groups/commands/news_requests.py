@@ -21,8 +21,7 @@ from bot.domain.rhythm_grammar import ONCE
 from bot.domain.rhythms import Rhythm
 from bot.facts.meetings import find_coming_meeting
 from bot.facts.people import describe_member
-from bot.groups import prompts
-from bot.groups.cards.news_requests import count_silent, offer_asking
+from bot.groups.cards.news_requests import NewsRequested, count_silent, offer_asking
 from bot.groups.cards.news_schedules import offer_schedule
 from bot.groups.commands.news_schedules import (
     describe_schedule,
@@ -33,7 +32,6 @@ from bot.groups.commands.news_schedules import (
 )
 from bot.groups.commands.reports import REPORTED, require_reporting
 from bot.groups.news_requests import Audience, find_audience
-from bot.notifications.legacy import tell
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Several
@@ -151,7 +149,7 @@ def _ask_once(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     key = join_key("news", group.id, ctx.now)
     deadline = meeting.starts_at if meeting else ctx.now + ASKED_APART
-    tell(ctx.tx, key, prompts.NEWS_ASKED, group.id, readers, ctx.quote(ctx.text("text")), deadline)
+    NewsRequested(group.id, ctx.quote(ctx.text("text"))).send(ctx.tx, readers, key=key, deadline=deadline)
     title = ctx.l10n.count_words(
         "I ask {count} person for news", "I ask {count} people for news", len(readers)
     )

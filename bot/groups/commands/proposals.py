@@ -11,7 +11,6 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind
-from bot.domain.groups.groups import GroupState
 from bot.domain.groups.mandate_text import EMPTY, revise_charter
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
@@ -19,12 +18,12 @@ from bot.domain.policy import Action
 from bot.facts.organisations import has_organisations
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.cards import mandates as cards
+from bot.groups.cards.lifecycle import GroupProposed
 from bot.groups.cards.overview import render_purpose
 from bot.groups.commands.groups import offer_new_group
 from bot.groups.commands.mandate_drafts import DELIVERABLES, END, OBJECTIVES, PURPOSE
 from bot.groups.lifecycle import tell_members
 from bot.groups.names import build_translations, check_names, check_purpose, make_slug, read_translated
-from bot.groups.prompts import COME_TO
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Style
@@ -84,7 +83,7 @@ def propose(ctx: Context) -> Reply:
         ctx.tx.mandates.save_draft(proposed.id, charter, ctx.member.id)
     ctx.log("group-proposed", Key.GROUP.of(proposed.id), group=entry.slug)
     secretaries = set(list_secretary_ids(ctx.tx)) - {ctx.member.id}
-    tell_members(ctx.tx, proposed.id, COME_TO[GroupState.PROPOSED], secretaries)
+    tell_members(ctx.tx, GroupProposed(proposed.id), secretaries)
     told = ctx.l10n.text(
         "I have told the secretariat. Once it approves the group, organisations can join; "
         "those of the first {days} days are its founders.",

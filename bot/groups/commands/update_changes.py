@@ -18,8 +18,9 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
-from bot.groups import prompts, publishing
+from bot.groups import publishing
 from bot.groups.cards import updates as cards
+from bot.groups.cards.hidden_updates import UpdateHidden
 from bot.groups.cards.reports import render_text
 from bot.groups.commands import reports
 from bot.groups.commands.announcing import authorise_announcing
@@ -33,7 +34,6 @@ from bot.groups.commands.new_update import (
 )
 from bot.groups.commands.updates import find_update
 from bot.groups.report_drafts import list_copying_reports
-from bot.notifications.legacy import tell
 from bot.requests import IN_PLACE, Args, Reply
 from bot.views import Element, Form, Style
 
@@ -287,7 +287,7 @@ def hide_update(ctx: Context) -> Reply:
         )
         publishing.withdraw_update(ctx, update, reason)
         author = {update.member_id} - {ctx.member.id}
-        tell(ctx.tx, join_key("update-hidden", update.id), prompts.UPDATE_HIDDEN, update.id, author)
+        UpdateHidden(update.id).send(ctx.tx, author, key=join_key("update-hidden", update.id))
     elif update.is_deleted:
         ctx.tx.updates.keep_withdrawn(update.id, check_reason(ctx.text("reason")))
     return ctx.show(
