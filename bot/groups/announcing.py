@@ -13,35 +13,38 @@ from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import find_next_decent
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.channels import list_outside_channels, show_in_channels
 from bot.facts.prompts import NEWS_FOR
 from bot.groups.cards.updates import render_announcement
 from bot.notifications.audience import Way, choose_audience, list_people_in, list_recipients
-from bot.notifications.legacy import PromptKind, tell
-from bot.phrases import Localizer
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Redraw, Timing
 from bot.ports import Transaction
 from bot.views import Card
 
 
-def _render_sent(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    return render_announcement(tx, expect(tx.updates.get(prompt.subject_id)), l10n)
+class AnnouncementPosted(Notification):
+    """Brings an announcement to the people of its audience who are in none of its channels."""
+
+    name = "announced"
+    timing = Timing.ALONE_IN_WORKING_HOURS
+    redraw = Redraw.REMOVED_WORDS_ONLY
+
+    update_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        update = expect(ctx.tx.updates.get(self.update_id))
+        return None if update.withdrawn_at else render_announcement(ctx.tx, update, ctx.l10n)
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_announcement(ctx.tx, expect(ctx.tx.updates.get(self.update_id)), ctx.l10n)
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
+        return [expect(tx.updates.get(subject_id)).group_id]
 
 
-def _render_new(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card | None:
-    update = expect(tx.updates.get(prompt.subject_id))
-    return None if update.withdrawn_at else render_announcement(tx, update, l10n)
-
-
-ANNOUNCED = PromptKind(
-    "announced",
-    _render_new,
-    afterwards=_render_sent,
-    looks_back=True,
-    waits=True,
-    comes_alone=True,
-    channels=lambda tx, update_id: (expect(tx.updates.get(update_id)).group_id,),
-)
+ANNOUNCED = AnnouncementPosted  # alias
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +64,8 @@ class Reach:
 def find_reach(tx: Transaction, group: Group, sender_id: int, *, mails: bool) -> Reach:
     people = list_people_in(tx, group.id)
     outside = list_outside_channels(tx, group.id, people)
-    audience = choose_audience(tx, ANNOUNCED, list_recipients(tx, outside - {sender_id}), mails=mails)
+    recipients = list_recipients(tx, outside - {sender_id})
+    audience = choose_audience(tx, AnnouncementPosted, recipients, mails=mails)
     reached = [one.member for one, way in audience if way.arrives]
     clocks = {(member.zone, member.hours) for member in reached}
     return Reach(
@@ -89,5 +93,7 @@ def post_announcement(ctx: Context, group: Group, text: str) -> Update:
     ctx.log("update-posted", key, group=group.slug)
     show_in_channels(tx, key, group.id)
     readers = list_people_in(tx, group.id) - {ctx.member.id}
-    tell(tx, join_key(key, ANNOUNCED.name), ANNOUNCED, update.id, readers, deadline=ctx.now + NEWS_FOR)
+    AnnouncementPosted(update.id).send(
+        tx, readers, key=join_key(key, AnnouncementPosted.name), deadline=ctx.now + NEWS_FOR
+    )
     return update

@@ -1,42 +1,72 @@
-"""Who hears that a member cannot come to a call, and which of these messages are news."""
+"""Tells the hosts of a call that a member cannot come, or can come after all."""
 
 from __future__ import annotations
 
 from bot.domain.groups.calls import Call
 from bot.domain.keys import join_key
-from bot.domain.prompts.prompts import Prompt
-from bot.facts.groups import list_lead_ids
+from bot.facts.people import describe_member
+from bot.groups.cards.calls import CallNotification, describe_call
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Redraw, Timing
 from bot.ports import Transaction
 from bot.ports.outgoing import PlannedPrompt, PromptState
-
-MISSED = "call-missed"
-REJOINED = "call-rejoined"
+from bot.views import Card
 
 
-def list_hosts(tx: Transaction, call: Call, member_id: int) -> set[int]:
-    """The other leads or, without a lead, the call's planner."""
-    return (list_lead_ids(tx, call.group_id) or {call.member_id}) - {member_id}
+class CallAnswer(CallNotification):
+    """The base class of messages to the hosts about whether a member comes. Its deadline is the start."""
+
+    timing = Timing.IN_WORKING_HOURS
+    redraw = Redraw.BUTTONS_ONLY
+
+    member_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        call = tx.calls.get(self.call_id)
+        if call is None or call.starts_at != ctx.deadline or not call.is_ahead(tx.now):
+            return None
+        if not self._is_news(ctx, call):
+            return None
+        person = describe_member(tx, tx.people.member(self.member_id))
+        group = tx.groups.get(call.group_id)
+        if isinstance(self, CallDeclined):
+            title = l10n.words("{person} cannot come to the {group} call", person=person, group=group)
+        else:
+            title = l10n.words("{person} can come to the {group} call after all", person=person, group=group)
+        return l10n.card(title, describe_call(call, l10n))
+
+    def _is_news(self, ctx: RenderContext, call: Call) -> bool:
+        """Whether this is the member's last word, and differs from what the host has read."""
+        if isinstance(self, CallDeclined) != (self.member_id in ctx.tx.calls.list_absent(call)):
+            return False
+        messages = _list_messages(ctx.tx, call, self.member_id)
+        to_host = [one for one in messages if one.prompt.member_id == ctx.reader.id]
+        if any(one.prompt.key == ctx.key for one in to_host[:-1]):
+            return False
+        read = [one.prompt for one in to_host if one.fate is PromptState.SENT and one.prompt.key != ctx.key]
+        return self.name != (read[-1].kind if read else CallRejoined.name)
+
+
+class CallDeclined(CallAnswer):
+    """Tells the hosts that a member cannot come to a call."""
+
+    name = "call-missed"
+
+
+class CallRejoined(CallAnswer):
+    """Tells the hosts that a member who had declined can come after all."""
+
+    name = "call-rejoined"
 
 
 def _list_messages(tx: Transaction, call: Call, member_id: int) -> list[PlannedPrompt]:
-    about = (str(member_id), call.starts_at)
-    planned = tx.deliveries.list_about((MISSED, REJOINED), call.id)
-    return [one for one in planned if (one.prompt.data, one.prompt.deadline) == about]
+    planned = tx.deliveries.list_about((CallDeclined.name, CallRejoined.name), call.id)
+    current = (one for one in planned if one.prompt.deadline == call.starts_at)
+    return [one for one in current if CallAnswer.from_prompt(one.prompt).member_id == member_id]
 
 
 def write_next_key(tx: Transaction, call: Call, member_id: int) -> str:
     """The key for the next message about a member."""
     turn = len(_list_messages(tx, call, member_id))
-    return join_key(MISSED, call.id, call.starts_at, member_id, "turn", turn)
-
-
-def is_news(tx: Transaction, call: Call, prompt: Prompt, host_id: int) -> bool:
-    """Whether a message is the member's last word, and differs from what the host has read."""
-    member_id = int(prompt.data)
-    if (prompt.kind == MISSED) != (member_id in tx.calls.list_absent(call)):
-        return False
-    to_host = [one for one in _list_messages(tx, call, member_id) if one.prompt.member_id == host_id]
-    if any(one.prompt.key == prompt.key for one in to_host[:-1]):
-        return False
-    read = [one.prompt for one in to_host if one.fate is PromptState.SENT and one.prompt.key != prompt.key]
-    return prompt.kind != (read[-1].kind if read else REJOINED)
+    return join_key(CallDeclined.name, call.id, call.starts_at, member_id, "turn", turn)

@@ -8,17 +8,9 @@ from bot.facts.changes import CORRECTIONS
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
 from bot.facts.prompts import replan_prompts
-from bot.groups.calls import (
-    CALL_BEGINS,
-    CALL_CHANGED,
-    CALL_NEWS,
-    SERIES_CHANGED,
-    list_expected,
-    list_listening,
-)
-from bot.groups.cards.call_news import list_call_facts
+from bot.groups.calls import CallBegins, list_expected, list_listening
+from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged, list_call_facts
 from bot.groups.cards.calls import build_start_key
-from bot.notifications.legacy import tell, tell_change
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -37,18 +29,18 @@ def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
     key = Key.CALL.of(call.id)
     show_in_channels(tx, key, call.group_id)
     readers = list_member_ids(tx, call.group_id) - {actor_id}
-    tell(tx, join_key(key, call.revision), CALL_NEWS, call.id, readers, deadline=call.starts_at)
+    CallPlanned(call.id).send(tx, readers, key=join_key(key, call.revision), deadline=call.starts_at)
 
 
 def _release_cancellations(tx: Transaction, group_id: int) -> None:
     """Ends their wait for corrections, so that they do not arrive after the news of a replacement."""
     for call in tx.calls.list_recent([group_id], tx.now):
         if call.cancelled_at and call.cancelled_at > tx.now - CORRECTIONS:
-            tx.deliveries.hold(CALL_CHANGED.name, call.id, tx.now)
+            tx.deliveries.hold(CallChanged.name, call.id, tx.now)
             tx.deliveries.release(call.uid, tx.now + CORRECTIONS)  # its mails for calendars
             series = tx.calls.get_series(call.series_id)
             if series and series.ended_at:
-                tx.deliveries.hold(SERIES_CHANGED.name, series.id, tx.now)
+                tx.deliveries.hold(CallSeriesChanged.name, series.id, tx.now)
 
 
 def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | None) -> Call:
@@ -68,12 +60,12 @@ def tell_of_change(tx: Transaction, before: Call, call: Call, actor_id: int | No
     unaware = list_unaware(tx, call.series_id or call.id)
     readers = (one for one in list_member_ids(tx, call.group_id) - unaware if one != actor_id)
     starts_at = min(before.starts_at, call.starts_at)
-    tell_change(tx, CALL_CHANGED, call.id, list_call_facts(before), list_call_facts(call), readers, starts_at)
+    CallChanged.send_change(tx, call.id, list_call_facts(before), list_call_facts(call), readers, starts_at)
 
 
 def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
     """Who still awaits the first message about a call or series. It will show what is true then."""
-    news = tx.deliveries.list_about(CALL_NEWS.list_names(), call_id)
+    news = tx.deliveries.list_about(CallPlanned.list_names(), call_id)
     return {one.prompt.member_id for one in news if one.fate is PromptState.NEW}
 
 
@@ -97,7 +89,7 @@ def _announce_beginning(tx: Transaction, call: Call) -> None:
     show_in_channels(tx, key, call.group_id)
     listening = list_listening(tx, call, list_expected(tx, call))
     readers = (one.id for one in listening if one.snoozed_until is None or one.snoozed_until <= tx.now)
-    tell(tx, key, CALL_BEGINS, call.id, readers, deadline=call.starts_at)
+    CallBegins(call.id).send(tx, readers, key=key, deadline=call.starts_at)
 
 
 def has_missed_start(tx: Transaction, key: str) -> bool:

@@ -18,10 +18,8 @@ from bot.facts.changes import Facts
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_member_ids
 from bot.groups.call_planning import advance_call, list_unaware, record_call, store_change, tell_of_change
-from bot.groups.calls import SERIES_CHANGED
-from bot.groups.cards.call_news import list_series_facts
+from bot.groups.cards.call_news import CallSeriesChanged, list_series_facts
 from bot.groups.cards.call_series import list_coming
-from bot.notifications.legacy import tell_change
 from bot.ports import Transaction
 
 
@@ -188,4 +186,4 @@ def _tell_of_series(
 ) -> None:
     aware = list_member_ids(tx, series.group_id) - list_unaware(tx, series.id)
     readers = (member_id for member_id in aware if member_id != actor_id)
-    tell_change(tx, SERIES_CHANGED, series.id, heard, list_series_facts(series), readers, starts_at)
+    CallSeriesChanged.send_change(tx, series.id, heard, list_series_facts(series), readers, starts_at)

@@ -1,39 +1,160 @@
-"""The private messages about a group's calls, and whom its reminders concern."""
+"""The private messages before a group's call, when it begins, and after it."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.groups.calls import ANNOUNCED, Call
+from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import is_decent
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.groups import list_lead_ids, list_member_ids
-from bot.groups.cards import call_news
+from bot.groups.apologies import CallDeclined, CallRejoined
 from bot.groups.cards import calls as cards
+from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
+from bot.groups.cards.news_requests import ask_for_two_lines
 from bot.notifications.audience import Recipient
-from bot.notifications.legacy import OldReminder, PromptKind
-from bot.notifications.reminder import History
-from bot.phrases import Localizer
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway
+from bot.notifications.reminder import PlanningContext, Reminder
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
-from bot.views import Text
+from bot.views import Actions, Asks, Card, Style, TextAnswer
 
 FRESH = timedelta(days=2)
 """If somebody got a message about a call less than this long before it, they get no reminder."""
 FOLLOWED_UP_WITHIN = timedelta(days=4)
 
 
-def _list_group(tx: Transaction, call_id: int) -> list[int]:
-    call = tx.calls.get(call_id)
-    return [call.group_id] if call else []
+class CallReminder(cards.CallNotification, Reminder):
+    """Reminds the people who are expected at a call, before it begins."""
+
+    name = "call"
+    audience = Audience(if_away=IfAway.SKIP, is_optional=True)
+    whom = "members"
+    asks_nothing = True
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        for call in tx.calls.list_coming([group.id for group in tx.groups.all()]):
+            if call.starts_at > tx.now:
+                yield Deadline(call.id, BEGINNING_OF_TIME, call.starts_at)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
+        """A regular call has one reminder, and only for those who cannot get the message that it begins."""
+        tx = ctx.tx
+        call = tx.calls.get(ctx.deadline.subject_id)
+        if call is None:
+            return
+        people = list_expected(tx, call) - _list_freshly_told(tx, call)
+        people -= _list_invited_by_mail(tx, call, people)
+        series = tx.calls.get_series(call.series_id)
+        is_regular = series is not None and not series.has_moved(call)
+        if is_regular:
+            people -= {member.id for member in list_listening(tx, call, people)}
+            people -= ctx.history.keys()
+        for member in tx.people.list_by_ids(people):
+            yield Recipient(member, despite_channel=not is_regular)
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
+        return cards.list_group_ids(tx, subject_id)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        call = tx.calls.get(self.call_id)
+        if call is None or call.starts_at != ctx.deadline or not call.is_ahead(tx.now):
+            return None
+        if reader.id in tx.calls.list_absent(call) or tx.calls.is_muted(call.group_id, reader.id):
+            return None
+        card = cards.render_call(tx, call, l10n, reader=reader)
+        if stop := cards.offer_reminders(tx, call.group_id, reader, l10n):
+            card = replace(card, body=(*card.body, Actions((stop,))))
+        title = l10n.words("Reminder: {group} call", group=tx.groups.get(call.group_id))
+        return card if call.is_live(tx.now) else replace(card, title=title)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return cards.render_outcome(ctx, self.call_id)
 
 
-def _list_coming(tx: Transaction) -> Iterator[Deadline]:
-    for call in tx.calls.list_coming([group.id for group in tx.groups.all()]):
-        if call.starts_at > tx.now:
-            yield Deadline(call.id, BEGINNING_OF_TIME, call.starts_at)
+class CallBegins(cards.CallNotification):
+    """Tells the people who are expected at a call that it begins in a few minutes."""
+
+    name = "call-begins"
+    audience = Audience(if_away=IfAway.SKIP, is_optional=True)
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
+        return cards.list_group_ids(tx, subject_id)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        call = ctx.tx.calls.get(self.call_id)
+        if call is None or not call.is_beginning(ctx.tx.now):
+            return None
+        return cards.render_start(ctx.tx, call, ctx.reader, ctx.l10n)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        call = ctx.tx.calls.get(self.call_id)
+        if call and call.is_live(ctx.tx.now):
+            return cards.render_start(ctx.tx, call, ctx.reader, ctx.l10n)
+        return cards.render_outcome(ctx, self.call_id)
+
+
+class CallFollowUp(cards.CallNotification, Reminder):
+    """Asks the leads for two lines about a call, and offers the next one, until both are settled."""
+
+    name = "call-over"
+    audience = Audience(if_away=IfAway.SKIP)
+    whom = "leads"
+    has_start = True
+    asks_nothing = True
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        for group in tx.groups.all():
+            for call in tx.calls.list_held(group.id, tx.now - FOLLOWED_UP_WITHIN):
+                if _is_followed_up(tx, call):
+                    yield Deadline(call.id, call.ends_at, call.ends_at + FOLLOWED_UP_WITHIN)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
+        """The leads, unless one of them has posted an update since the call began and planned the next."""
+        tx = ctx.tx
+        if call := tx.calls.get(ctx.deadline.subject_id):
+            leads = list_lead_ids(tx, call.group_id)
+            authors = {update.member_id for update in tx.updates.since(call.starts_at, [call.group_id])}
+            if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
+                yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        call = tx.calls.get(self.call_id)
+        if call is None or call.cancelled_at or call.ends_at > tx.now:
+            return None
+        group = tx.groups.get(call.group_id)
+        leads = list_lead_ids(tx, group.id)
+        if reader.id not in leads or group.state in ENDED_STATES:
+            return None
+        can_repeat = tx.calls.get_next(group.id) is None and call.repeated_at > tx.now
+        if not (can_repeat or leads.isdisjoint(tx.updates.list_writers(group.id, call.starts_at))):
+            return None
+        card = l10n.card(
+            l10n.words("What came of the {group} call?", group=group),
+            l10n.paragraph(*ask_for_two_lines(tx, reader, l10n)),
+            l10n.text("The next one could be {at}.", at=call.repeated_at) if can_repeat else None,
+            l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
+            l10n.button("Again in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
+            l10n.button("Give an action", "action", form=True),
+        )
+        answer = TextAnswer("preview-update", "text", (("group", group.slug),))
+        return replace(card, asks=Asks(text=answer))
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return cards.render_outcome(ctx, self.call_id)
 
 
 def list_expected(tx: Transaction, call: Call) -> set[int]:
@@ -46,22 +167,6 @@ def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> 
     """Those of these members who have a chat, and are within their hours when a call begins."""
     in_chat = tx.people.list_by_ids(tx.accounts.list_in_chat(member_ids))
     return [member for member in in_chat if is_decent(call.starts_at - ANNOUNCED, member.zone, member.hours)]
-
-
-def _list_reminded(tx: Transaction, deadline: Deadline, _rule: object, sent: History) -> Iterator[Recipient]:
-    """A regular call has one reminder, and only for those who cannot get the message that it begins."""
-    call = tx.calls.get(deadline.subject_id)
-    if call is None:
-        return
-    people = list_expected(tx, call) - _list_freshly_told(tx, call)
-    people -= _list_invited_by_mail(tx, call, people)
-    series = tx.calls.get_series(call.series_id)
-    is_regular = series is not None and not series.has_moved(call)
-    if is_regular:
-        people -= {member.id for member in list_listening(tx, call, people)}
-        people -= sent.keys()
-    for member in tx.people.list_by_ids(people):
-        yield Recipient(member, despite_channel=not is_regular)
 
 
 def _list_invited_by_mail(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
@@ -79,19 +184,12 @@ def _list_freshly_told(tx: Transaction, call: Call) -> set[int | None]:
     since = call.starts_at - FRESH
     if call.changed_at < since:
         return set()
-    news = [*tx.deliveries.list_about((CALL_NEWS.name, CALL_CHANGED.name), call.id)]
+    news = [*tx.deliveries.list_about((CallPlanned.name, CallChanged.name), call.id)]
     if call.series_id:
-        news += tx.deliveries.list_about((SERIES_CHANGED.name,), call.series_id)
+        news += tx.deliveries.list_about((CallSeriesChanged.name,), call.series_id)
     fresh = (one for one in news if (one.sent_at or one.prompt.due_at) > since)
     told = {one.prompt.member_id for one in fresh if one.fate in (PromptState.NEW, PromptState.SENT)}
     return told | {call.member_id} if call.planned_at > since else told
-
-
-def _list_ending(tx: Transaction) -> Iterator[Deadline]:
-    for group in tx.groups.all():
-        for call in tx.calls.list_held(group.id, tx.now - FOLLOWED_UP_WITHIN):
-            if _is_followed_up(tx, call):
-                yield Deadline(call.id, call.ends_at, call.ends_at + FOLLOWED_UP_WITHIN)
 
 
 def _is_followed_up(tx: Transaction, call: Call) -> bool:
@@ -102,109 +200,11 @@ def _is_followed_up(tx: Transaction, call: Call) -> bool:
     return call in series.list_followed_up(held)
 
 
-def _list_leads(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
-    """The leads, unless one of them has posted an update since the call began and planned the next."""
-    if call := tx.calls.get(deadline.subject_id):
-        leads = list_lead_ids(tx, call.group_id)
-        authors = {update.member_id for update in tx.updates.since(call.starts_at, [call.group_id])}
-        if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
-            yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
-
-
-def _name_topic(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
-    call = tx.calls.get(prompt.subject_id)
-    return cards.name_call(tx, call, l10n) if call else l10n.words("A notice")
-
-
-def _explain(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
-    call = tx.calls.get(prompt.subject_id)
-    group = tx.groups.get(call.group_id) if call else tx.groups.plenary
-    return l10n.text("You get this because you take part in {community}.", community=group)
-
-
-CALL_NEWS = PromptKind(
-    "call-news",
-    call_news.render_news,
-    afterwards=call_news.render_old_news,
-    topic=_name_topic,
-    waits=True,
-    channels=_list_group,
-    why=_explain,
-    calendar=call_news.list_events,
-)
-CALL_CHANGED = PromptKind(
-    call_news.CHANGED,
-    call_news.render_change,
-    afterwards=cards.render_outcome,
-    topic=_name_topic,
-    waits=True,
-    collects=True,
-    comes_first=True,
-    why=_explain,
-    calendar=cards.list_events,
-)
-"""People in a channel get it too, because an edited message there notifies nobody."""
-SERIES_CHANGED = PromptKind(
-    call_news.SERIES_CHANGED,
-    call_news.render_series_change,
-    afterwards=call_news.render_old_news,
-    topic=_name_topic,
-    waits=True,
-    collects=True,
-    comes_first=True,
-    why=_explain,
-    calendar=call_news.list_events,
-)
-CALL_BEGINS = PromptKind(
-    "call-begins",
-    cards.render_beginning,
-    afterwards=cards.render_begun,
-    topic=_name_topic,
-    optional=True,
-    skips_absent=True,
-    channels=_list_group,
-    why=_explain,
-)
-CALL_MISSED = PromptKind(
-    "call-missed",
-    cards.render_apology,
-    is_moment=True,
-    topic=_name_topic,
-    waits=True,
-    why=_explain,
-)
-CALL_REJOINED = PromptKind(
-    "call-rejoined",
-    cards.render_apology,
-    is_moment=True,
-    topic=_name_topic,
-    waits=True,
-    why=_explain,
-)
-CALL = OldReminder(
-    "call",
-    cards.render_reminder,
-    afterwards=cards.render_outcome,
-    topic=_name_topic,
-    deadlines=_list_coming,
-    readers=_list_reminded,
-    optional=True,
-    skips_absent=True,
-    channels=_list_group,
-    whom="members",
-    why=_explain,
-    asks_nothing=True,
-)
-CALL_OVER = OldReminder(
-    "call-over",
-    cards.render_follow_up,
-    afterwards=cards.render_outcome,
-    topic=_name_topic,
-    deadlines=_list_ending,
-    readers=_list_leads,
-    skips_absent=True,
-    whom="leads",
-    why=_explain,
-    has_start=True,
-    asks_nothing=True,
-)
+CALL_NEWS = CallPlanned  # alias
+CALL_CHANGED = CallChanged  # alias
+SERIES_CHANGED = CallSeriesChanged  # alias
+CALL_BEGINS = CallBegins  # alias
+CALL_MISSED = CallDeclined  # alias
+CALL_REJOINED = CallRejoined  # alias
+CALL = CallReminder  # alias
+CALL_OVER = CallFollowUp  # alias

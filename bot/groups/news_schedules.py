@@ -11,12 +11,9 @@ from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
 from bot.domain.instants import to_local
 from bot.domain.keys import join_key
 from bot.domain.prompts.prompts import Prompt
-from bot.groups.cards import news_schedules as cards
-from bot.groups.cards.news_requests import render_request_over
+from bot.groups.cards.news_schedules import ScheduledNewsRequest
 from bot.groups.news_requests import REQUEST_KIND
 from bot.notifications.audience import choose_audience, list_recipients
-from bot.notifications.legacy import PromptKind
-from bot.phrases import gettext_noop
 from bot.ports import Transaction
 
 LATEST = timedelta(hours=12)
@@ -24,15 +21,7 @@ LATEST = timedelta(hours=12)
 OPEN_FOR = timedelta(days=4)
 """It can wait over a weekend for its reader's hours, but it ends before the next one comes."""
 
-NEWS_SCHEDULED = PromptKind(
-    "news-scheduled",
-    cards.render_request,
-    afterwards=render_request_over,
-    topic=gettext_noop("Request for news"),
-    why=cards.explain_request,
-    waits=True,
-    skips_absent=True,
-)
+NEWS_SCHEDULED = ScheduledNewsRequest  # alias
 
 
 def list_scheduled_requests(tx: Transaction, *, late_by: timedelta = LATEST) -> Iterator[Prompt]:
@@ -47,14 +36,14 @@ def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> 
     joined_at = {held.member_id: held.since for held in tx.memberships.of_group(group_id)}
     people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muting(group_id))
     just_asked = tx.messages.find_times_since(
-        (NEWS_SCHEDULED.name, REQUEST_KIND), group_id, tx.now - JUST_POSTED
+        (ScheduledNewsRequest.name, REQUEST_KIND), group_id, tx.now - JUST_POSTED
     )
     find_time = cache(partial(schedule.find_next, after))
-    for recipient, way in choose_audience(tx, NEWS_SCHEDULED, people):
+    for recipient, way in choose_audience(tx, ScheduledNewsRequest, people):
         member = recipient.member
         at = find_time(member.zone)
         rests_until = (sent_at + JUST_POSTED for sent_at in just_asked.get(member.id, ()))
         earliest = max(joined_at[member.id], member.snoozed_until or at, *rests_until)
         if way.arrives and at >= earliest:
-            key = join_key(NEWS_SCHEDULED.name, group_id, f"{to_local(at, member.zone):%F}", member.id)
-            yield Prompt(key, NEWS_SCHEDULED.name, group_id, at, at + OPEN_FOR, member_id=member.id)
+            key = join_key(ScheduledNewsRequest.name, group_id, f"{to_local(at, member.zone):%F}", member.id)
+            yield ScheduledNewsRequest(group_id).to_prompt(key, member.id, at, at + OPEN_FOR)

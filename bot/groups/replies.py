@@ -9,34 +9,27 @@ from bot.commands.context import Context
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
-from bot.domain.policy import Action, Target
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Target
 from bot.domain.votes.remarks import Remark, RemarkKind
 from bot.groups.cards import replies as cards
-from bot.notifications.legacy import PromptKind
-from bot.phrases import gettext_noop
+from bot.groups.cards.replies import (
+    RemarkCut,
+    RemarkFileNotShared,
+    ReplyHidden,
+    ReplyNotShared,
+    UpdateReplied,
+)
 from bot.ports import Transaction
 from bot.votes import remarks
-from bot.votes.cards.remarks import render_gone
 
 TOGETHER = timedelta(minutes=10)
 """How long the message about a reply waits for further ones."""
 
-REPLIED = PromptKind(
-    "replied",
-    cards.render_replied,
-    afterwards=lambda _tx, _prompt, _member, l10n, _url: render_gone(l10n),
-    why=gettext_noop("You wrote this update, or replied to it."),
-)
-REPLY_HIDDEN = PromptKind("reply-hidden", cards.render_hidden, topic=gettext_noop("Your reply was hidden"))
-UNCONFIRMED = PromptKind(
-    "reply-unconfirmed",
-    cards.render_unconfirmed,
-    topic=gettext_noop("Your reply stays in its thread"),
-    right=Action.HELP,
-)
-CUT = PromptKind("remark-cut", cards.render_cut, is_moment=True)
-FILE_LEFT = PromptKind("remark-file", cards.render_file_left, is_moment=True)
+REPLIED = UpdateReplied  # alias
+REPLY_HIDDEN = ReplyHidden  # alias
+UNCONFIRMED = ReplyNotShared  # alias
+CUT = RemarkCut  # alias
+FILE_LEFT = RemarkFileNotShared  # alias
 
 
 def find_who_may_reply(ctx: Context) -> Target:
@@ -72,18 +65,13 @@ def _show_note(tx: Transaction, update: Update) -> None:
 
 def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequence[Remark]) -> None:
     """Plans a message for each reader. If one is waiting for them already, the reply joins it."""
-    planned = tx.deliveries.list_about(REPLIED.list_names(), update.id)
+    planned = tx.deliveries.list_about(UpdateReplied.list_names(), update.id)
     waiting = {p.prompt.member_id for p in planned if p.prompt.due_at > tx.now}
     readers = _list_readers(tx, update, earlier) - waiting - {reply.member_id}
     due_at = tx.now + TOGETHER
-    tx.deliveries.plan(
-        [
-            Prompt(
-                join_key(REPLIED.name, reply.id, m), REPLIED.name, update.id, due_at, due_at, str(reply.id), m
-            )
-            for m in sorted(readers)
-        ]
-    )
+    replied = UpdateReplied(update.id, reply.id)
+    keys = {reader: join_key(replied.name, reply.id, reader) for reader in sorted(readers)}
+    tx.deliveries.plan([replied.to_prompt(key, reader, due_at, due_at) for reader, key in keys.items()])
 
 
 def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) -> set[int]:

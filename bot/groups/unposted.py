@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from typing import Self
 
 from bot.domain.groups.groups import Group, can_be_joined
 from bot.domain.groups.updates import UpdateDraft
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.text_limits import LIMIT
 from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
@@ -17,9 +17,10 @@ from bot.facts.reports import is_silent, list_groups_without_news
 from bot.facts.update_buttons import offer_update
 from bot.groups import prompts
 from bot.groups.cards import updates as cards
-from bot.groups.news_schedules import NEWS_SCHEDULED
-from bot.notifications.legacy import PromptKind
-from bot.phrases import Localizer, gettext_noop
+from bot.groups.cards.news_schedules import ScheduledNewsRequest
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Timing
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style
 
@@ -27,7 +28,7 @@ ANSWERED_WITHIN = timedelta(weeks=2)
 """For this long, an update without a group answers the latest request for news."""
 NEXT_DAY = timedelta(days=1)
 _CONFIRMED = "confirmed"
-"""Marks the prompt about a text that has waited until its writer was confirmed."""
+"""How `UpdateUnposted.has_awaited_confirmation` is stored."""
 ATTENDING = frozenset({"attend", "miss call", "away"})
 """Commands that say whether somebody comes. Words that have led to one of them are no news."""
 OTHER_USES = "other-uses"
@@ -36,7 +37,7 @@ OTHER_USES = "other-uses"
 
 def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
     """The groups for which the latest request for news still waits for a member's answer."""
-    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, NEWS_SCHEDULED.name)
+    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, ScheduledNewsRequest.name)
     prompt, sent_at = next(iter(tx.messages.list_sent_to(member.id, 1, kinds)), (None, tx.now))
     if prompt is None or sent_at < tx.now - ANSWERED_WITHIN:
         return ()
@@ -55,7 +56,7 @@ def continue_answer(tx: Transaction, member: Member, text: str) -> UpdateDraft |
     earlier = tx.update_drafts.find_latest(member.id)
     if earlier is None or not earlier.text or earlier.text in text:
         return None
-    reminders = tx.deliveries.list_about(UNPOSTED.list_names(), earlier.id)
+    reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), earlier.id)
     whole = f"{earlier.text}\n\n{text}"
     if len(whole) > LIMIT or not any(one.prompt.due_at > tx.now for one in reminders):
         return None
@@ -63,8 +64,8 @@ def continue_answer(tx: Transaction, member: Member, text: str) -> UpdateDraft |
 
 
 def ask_again_tomorrow(tx: Transaction, draft: UpdateDraft, other_uses: str = "") -> None:
-    commands = sorted(ATTENDING.intersection(other_uses.split(",")))
-    _plan_question(tx, draft, tx.now + NEXT_DAY, ",".join(commands))
+    commands = tuple(sorted(ATTENDING.intersection(other_uses.split(","))))
+    _plan_question(tx, UpdateUnposted(draft.id, other_uses=commands), draft.member_id, tx.now + NEXT_DAY)
 
 
 def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
@@ -72,47 +73,66 @@ def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
     draft = tx.update_drafts.find_latest(member.id) if command in ATTENDING else None
     if draft is None:
         return
-    reminders = tx.deliveries.list_about(UNPOSTED.list_names(), draft.id)
-    if any(command in one.prompt.data.split(",") for one in reminders):
-        tx.deliveries.take_back(UNPOSTED.name, draft.id)
+    reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), draft.id)
+    if any(command in UpdateUnposted.from_prompt(one.prompt).other_uses for one in reminders):
+        tx.deliveries.take_back(UpdateUnposted.name, draft.id)
 
 
 def offer_waiting_text(tx: Transaction, member: Member) -> None:
     """Proposes the text that somebody has written before they were confirmed."""
     draft = tx.update_drafts.find_latest(member.id)
     if draft and draft.text and member.organisation_id is not None:
-        _plan_question(tx, draft, tx.now, _CONFIRMED)
+        _plan_question(tx, UpdateUnposted(draft.id, has_awaited_confirmation=True), draft.member_id, tx.now)
 
 
-def _plan_question(tx: Transaction, draft: UpdateDraft, due_at: datetime, about: str) -> None:
-    key = join_key(UNPOSTED.name, draft.id)
-    tx.deliveries.plan(
-        [Prompt(key, UNPOSTED.name, draft.id, due_at, due_at + ANSWERED_WITHIN, about, draft.member_id)]
-    )
+def _plan_question(tx: Transaction, question: UpdateUnposted, writer_id: int, due_at: datetime) -> None:
+    key = join_key(question.name, question.draft_id)
+    tx.deliveries.plan([question.to_prompt(key, writer_id, due_at, due_at + ANSWERED_WITHIN)])
 
 
-def _render_unposted(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """The proposal again, unless the member has answered, dropped the text or written another."""
-    draft = tx.update_drafts.find_latest(member.id)
-    if not (draft and draft.id == prompt.subject_id and draft.text and member.organisation_id):
-        return None
-    own = list_postable_groups(tx, member)
-    if prompt.data == _CONFIRMED:
-        groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
-        decline = l10n.button("Do not post", "drop-preview", str(draft.id))
-    else:
-        groups = list_awaiting_news(tx, member) if tx.now < prompt.deadline else ()
-        decline = cards.offer_no_news(groups, l10n)
-    note = l10n.text("This is not posted yet.", Style.MUTED)
-    return cards.render_preview(draft, groups, l10n, note, decline, is_joining=not own) if groups else None
+class UpdateUnposted(Notification):
+    """Asks the writer of a draft again whether to post it: the next day, or once they are confirmed."""
+
+    name = "unposted"
+    topic = gettext_noop("Request for news")
+    timing = Timing.IN_WORKING_HOURS
+
+    draft_id: int
+    has_awaited_confirmation: bool = False
+    """whether the text has waited until its writer was confirmed"""
+    other_uses: tuple[str, ...] = ()
+    """the commands of `ATTENDING` that were offered for the text"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """The proposal again, unless the reader has answered, dropped the text or written another."""
+        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        draft = tx.update_drafts.find_latest(reader.id)
+        if not (draft and draft.id == self.draft_id and draft.text and reader.organisation_id):
+            return None
+        own = list_postable_groups(tx, reader)
+        if self.has_awaited_confirmation:
+            groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
+            decline = l10n.button("Do not post", "drop-preview", str(draft.id))
+        else:
+            groups = list_awaiting_news(tx, reader) if tx.now < ctx.deadline else ()
+            decline = cards.offer_no_news(groups, l10n)
+        note = l10n.text("This is not posted yet.", Style.MUTED)
+        if not groups:
+            return None
+        return cards.render_preview(draft, groups, l10n, note, decline, is_joining=not own)
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        return l10n.card(l10n.words("This question is settled"), offer_update(ctx.tx, ctx.reader, None, l10n))
+
+    def dump(self) -> tuple[int, str]:
+        return self.draft_id, _CONFIRMED if self.has_awaited_confirmation else ",".join(self.other_uses)
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:
+        if data == _CONFIRMED:
+            return cls(subject_id, has_awaited_confirmation=True)
+        return cls(subject_id, other_uses=tuple(data.split(",")) if data else ())
 
 
-def _render_over(tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
-    return l10n.card(l10n.words("This question is settled"), offer_update(tx, member, None, l10n))
-
-
-UNPOSTED = PromptKind(
-    "unposted", _render_unposted, afterwards=_render_over, topic=gettext_noop("Request for news"), waits=True
-)
+UNPOSTED = UpdateUnposted  # alias

@@ -8,20 +8,127 @@ from datetime import datetime, timedelta
 from bot.domain.calendar_events import Event
 from bot.domain.groups.call_series import Pattern, Series
 from bot.domain.groups.calls import Call
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
 from bot.facts.changes import Facts, find_outdated
 from bot.groups.cards import call_series, calls
-from bot.notifications.legacy import read_heard
+from bot.notifications.changes import ChangeNotice
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Position, Timing
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Style, Text
 
-CHANGED = "call-changed"
-SERIES_CHANGED = "series-changed"
 _LOOKED_AT = 50
 """How many of a reader's latest messages about changes are compared."""
+
+
+class CallPlanned(calls.CallNotification):
+    """Tells a group's people outside its channels of a new call or series."""
+
+    name = "call-news"
+    timing = Timing.IN_WORKING_HOURS
+
+    earlier_start: str = ""
+    """in ISO format. Only earlier versions set it, because they also sent this kind when a call was moved"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        call = tx.calls.get(self.call_id)
+        if call is None or call.ends_at <= tx.now:
+            return None
+        if series := tx.calls.get_series(call.id):
+            has_calls = call_series.list_coming(tx, series)
+            return call_series.render_series(tx, series, reader, l10n) if has_calls else None
+        if self.earlier_start:
+            outdated = find_outdated({"start": self.earlier_start}, list_call_facts(call))
+            return _render_changed(ctx, call, outdated)
+        return None if call.cancelled_at else calls.render_call(tx, call, l10n, reader=reader)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return _render_old_news(ctx, self.call_id)
+
+    def list_events(self, ctx: RenderContext) -> list[Event]:
+        return _list_coming_events(ctx, self.call_id)
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
+        return calls.list_group_ids(tx, subject_id)
+
+
+class CallChangeNotice(ChangeNotice):
+    """The base class of messages about a change to a call or a series.
+
+    People in a channel get them too, because an edited message there notifies nobody.
+    """
+
+    position = Position.FIRST
+
+    def name_topic(self, ctx: RenderContext) -> str:
+        return calls.name_call_topic(ctx, self.subject_id)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        return calls.explain_message(ctx, self.subject_id)
+
+    def _is_overtaken(self, ctx: RenderContext, series_id: int | None) -> bool:
+        """Whether this change was sent and another has followed. The first message must not mix the two."""
+        subjects = {(self.name, self.subject_id), (CallSeriesChanged.name, series_id)}
+        kinds = (CallChanged.name, CallSeriesChanged.name)
+        latest = ctx.tx.messages.list_sent_to(ctx.reader.id, _LOOKED_AT, kinds)
+        sent = {one.key: at for one, at in latest if (one.kind, one.subject_id) in subjects}
+        if ctx.key not in sent:
+            return False
+        waiting = (one.prompt for one in ctx.tx.deliveries.list_waiting_for(ctx.reader.id))
+        is_followed = any((one.kind, one.subject_id) in subjects for one in waiting)
+        return is_followed or sent[ctx.key] < max(sent.values())
+
+
+class CallChanged(CallChangeNotice):
+    """Tells a group's people that a call is cancelled, or has a new time, length or link."""
+
+    name = "call-changed"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        call = ctx.tx.calls.get(self.subject_id)
+        if call is None or call.ends_at <= ctx.tx.now or self._is_overtaken(ctx, call.series_id):
+            return None
+        outdated = find_outdated(self.heard, list_call_facts(call))
+        return _render_changed(ctx, call, outdated) if outdated else None
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return calls.render_outcome(ctx, self.subject_id)
+
+    def list_events(self, ctx: RenderContext) -> list[Event]:
+        return calls.list_events(ctx, self.subject_id)
+
+
+class CallSeriesChanged(CallChangeNotice):
+    """Tells a group's people that a series has ended, or has new times, a new length or a new link."""
+
+    name = "series-changed"
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        series = tx.calls.get_series(self.subject_id)
+        outdated = find_outdated(self.heard, list_series_facts(series)) if series else {}
+        if series is None or not outdated or self._is_overtaken(ctx, series.id):
+            return None
+        if series.ended_at and ("ended" in outdated or not call_series.list_coming(tx, series)):
+            return _render_end(tx, series, outdated, l10n)
+        is_retimed = "pattern" in outdated
+        return l10n.card(
+            l10n.words("Changed: {name}", name=call_series.name_series(tx, series, l10n)),
+            l10n.text("The new times begin {at}.", at=series.starts_at) if is_retimed else None,
+            _describe_earlier_times(outdated.get("pattern", ""), series, l10n),
+            *describe_changes(outdated, series, l10n),
+            call_series.offer_dates(tx, series, l10n),
+            calls.offer_joining(series, l10n, Style.NORMAL),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return _render_old_news(ctx, self.subject_id)
+
+    def list_events(self, ctx: RenderContext) -> list[Event]:
+        return _list_coming_events(ctx, self.subject_id)
 
 
 def _list_shared_facts(subject: Call | Series) -> Facts:
@@ -52,45 +159,6 @@ def describe_changes(outdated: Facts, subject: Call | Series, l10n: Localizer) -
     return lines
 
 
-def render_news(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    """A new call or series. Earlier versions also sent changes so, with the earlier start as the `unit`."""
-    call = tx.calls.get(prompt.subject_id)
-    if call is None or call.ends_at <= tx.now:
-        return None
-    if series := tx.calls.get_series(call.id):
-        has_calls = call_series.list_coming(tx, series)
-        return call_series.render_series(tx, series, member, l10n) if has_calls else None
-    if prompt.data:
-        outdated = find_outdated({"start": prompt.data}, list_call_facts(call))
-        return _render_changed(tx, call, outdated, member, l10n)
-    return None if call.cancelled_at else calls.render_call(tx, call, l10n, reader=member)
-
-
-def render_old_news(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    """After its first call, the message of a series names no date, so that it needs no further edit."""
-    series = tx.calls.get_series(prompt.subject_id)
-    if series is None:
-        return calls.render_outcome(tx, prompt, member, l10n, url)
-    if series.ended_at:
-        return call_series.render_ended(tx, series, l10n)
-    title = call_series.name_series(tx, series, l10n)
-    return l10n.card(title, call_series.offer_dates(tx, series, l10n))
-
-
-def _is_overtaken(tx: Transaction, prompt: Prompt, member: Member, series_id: int | None) -> bool:
-    """Whether a change was sent and another has followed. The first message must not mix the two."""
-    subjects = {(prompt.kind, prompt.subject_id), (SERIES_CHANGED, series_id)}
-    latest = tx.messages.list_sent_to(member.id, _LOOKED_AT, (CHANGED, SERIES_CHANGED))
-    sent = {one.key: at for one, at in latest if (one.kind, one.subject_id) in subjects}
-    if prompt.key not in sent:
-        return False
-    waiting = (one.prompt for one in tx.deliveries.list_waiting_for(member.id))
-    is_followed = any((one.kind, one.subject_id) in subjects for one in waiting)
-    return is_followed or sent[prompt.key] < max(sent.values())
-
-
 def _find_replacement(tx: Transaction, cancelled: Call) -> Call | None:
     """The first call or series that a lead has planned since this call was cancelled."""
     if cancelled.cancelled_at is None:
@@ -109,47 +177,18 @@ def _describe_replacement(tx: Transaction, call: Call | None, l10n: Localizer) -
     return l10n.text("A new call is planned: {at}", at=call.starts_at)
 
 
-def render_change(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    call = tx.calls.get(prompt.subject_id)
-    if call is None or call.ends_at <= tx.now or _is_overtaken(tx, prompt, member, call.series_id):
-        return None
-    outdated = find_outdated(read_heard(prompt), list_call_facts(call))
-    return _render_changed(tx, call, outdated, member, l10n) if outdated else None
-
-
-def _render_changed(
-    tx: Transaction, call: Call, outdated: Facts, member: Member, l10n: Localizer
-) -> Card | None:
+def _render_changed(ctx: RenderContext, call: Call, outdated: Facts) -> Card | None:
     """None if it was cancelled and planned again for the same time."""
+    tx, l10n = ctx.tx, ctx.l10n
     new = _find_replacement(tx, call)
     if new and new.starts_at.isoformat() == outdated.get("start", call.starts_at.isoformat()):
         return None
     lines = [] if call.cancelled_at else describe_changes(outdated, call, l10n)
     if was := outdated.get("start"):
         lines.insert(0, l10n.text("Before, it was {was}.", Style.MUTED, was=datetime.fromisoformat(was)))
-    card = calls.render_call(tx, call, l10n, *lines, _describe_replacement(tx, new, l10n), reader=member)
+    card = calls.render_call(tx, call, l10n, *lines, _describe_replacement(tx, new, l10n), reader=ctx.reader)
     title = l10n.words("Changed: {group} call", group=tx.groups.get(call.group_id))
     return card if call.cancelled_at else replace(card, title=title)
-
-
-def render_series_change(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    series = tx.calls.get_series(prompt.subject_id)
-    outdated = find_outdated(read_heard(prompt), list_series_facts(series)) if series else {}
-    if series is None or not outdated or _is_overtaken(tx, prompt, member, series.id):
-        return None
-    if series.ended_at and ("ended" in outdated or not call_series.list_coming(tx, series)):
-        return _render_end(tx, series, outdated, l10n)
-    is_retimed = "pattern" in outdated
-    return l10n.card(
-        l10n.words("Changed: {name}", name=call_series.name_series(tx, series, l10n)),
-        l10n.text("The new times begin {at}.", at=series.starts_at) if is_retimed else None,
-        _describe_earlier_times(outdated.get("pattern", ""), series, l10n),
-        *describe_changes(outdated, series, l10n),
-        call_series.offer_dates(tx, series, l10n),
-        calls.offer_joining(series, l10n, Style.NORMAL),
-    )
 
 
 def _render_end(tx: Transaction, series: Series, outdated: Facts, l10n: Localizer) -> Card | None:
@@ -172,8 +211,20 @@ def _describe_earlier_times(written: str, series: Series, l10n: Localizer) -> Te
     return l10n.text("Before: {times}", Style.MUTED, times=was)
 
 
-def list_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
+def _render_old_news(ctx: RenderContext, call_id: int) -> Card | None:
+    """After its first call, the message of a series names no date, so that it needs no further edit."""
+    tx, l10n = ctx.tx, ctx.l10n
+    series = tx.calls.get_series(call_id)
+    if series is None:
+        return calls.render_outcome(ctx, call_id)
+    if series.ended_at:
+        return call_series.render_ended(tx, series, l10n)
+    title = call_series.name_series(tx, series, l10n)
+    return l10n.card(title, call_series.offer_dates(tx, series, l10n))
+
+
+def _list_coming_events(ctx: RenderContext, call_id: int) -> list[Event]:
     """The events of a new call, or of the coming calls of a series."""
-    if rest := tx.calls.list_rest(prompt.subject_id):
-        return [calls.build_event(tx, call, l10n, url) for call in rest]
-    return calls.list_events(tx, prompt, l10n, url)
+    if rest := ctx.tx.calls.list_rest(call_id):
+        return [calls.build_event(ctx.tx, call, ctx.l10n, ctx.url) for call in rest]
+    return calls.list_events(ctx, call_id)

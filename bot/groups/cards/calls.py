@@ -9,22 +9,17 @@ from urllib.parse import urlsplit
 from bot.domain.calendar_events import Event
 from bot.domain.groups.call_series import Series
 from bot.domain.groups.calls import Call
-from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.calendar_buttons import offer_calendar
 from bot.facts.groups import list_lead_ids, list_member_ids
-from bot.facts.people import describe_member
-from bot.groups import apologies
-from bot.groups.cards.news_requests import ask_for_two_lines
+from bot.notifications.notification import Notification, RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import IN_PLACE, Args
 from bot.views import (
     Actions,
-    Asks,
     Button,
     Card,
     Link,
@@ -32,7 +27,6 @@ from bot.views import (
     Strong,
     Style,
     Text,
-    TextAnswer,
     join_facts,
     join_sentences,
     link_button,
@@ -158,12 +152,17 @@ def list_buttons(call: Call, now: datetime, l10n: Localizer, excuse: Button | No
     return [button for button in buttons if button]
 
 
+def list_hosts(tx: Transaction, call: Call, member_id: int) -> set[int]:
+    """Who hears that a member cannot come: the other leads or, without a lead, the call's planner."""
+    return (list_lead_ids(tx, call.group_id) or {call.member_id}) - {member_id}
+
+
 def choose_excuse(tx: Transaction, call: Call, reader: Member | None, l10n: Localizer) -> Button | None:
     """The button that tells the leads, for one reader or for a channel."""
     if reader is None:
         return offer_excuse(call, l10n)
     is_expected = call.group_id in tx.memberships.list_group_ids(reader.id)
-    if not (is_expected and apologies.list_hosts(tx, call, reader.id)):
+    if not (is_expected and list_hosts(tx, call, reader.id)):
         return None
     return offer_excuse(call, l10n, is_absent=reader.id in tx.calls.list_absent(call))
 
@@ -182,21 +181,6 @@ def render_call(
         title = l10n.words("Now: {group} call", group=group)
     buttons = list_buttons(call, tx.now, l10n, choose_excuse(tx, call, reader, l10n))
     return l10n.card(title, *lines, *buttons)
-
-
-def render_reminder(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    call = tx.calls.get(prompt.subject_id)
-    if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
-        return None
-    if member.id in tx.calls.list_absent(call) or tx.calls.is_muted(call.group_id, member.id):
-        return None
-    card = render_call(tx, call, l10n, reader=member)
-    if stop := offer_reminders(tx, call.group_id, member, l10n):
-        card = replace(card, body=(*card.body, Actions((stop,))))
-    title = l10n.words("Reminder: {group} call", group=tx.groups.get(call.group_id))
-    return card if call.is_live(tx.now) else replace(card, title=title)
 
 
 def build_start_key(call: Call) -> str:
@@ -229,72 +213,6 @@ def render_start_notice(tx: Transaction, call: Call, key: str, l10n: Localizer) 
     return render_start(tx, call, None, l10n) if call.is_live(tx.now) else render_call(tx, call, l10n)
 
 
-def render_beginning(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    call = tx.calls.get(prompt.subject_id)
-    return render_start(tx, call, member, l10n) if call and call.is_beginning(tx.now) else None
-
-
-def render_begun(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
-    call = tx.calls.get(prompt.subject_id)
-    if call and call.is_live(tx.now):
-        return render_start(tx, call, member, l10n)
-    return render_outcome(tx, prompt, member, l10n, url)
-
-
-def render_apology(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Tells a lead that somebody cannot come, or can after all. The prompt's `unit` is that member's id."""
-    call = tx.calls.get(prompt.subject_id)
-    if call is None or call.starts_at != prompt.deadline or not call.is_ahead(tx.now):
-        return None
-    if not apologies.is_news(tx, call, prompt, member.id):
-        return None
-    person = describe_member(tx, tx.people.member(int(prompt.data)))
-    group = tx.groups.get(call.group_id)
-    if prompt.kind == apologies.MISSED:
-        title = l10n.words("{person} cannot come to the {group} call", person=person, group=group)
-    else:
-        title = l10n.words("{person} can come to the {group} call after all", person=person, group=group)
-    return l10n.card(title, describe_call(call, l10n))
-
-
-def render_outcome(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """What an old message about a call says."""
-    call = tx.calls.get(prompt.subject_id)
-    return render_call(tx, call, l10n, reader=member) if call else None
-
-
-def render_follow_up(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Asks a lead for two lines about a call, and offers the next one, until both are settled."""
-    call = tx.calls.get(prompt.subject_id)
-    if call is None or call.cancelled_at or call.ends_at > tx.now:
-        return None
-    group = tx.groups.get(call.group_id)
-    leads = list_lead_ids(tx, group.id)
-    if member.id not in leads or group.state in ENDED_STATES:
-        return None
-    can_repeat = tx.calls.get_next(group.id) is None and call.repeated_at > tx.now
-    if not (can_repeat or leads.isdisjoint(tx.updates.list_writers(group.id, call.starts_at))):
-        return None
-    card = l10n.card(
-        l10n.words("What came of the {group} call?", group=group),
-        l10n.paragraph(*ask_for_two_lines(tx, member, l10n)),
-        l10n.text("The next one could be {at}.", at=call.repeated_at) if can_repeat else None,
-        l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
-        l10n.button("Again in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
-        l10n.button("Give an action", "action", form=True),
-    )
-    answer = TextAnswer("preview-update", "text", (("group", group.slug),))
-    return replace(card, asks=Asks(text=answer))
-
-
 def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event:
     name = name_call(tx, call, l10n)
     return Event(
@@ -311,6 +229,42 @@ def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event
     )
 
 
-def list_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
-    call = tx.calls.get(prompt.subject_id)
-    return [build_event(tx, call, l10n, url)] if call else []
+def list_events(ctx: RenderContext, call_id: int) -> list[Event]:
+    call = ctx.tx.calls.get(call_id)
+    return [build_event(ctx.tx, call, ctx.l10n, ctx.url)] if call else []
+
+
+def render_outcome(ctx: RenderContext, call_id: int) -> Card | None:
+    """What an old message about a call says."""
+    call = ctx.tx.calls.get(call_id)
+    return render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader) if call else None
+
+
+def name_call_topic(ctx: RenderContext, call_id: int) -> str:
+    call = ctx.tx.calls.get(call_id)
+    return name_call(ctx.tx, call, ctx.l10n) if call else ctx.l10n.words("A notice")
+
+
+def explain_message(ctx: RenderContext, call_id: int) -> Text:
+    """Why the reader gets a message about a call."""
+    call = ctx.tx.calls.get(call_id)
+    group = ctx.tx.groups.get(call.group_id) if call else ctx.tx.groups.plenary
+    return ctx.l10n.text("You get this because you take part in {community}.", community=group)
+
+
+def list_group_ids(tx: Transaction, call_id: int) -> list[int]:
+    """The call's group; empty if there is no such call."""
+    call = tx.calls.get(call_id)
+    return [call.group_id] if call else []
+
+
+class CallNotification(Notification):
+    """The base class of private messages about one call."""
+
+    call_id: int
+
+    def name_topic(self, ctx: RenderContext) -> str:
+        return name_call_topic(ctx, self.call_id)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        return explain_message(ctx, self.call_id)

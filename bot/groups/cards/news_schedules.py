@@ -11,38 +11,58 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group
 from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.rhythms import Rhythm
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import is_silent
 from bot.groups.cards.call_series import name_days
-from bot.phrases import Localizer
+from bot.groups.cards.news_requests import render_request_over
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, IfAway, Timing
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Actions, Asks, Button, Card, Element, Spans, Style, Text, TextAnswer, join_sentences
 
 
-def render_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    group = tx.groups.get(prompt.subject_id)
-    schedule = tx.news_schedules.get(group.id)
-    if schedule is None or tx.now >= prompt.deadline or member.id in tx.news_schedules.list_muting(group.id):
-        return None
-    if not is_silent(tx, group, member, prompt.due_at - JUST_POSTED):
-        return None
-    title, question = l10n.prose(schedule.question).split_title()
-    how = l10n.say("Just answer here.") if reads_in_chat(tx, member) else ()
-    card = l10n.card(
-        title or l10n.words("Any news for {group}?", group=group),
-        question,
-        l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
-        l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
-        l10n.button("No news", "no-news", group.slug),
-        l10n.button("Stop asking me", "mute-news", group.slug),
-    )
-    return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
+class ScheduledNewsRequest(Notification):
+    """Asks a group's people for news on the days of its schedule, unless there is a fresh post."""
+
+    name = "news-scheduled"
+    topic = gettext_noop("Request for news")
+    timing = Timing.IN_WORKING_HOURS
+    audience = Audience(if_away=IfAway.SKIP)
+
+    group_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        group = tx.groups.get(self.group_id)
+        schedule = tx.news_schedules.get(group.id)
+        if schedule is None or tx.now >= ctx.deadline:
+            return None
+        if reader.id in tx.news_schedules.list_muting(group.id):
+            return None
+        if not is_silent(tx, group, reader, ctx.due_at - JUST_POSTED):
+            return None
+        title, question = l10n.prose(schedule.question).split_title()
+        how = l10n.say("Just answer here.") if reads_in_chat(tx, reader) else ()
+        card = l10n.card(
+            title or l10n.words("Any news for {group}?", group=group),
+            question,
+            l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
+            l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
+            l10n.button("No news", "no-news", group.slug),
+            l10n.button("Stop asking me", "mute-news", group.slug),
+        )
+        return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_request_over(ctx)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        group = ctx.tx.groups.get(self.group_id)
+        return ctx.l10n.text("You are in {group}, which is asked for news regularly.", group=group)
 
 
 def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> Spans:
@@ -54,11 +74,6 @@ def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> S
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
         return l10n.say("I ask {group} {days}.", group=group, days=days)
     return l10n.say("{person} asks {group} {days}.", person=person.name, group=group, days=days)
-
-
-def explain_request(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer) -> Text:
-    group = tx.groups.get(prompt.subject_id)
-    return l10n.text("You are in {group}, which is asked for news regularly.", group=group)
 
 
 def render_schedule(schedule: NewsSchedule, l10n: Localizer) -> list[Element]:

@@ -8,12 +8,13 @@ from dataclasses import replace
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
 from bot.domain.people.people import Member
-from bot.domain.policy import Actor
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action, Actor
 from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
 from bot.facts.groups import list_lead_ids
 from bot.facts.people import name_organisation
-from bot.phrases import Localizer
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, Redraw
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import (
     Asks,
@@ -121,33 +122,44 @@ def render_thread_note(update: Update, l10n: Localizer) -> Card:
     )
 
 
-def render_replied(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """The replies of others, from the one that the prompt names until the prompt became due."""
-    update = tx.updates.get(prompt.subject_id)
-    if update is None or update.withdrawn_at is not None:
-        return None
-    gathered = (
-        r for r in tx.remarks.of_update(update.id) if r.id >= int(prompt.data) and r.at <= prompt.due_at
-    )
-    replies = [reply for reply in gathered if reply.stands and reply.member_id != member.id]
-    if not replies:
-        return None
-    writers = {reply.member_id for reply in replies}
-    body: list[Element] = [quote_update(tx, update, l10n)]
-    for reply in replies[:MOST_TOLD]:
-        if len(writers) > 1:
-            body.append(l10n.paragraph(*_say_author(tx, reply)))
-        body.append(render_text(reply, l10n))
-    card = l10n.card(
-        _say_who_replied(tx, update, replies, member, l10n),
-        *body,
-        *l10n.count_more(len(replies) - MOST_TOLD),
-        offer_reply(update, l10n),
-        l10n.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
-    )
-    return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
+class UpdateReplied(Notification):
+    """Shows new replies to the authors of an update, and to people who have replied outside a thread."""
+
+    name = "replied"
+    reason = gettext_noop("You wrote this update, or replied to it.")
+
+    update_id: int
+    first_reply_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """The replies of others, from the first one until the message became due."""
+        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        update = tx.updates.get(self.update_id)
+        if update is None or update.withdrawn_at is not None:
+            return None
+        gathered = (
+            r for r in tx.remarks.of_update(update.id) if r.id >= self.first_reply_id and r.at <= ctx.due_at
+        )
+        replies = [reply for reply in gathered if reply.stands and reply.member_id != reader.id]
+        if not replies:
+            return None
+        writers = {reply.member_id for reply in replies}
+        body: list[Element] = [quote_update(tx, update, l10n)]
+        for reply in replies[:MOST_TOLD]:
+            if len(writers) > 1:
+                body.append(l10n.paragraph(*_say_author(tx, reply)))
+            body.append(render_text(reply, l10n))
+        card = l10n.card(
+            _say_who_replied(tx, update, replies, reader, l10n),
+            *body,
+            *l10n.count_more(len(replies) - MOST_TOLD),
+            offer_reply(update, l10n),
+            l10n.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
+        )
+        return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_gone(ctx.l10n)
 
 
 def list_author_ids(tx: Transaction, update: Update) -> set[int]:
@@ -174,44 +186,78 @@ def _say_who_replied(
     )
 
 
-def render_hidden(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """It does not repeat the hidden words. *Edit* shows them to their author."""
-    reply = tx.remarks.get(int(prompt.data))
-    if reply is None or not reply.hidden or reply.withdrawn_at:
-        return None
-    update = expect(tx.updates.get(prompt.subject_id))
-    return l10n.card(
-        l10n.words("Your reply was hidden"),
-        name_subject(tx, update, l10n),
-        l10n.text("Reason: {reason}", reason=reply.hidden),
-        None if update.withdrawn_at else l10n.button("Edit", "reword", str(reply.id), form=True),
-    )
+class ReplyHidden(Notification):
+    """Tells an author that their reply was hidden, and why."""
+
+    name = "reply-hidden"
+    topic = gettext_noop("Your reply was hidden")
+
+    update_id: int
+    reply_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """It does not repeat the hidden words. *Edit* shows them to their author."""
+        tx, l10n = ctx.tx, ctx.l10n
+        reply = tx.remarks.get(self.reply_id)
+        if reply is None or not reply.hidden or reply.withdrawn_at:
+            return None
+        update = expect(tx.updates.get(self.update_id))
+        return l10n.card(
+            l10n.words("Your reply was hidden"),
+            name_subject(tx, update, l10n),
+            l10n.text("Reason: {reason}", reason=reply.hidden),
+            None if update.withdrawn_at else l10n.button("Edit", "reword", str(reply.id), form=True),
+        )
 
 
-def render_unconfirmed(_tx: Transaction, _prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card:
-    why = l10n.text("I only pass on the replies of confirmed members, and you are not one yet.")
-    return l10n.card(
-        l10n.words("Your reply stays in its thread"),
-        None if member.is_in_community else why,
-        l10n.button("My to-do list", "home"),
-    )
+class ReplyNotShared(Notification):
+    """Tells somebody who is not confirmed that their reply in a thread is not passed on."""
+
+    name = "reply-unconfirmed"
+    topic = gettext_noop("Your reply stays in its thread")
+    audience = Audience(right=Action.HELP)
+
+    update_id: int
+
+    def render(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        why = l10n.text("I only pass on the replies of confirmed members, and you are not one yet.")
+        return l10n.card(
+            l10n.words("Your reply stays in its thread"),
+            None if ctx.reader.is_in_community else why,
+            l10n.button("My to-do list", "home"),
+        )
 
 
-def render_cut(_tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    """The prompt's subject is the limit."""
-    return l10n.card(
-        l10n.words("I shared only the beginning of your message"),
-        l10n.text(
-            "I pass on {limit} characters of a message in a thread. Write the rest there as another one.",
-            limit=prompt.subject_id,
-        ),
-    )
+class RemarkCut(Notification):
+    """Tells the writer of a long message in a thread that only its beginning was shared."""
+
+    name = "remark-cut"
+    redraw = Redraw.BUTTONS_ONLY
+
+    limit: int
+    """in characters. It is stored in place of a subject's id"""
+
+    def render(self, ctx: RenderContext) -> Card:
+        return ctx.l10n.card(
+            ctx.l10n.words("I shared only the beginning of your message"),
+            ctx.l10n.text(
+                "I pass on {limit} characters of a message in a thread. Write the rest there as another one.",
+                limit=self.limit,
+            ),
+        )
 
 
-def render_file_left(_tx: Transaction, _prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    return l10n.card(
-        l10n.words("Your file stays in its thread"),
-        l10n.text("I store no files, so people outside that channel do not get it. Write a link instead."),
-    )
+class RemarkFileNotShared(Notification):
+    """Tells the writer of a message in a thread that its file was not shared."""
+
+    name = "remark-file"
+    redraw = Redraw.BUTTONS_ONLY
+
+    def render(self, ctx: RenderContext) -> Card:
+        return ctx.l10n.card(
+            ctx.l10n.words("Your file stays in its thread"),
+            ctx.l10n.text(
+                "I store no files, so people outside that channel do not get it. Write a link instead."
+            ),
+        )

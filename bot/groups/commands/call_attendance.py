@@ -14,7 +14,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.groups import apologies, calls
+from bot.groups import apologies
 from bot.groups.call_requests import (
     CALL,
     describe_calls,
@@ -29,7 +29,6 @@ from bot.groups.cards.call_attendance import count_expected, render_expected
 from bot.groups.cards.call_series import describe_pattern, offer_dates
 from bot.groups.forms import list_run_groups
 from bot.groups.joining import build_outsider_refusal
-from bot.notifications.legacy import tell
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Element, Style
@@ -97,7 +96,7 @@ def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> I
         else:
             yield l10n.paragraph(cards.name_call(ctx.tx, call, l10n), style=Style.HEADING)
             yield cards.describe_call(call, l10n)
-        has_hosts = call.group_id in own and apologies.list_hosts(ctx.tx, call, ctx.member.id)
+        has_hosts = call.group_id in own and cards.list_hosts(ctx.tx, call, ctx.member.id)
         excuse = cards.offer_excuse(call, l10n, is_absent=call.id in missed) if has_hosts else None
         yield Actions((*cards.list_buttons(call, ctx.now, l10n, excuse), *list_changes(ctx, call)))
         is_muted = not is_whole and ctx.tx.calls.is_muted(call.group_id, ctx.member.id)
@@ -117,9 +116,9 @@ def _store_answer(ctx: Context, call: Call, *, is_absent: bool) -> None:
     if is_absent == (reader in tx.calls.list_absent(call)):
         return
     tx.calls.set_absence(call, reader, is_absent=is_absent)
-    kind = calls.CALL_MISSED if is_absent else calls.CALL_REJOINED
+    kind = apologies.CallDeclined if is_absent else apologies.CallRejoined
     key = apologies.write_next_key(tx, call, reader)
-    tell(tx, key, kind, call.id, apologies.list_hosts(tx, call, reader), str(reader), call.starts_at)
+    kind(call.id, reader).send(tx, cards.list_hosts(tx, call, reader), key=key, deadline=call.starts_at)
 
 
 def _require_live_call(ctx: Context) -> None:
@@ -154,7 +153,7 @@ def _require_host_to_tell(ctx: Context) -> None:
     call = find_coming_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     _require_membership(ctx, group)
-    if not apologies.list_hosts(ctx.tx, call, ctx.member.id):
+    if not cards.list_hosts(ctx.tx, call, ctx.member.id):
         refusal = Refusal(
             "Nobody else leads {group}.", group=group, remedy="You can move or cancel the call."
         )
@@ -177,7 +176,7 @@ def excuse_from_call(ctx: Context) -> Reply:
     """Tells the leads and stops the reminders. If the call moves, the reader is expected again."""
     call = plan_coming_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
-    hosts = apologies.list_hosts(ctx.tx, call, ctx.member.id)
+    hosts = cards.list_hosts(ctx.tx, call, ctx.member.id)
     _store_answer(ctx, call, is_absent=True)
     facts = cards.describe_call(call, ctx.l10n)
     title = ctx.l10n.words("Not coming to the {group} call?", group=group)

@@ -21,8 +21,7 @@ from bot.facts.channels import warn_if_private
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import list_secretary_ids
 from bot.groups import channel_requests
-from bot.groups.channel_requests import CHANNEL_ALLOWED, ChannelRequest
-from bot.notifications.legacy import tell
+from bot.groups.channel_requests import ChannelAllowed, ChannelRequest, ChannelRequested
 from bot.ports.people import Conversation
 from bot.requests import Args, Reply
 from bot.views import Form, Strong
@@ -224,12 +223,13 @@ def allow_channel(ctx: Context) -> Reply:
     group = ctx.group()
     channel = expect(_find_channel(ctx))
     prompt = expect(_find_request(ctx))
+    asked = ChannelRequested.from_prompt(prompt)
+    allowed = ChannelAllowed(group.id, asked.request)
     if channel.follows != group.id:
-        _show_group(ctx, channel.id, ChannelRequest.load(prompt).languages)
-        asker = expect(channel_requests.find_asker(ctx.tx, prompt))
-        key = channel_requests.build_answer_key(prompt)
-        tell(ctx.tx, key, CHANNEL_ALLOWED, group.id, [asker.id], prompt.data)
-    return Reply(expect(channel_requests.render_allowed(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url)))
+        _show_group(ctx, channel.id, asked.request.languages)
+        asker = expect(asked.find_asker(ctx.tx, prompt.deadline))
+        allowed.send(ctx.tx, [asker.id], key=asked.build_answer_key(prompt.deadline))
+    return Reply(expect(allowed.render_card(ctx.tx, ctx.l10n)))
 
 
 def _require_followed(ctx: Context) -> None:

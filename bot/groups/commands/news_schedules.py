@@ -23,9 +23,10 @@ from bot.domain.rhythms import Rhythm
 from bot.facts.groups import list_member_ids
 from bot.facts.reports import is_silent
 from bot.groups.cards import news_schedules as cards
+from bot.groups.cards.news_schedules import ScheduledNewsRequest
 from bot.groups.commands.reports import REPORTED
 from bot.groups.news_requests import REQUEST_KIND
-from bot.groups.news_schedules import NEWS_SCHEDULED, OPEN_FOR
+from bot.groups.news_schedules import OPEN_FOR
 from bot.requests import Reply
 from bot.views import Text
 
@@ -103,7 +104,7 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
         require_active(group, ctx.language)
     before = ctx.tx.news_schedules.get(group.id)
     if before and before.begins != schedule.begins:
-        ctx.tx.deliveries.take_back(NEWS_SCHEDULED.name, group.id)
+        ctx.tx.deliveries.take_back(ScheduledNewsRequest.name, group.id)
     ctx.tx.news_schedules.save(schedule)
     return ctx.show(
         ctx.l10n.words("I ask {group} for news regularly", group=group),
@@ -137,7 +138,7 @@ def end_schedule(ctx: Context) -> Reply:
         title = ctx.l10n.words("Stop asking {group} for news?", group=group)
         ctx.confirm(title, *cards.render_schedule(schedule, ctx.l10n), yes=ctx.l10n.words("Stop asking"))
         ctx.tx.news_schedules.delete(group.id)
-        ctx.tx.deliveries.take_back(NEWS_SCHEDULED.name, group.id)
+        ctx.tx.deliveries.take_back(ScheduledNewsRequest.name, group.id)
     title = ctx.l10n.words("{group} gets no regular request for news", group=group)
     return ctx.show(title, ctx.button("Show the group", "show", group.slug))
 
@@ -215,7 +216,7 @@ def show_answers(ctx: Context) -> Reply:
 
 def _find_last_round(ctx: Context) -> Mapping[int, datetime]:
     """When each person got the latest request. Time zones and weekends spread it over some days."""
-    kinds = (NEWS_SCHEDULED.name, REQUEST_KIND)
+    kinds = (ScheduledNewsRequest.name, REQUEST_KIND)
     sent = ctx.tx.messages.find_times_since(kinds, ctx.group().id, ctx.now - LOOKS_BACK)
     latest = max((times[-1] for times in sent.values()), default=ctx.now)
     return {member_id: times[-1] for member_id, times in sent.items() if latest - times[-1] < OPEN_FOR}

@@ -17,9 +17,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.remarks import Remark, check_remark, find_right_to_hide
 from bot.facts.votes import read_vote
-from bot.groups.cards.replies import name_subject
+from bot.groups.cards.replies import ReplyHidden, name_subject
 from bot.groups.commands.replies import show_reply
-from bot.groups.replies import REPLY_HIDDEN
 from bot.notifications.legacy import tell
 from bot.requests import Reply
 from bot.views import Form
@@ -143,9 +142,11 @@ def hide(ctx: Context) -> Reply:
     is_gone = not remark.stands or (update and update.withdrawn_at)
     remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
-    subject_id = update.id if update else expect(remark.vote_id)
     author = {remark.member_id} - {ctx.member.id}
-    tell(ctx.tx, key, REPLY_HIDDEN if update else HIDDEN, subject_id, author, str(remark.id))
+    if update:
+        ReplyHidden(update.id, remark.id).send(ctx.tx, author, key=key)
+    else:
+        tell(ctx.tx, key, HIDDEN, expect(remark.vote_id), author, str(remark.id))
     ctx.confirm(
         ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
         None if is_gone else ctx.l10n.prose(remark.markdown),

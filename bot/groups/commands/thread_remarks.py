@@ -20,7 +20,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.domain.votes.remarks import LONGEST, RemarkKind, is_discussed
 from bot.groups import replies
-from bot.notifications.legacy import tell
+from bot.groups.cards.replies import RemarkCut, RemarkFileNotShared, ReplyNotShared
 from bot.notifications.notification import Notification
 from bot.phrases import Localizer
 from bot.requests import Reply
@@ -81,7 +81,7 @@ def _share_reply(ctx: Context, update_id: int) -> None:
     if ctx.is_allowed(Action.COMMENT, replies.find_who_may_reply(ctx)):
         _share(ctx, RemarkKind.COMMENT, partial(replies.add_reply, ctx, update))
     else:
-        tell(ctx.tx, replies.UNCONFIRMED.name, replies.UNCONFIRMED, update.id, [ctx.member.id])
+        ReplyNotShared(update.id).send(ctx.tx, [ctx.member.id], key=ReplyNotShared.name)
 
 
 def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
@@ -90,10 +90,10 @@ def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
     if text:
         keep(text)
     if text != whole:
-        _tell_writer(ctx, replies.CUT, LONGEST[kind])
+        _tell_writer(ctx, RemarkCut(LONGEST[kind]))
     written = ctx.request.written
     if written and not all(file.url for file in written.files):
-        _tell_writer(ctx, replies.FILE_LEFT, 0)
+        _tell_writer(ctx, RemarkFileNotShared())
 
 
 def _cut_markdown(markdown: str, limit: int, l10n: Localizer) -> str:
@@ -105,7 +105,7 @@ def _cut_markdown(markdown: str, limit: int, l10n: Localizer) -> str:
     return next((excerpt for excerpt in excerpts if len(excerpt) <= limit), "…")
 
 
-def _tell_writer(ctx: Context, kind: type[Notification], subject_id: int) -> None:
+def _tell_writer(ctx: Context, notification: Notification) -> None:
     """Once for each chat message, however often it is edited."""
-    key = join_key(kind.name, hash_text(ctx.request.message)[:16])
-    tell(ctx.tx, key, kind, subject_id, [ctx.member.id])
+    key = join_key(notification.name, hash_text(ctx.request.message)[:16])
+    notification.send(ctx.tx, [ctx.member.id], key=key)
