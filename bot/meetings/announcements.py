@@ -1,18 +1,16 @@
-"""Who gets the last call, the reminders of a meeting and its sessions, its outcome and its minutes."""
+"""The reminders of a meeting and its sessions, and the news of its outcome and its minutes."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bot.domain.community import PromptRule
 from bot.domain.keys import join_key
 from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts import decisions as facts
 from bot.facts.briefing import NOT_RESENT_WITHIN
 from bot.facts.meetings import (
@@ -20,28 +18,22 @@ from bot.facts.meetings import (
     list_all_delegates,
     list_attendees,
     list_coming_meeting_starts,
-    list_delegates,
     read_meeting,
 )
 from bot.facts.prompts import NEWS_FOR
-from bot.meetings.audience import (
-    explain_coming,
-    explain_delegate,
-    find_unmoved_meeting,
-    list_untold,
-    write_stamp,
-)
-from bot.meetings.briefing import BRIEFING_NOW, send_late_briefing
+from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
+from bot.meetings.briefing import LateBriefing, send_late_briefing
 from bot.meetings.cards import announcements as cards
-from bot.meetings.cards.sign_ups import render_registration_over
-from bot.meetings.prompts import REGISTRATION, SIGNED_OFF
-from bot.meetings.routine import PUBLISH_NOTICE
+from bot.meetings.cards.routine import PublishMinutesNotice
+from bot.meetings.sign_up_reminders import SignUpLastCall
+from bot.minutes.cards.minutes import render_published
 from bot.notifications.audience import Recipient, list_everybody, list_recipients
-from bot.notifications.legacy import OldReminder
-from bot.notifications.reminder import History
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, Timing
+from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Card
+from bot.views import Card, Style, Text
 
 
 def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
@@ -51,87 +43,95 @@ def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
     send_late_briefing(tx, meeting, member)
 
 
-def _list_undecided(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipient]:
-    """The delegates and alternates who have not answered themselves."""
-    organisations = tx.organisations.all()
-    tx.read_people(organisations)
-    asked = {member for own in organisations for member in list_delegates(tx, own.id, *Rank)}
-    return list_recipients(tx, asked - tx.sign_ups.answers(deadline.subject_id).keys())
+class MeetingStartReminder(Reminder):
+    """Tells the people who are coming when the meeting begins, usually on the day before."""
+
+    name = "eve"
+    topic = gettext_noop("The meeting begins soon")
+    label = topic
+    whom = "participants"
+    asks_nothing = True
+
+    meeting_id: int
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> list[Deadline]:
+        return list_coming_meeting_starts(tx)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        """If the briefing or the last call has just told somebody the time, they need no reminder."""
+        tx, deadline = ctx.tx, ctx.deadline
+        lately = deadline.at - max(ctx.rule.before) - NOT_RESENT_WITHIN / 2
+        late = tx.deliveries.list_recent([LateBriefing.name, SignUpLastCall.name], deadline, lately)
+        coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
+        return list_recipients(tx, coming.keys() - {posted.prompt.member_id for posted in late})
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        meeting = find_unmoved_meeting(ctx, self.meeting_id)
+        return cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.l10n) if meeting else None
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        title = ctx.l10n.title(meeting)
+        if meeting.dropped_at:
+            return ctx.l10n.card(title, ctx.l10n.text("This meeting is cancelled."))
+        return ctx.l10n.card(title, cards.describe_start(ctx.tx, meeting, title, ctx.l10n))
+
+    def explain(self, ctx: RenderContext) -> Text:
+        return explain_coming(ctx, self.meeting_id)
 
 
-LAST_CALL = OldReminder(
-    "last-call",
-    cards.render_last_call,
-    afterwards=render_registration_over,
-    topic=gettext_noop("Last call to sign up"),
-    deadlines=list_coming_meeting_starts,
-    readers=_list_undecided,
-    whom="delegates",
-    why=explain_delegate,
-    label=gettext_noop("Last call to sign up"),
-    repeats=REGISTRATION,
-    skips_absent=True,
-    is_to_do=False,  # the list finds a missing sign-up without this message
-)
+class SessionStartReminder(Reminder):
+    """Sends the link to the people who join online, shortly before each session."""
 
+    name = "session"
+    topic = gettext_noop("The link, shortly before each session")
+    label = topic
+    reason = gettext_noop("You get this because you join online.")
+    timing = Timing.PUNCTUAL
+    whom = "participants"
+    asks_nothing = True
 
-def _list_coming(tx: Transaction, deadline: Deadline, rule: PromptRule, _history: History) -> list[Recipient]:
-    """Those who come. If the briefing or the last call has just told them when, they need no reminder."""
-    lately = deadline.at - max(rule.before) - NOT_RESENT_WITHIN / 2
-    late = tx.deliveries.list_recent([BRIEFING_NOW.name, LAST_CALL.name], deadline, lately)
-    coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
-    return list_recipients(tx, coming.keys() - {posted.prompt.member_id for posted in late})
+    session_id: int
 
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        for meeting in tx.meetings.upcoming():
+            coming = (session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now)
+            yield from (Deadline(session.id, BEGINNING_OF_TIME, session.starts_at) for session in coming)
 
-def _render_eve(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    meeting = find_unmoved_meeting(tx, prompt)
-    return cards.render_eve(tx, meeting, member, l10n) if meeting else None
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        tx = ctx.tx
+        session = tx.sessions.get(ctx.deadline.subject_id)
+        coming = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
+        return list_recipients(tx, [member for member, how in coming.items() if how is Attendance.ONLINE])
 
+    @classmethod
+    def build_channel_key(cls, tx: Transaction, deadline: Deadline) -> str:
+        return join_key("session", deadline.subject_id, write_stamp(deadline.at))
 
-EVE = OldReminder(
-    "eve",
-    _render_eve,
-    afterwards=cards.render_eve_over,
-    topic=gettext_noop("The meeting begins soon"),
-    deadlines=list_coming_meeting_starts,
-    readers=_list_coming,
-    whom="participants",
-    why=explain_coming,
-    asks_nothing=True,
-    label=gettext_noop("The meeting begins soon"),
-)
+    @classmethod
+    def belongs_to(cls, tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
+        return any(session.id == deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
 
+    def render(self, ctx: RenderContext) -> Card | None:
+        """None once the session has begun: after an outage the message is left out."""
+        tx = ctx.tx
+        session = tx.sessions.get(self.session_id)
+        if session is None or session.dropped_at or not tx.now < session.starts_at == ctx.deadline:
+            return None
+        if find_own_answer(tx, read_meeting(tx, session.meeting_id), ctx.reader) is not Attendance.ONLINE:
+            return None
+        return cards.render_session(tx, session, ctx.reader, ctx.l10n, has_moved=False)
 
-def _list_sessions(tx: Transaction) -> Iterator[Deadline]:
-    for meeting in tx.meetings.upcoming():
-        coming = (session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now)
-        yield from (Deadline(session.id, BEGINNING_OF_TIME, session.starts_at) for session in coming)
-
-
-def _list_online(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipient]:
-    session = tx.sessions.get(deadline.subject_id)
-    coming = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
-    return list_recipients(tx, [member for member, how in coming.items() if how is Attendance.ONLINE])
-
-
-def _render_coming_session(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    """None once the session has begun: after an outage the message is left out."""
-    session = tx.sessions.get(prompt.subject_id)
-    if session is None or session.dropped_at or not tx.now < session.starts_at == prompt.deadline:
-        return None
-    is_online = find_own_answer(tx, read_meeting(tx, session.meeting_id), member) is Attendance.ONLINE
-    return _render_session(tx, prompt, member, l10n, url) if is_online else None
-
-
-def _render_session(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    session = tx.sessions.get(prompt.subject_id)
-    if session is None:
-        return None
-    return cards.render_session(tx, session, member, l10n, has_moved=session.starts_at != prompt.deadline)
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        session = ctx.tx.sessions.get(self.session_id)
+        if session is None:
+            return None
+        has_moved = session.starts_at != ctx.deadline
+        return cards.render_session(ctx.tx, session, ctx.reader, ctx.l10n, has_moved=has_moved)
 
 
 def render_session_notice(tx: Transaction, session: Session, key: str, l10n: Localizer) -> Card:
@@ -140,126 +140,109 @@ def render_session_notice(tx: Transaction, session: Session, key: str, l10n: Loc
     return cards.render_session(tx, session, None, l10n, has_moved=has_moved)
 
 
-def _build_session_key(_tx: Transaction, deadline: Deadline) -> str:
-    return join_key("session", deadline.subject_id, write_stamp(deadline.at))
-
-
 def is_too_late(tx: Transaction, key: str) -> bool:
     """Whether a notice calls to a session that has begun, moved or been cancelled."""
     if not key.startswith("session:"):
         return False
-    return key not in (_build_session_key(tx, start) for start in _list_sessions(tx))
+    starts = SessionStartReminder.deadlines(tx)
+    return key not in (SessionStartReminder.build_channel_key(tx, start) for start in starts)
 
 
-def _is_session_of(tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
-    return any(session.id == deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
+class MeetingOutcome(Reminder):
+    """Tells everybody after a meeting what it has decided."""
+
+    name = "outcome"
+    topic = gettext_noop("What was decided")
+    label = topic
+    reason = gettext_noop("Everybody gets this after a meeting.")
+    audience = Audience(is_optional=True)
+    whom = "everybody"
+    has_start = True
+    asks_nothing = True
+
+    meeting_id: int
+    stamp: str
+    """the time for which it was planned, from `write_stamp`"""
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        last = tx.meetings.last()
+        for meeting in dict.fromkeys([*([last] if last else []), *tx.meetings.upcoming()]):
+            at = facts.find_outcome_time(tx, meeting)
+            if tx.now < at + NEWS_FOR:
+                yield Deadline(meeting.id, at, at + NEWS_FOR)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        tx, at = ctx.tx, ctx.deadline.runs_from
+        meeting = read_meeting(tx, ctx.deadline.subject_id)
+        outcomes = (facts.list_motions, facts.list_unopposed, facts.list_decisions)
+        has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
+        people = list_everybody(tx) if has_outcome else ()
+        untold = list_untold(tx, (cls,), meeting.id, at - NOT_RESENT_WITHIN, people)
+        return list_recipients(tx, untold, cls(meeting.id, write_stamp(at)))
+
+    @classmethod
+    def belongs_to(cls, tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
+        return deadline.subject_id == meeting.id
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        at = facts.find_outcome_time(ctx.tx, meeting)
+        is_due = at <= ctx.tx.now and self.stamp == write_stamp(at)
+        return cards.render_outcome(ctx.tx, meeting, ctx.reader, ctx.l10n) if is_due else None
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return cards.render_outcome(ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.reader, ctx.l10n)
 
 
-SESSION = OldReminder(
-    "session",
-    _render_coming_session,
-    afterwards=_render_session,
-    topic=gettext_noop("The link, shortly before each session"),
-    deadlines=_list_sessions,
-    readers=_list_online,
-    whom="participants",
-    why=gettext_noop("You get this because you join online."),
-    channel_key=_build_session_key,
-    asks_nothing=True,
-    punctual=True,
-    waits=False,
-    label=gettext_noop("The link, shortly before each session"),
-    belongs_to=_is_session_of,
-)
+class MinutesPublished(Reminder):
+    """Tells everybody that the minutes of a meeting are published."""
+
+    name = "minutes"
+    topic = gettext_noop("Minutes")
+    reason = gettext_noop("Everybody gets this after a meeting.")
+    audience = Audience(is_optional=True)
+    whom = "participants"
+    has_start = True
+    asks_nothing = True
+
+    meeting_id: int
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        for minutes in tx.minutes.list_latest(3):
+            if minutes.published_at and tx.now < minutes.published_at + NEWS_FOR:
+                yield Deadline(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_FOR)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        """Everybody. Delegates and those who came get their own message, even if they are in a channel.
+
+        Secretaries need none if Plenary has told them that it will publish these minutes.
+        """
+        tx, meeting_id = ctx.tx, ctx.deadline.subject_id
+        coming = list_attendees(tx, read_meeting(tx, meeting_id))
+        present = list_people_present(tx.attendance.of_meeting(meeting_id))
+        involved = {*coming, *present, *list_all_delegates(tx)}
+        notified = tx.messages.list_readers(PublishMinutesNotice.list_names(), meeting_id)
+        everybody = list_recipients(tx, list_everybody(tx).difference(notified))
+        return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> tuple[int]:
+        return (tx.groups.plenary.id,)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        minutes = ctx.tx.minutes.get(self.meeting_id)
+        if minutes is None or minutes.published_at is None:
+            return None
+        read = ctx.l10n.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
+        return render_published(ctx.tx, minutes, ctx.l10n, read)
 
 
-def _list_outcomes(tx: Transaction) -> Iterator[Deadline]:
-    last = tx.meetings.last()
-    for meeting in dict.fromkeys([*([last] if last else []), *tx.meetings.upcoming()]):
-        at = facts.find_outcome_time(tx, meeting)
-        if tx.now < at + NEWS_FOR:
-            yield Deadline(meeting.id, at, at + NEWS_FOR)
-
-
-def _list_outcome_readers(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipient]:
-    meeting = read_meeting(tx, deadline.subject_id)
-    outcomes = (facts.list_motions, facts.list_unopposed, facts.list_decisions)
-    has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
-    people = list_everybody(tx) if has_outcome else ()
-    return list_untold(tx, (OUTCOME,), deadline, deadline.runs_from - NOT_RESENT_WITHIN, people)
-
-
-def _render_due_outcome(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    at = facts.find_outcome_time(tx, read_meeting(tx, prompt.subject_id))
-    is_due = at <= tx.now and prompt.data == write_stamp(at)
-    return _render_outcome(tx, prompt, member, l10n, url) if is_due else None
-
-
-def _render_outcome(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    return cards.render_outcome(tx, read_meeting(tx, prompt.subject_id), member, l10n)
-
-
-def _is_outcome_of(_tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
-    return deadline.subject_id == meeting.id
-
-
-OUTCOME = OldReminder(
-    "outcome",
-    _render_due_outcome,
-    afterwards=_render_outcome,
-    topic=gettext_noop("What was decided"),
-    deadlines=_list_outcomes,
-    readers=_list_outcome_readers,
-    whom="everybody",
-    why=gettext_noop("Everybody gets this after a meeting."),
-    has_start=True,
-    asks_nothing=True,
-    optional=True,
-    label=gettext_noop("What was decided"),
-    belongs_to=_is_outcome_of,
-)
-
-
-def _list_published(tx: Transaction) -> Iterator[Deadline]:
-    for minutes in tx.minutes.list_latest(3):
-        if minutes.published_at and tx.now < minutes.published_at + NEWS_FOR:
-            yield Deadline(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_FOR)
-
-
-def _list_minutes_readers(tx: Transaction, deadline: Deadline, *_: object) -> list[Recipient]:
-    """Everybody. Delegates and those who came get their own message, even if they are in a channel.
-
-    Secretaries need none if Plenary has told them that it will publish these minutes.
-    """
-    coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
-    present = list_people_present(tx.attendance.of_meeting(deadline.subject_id))
-    involved = {*coming, *present, *list_all_delegates(tx)}
-    notified = tx.messages.list_readers(PUBLISH_NOTICE.list_names(), deadline.subject_id)
-    everybody = list_recipients(tx, list_everybody(tx).difference(notified))
-    return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
-
-
-MINUTES = OldReminder(
-    "minutes",
-    cards.render_published,
-    topic=gettext_noop("Minutes"),
-    deadlines=_list_published,
-    readers=_list_minutes_readers,
-    channels=lambda tx, _meeting_id: (tx.groups.plenary.id,),
-    whom="participants",
-    why=gettext_noop("Everybody gets this after a meeting."),
-    has_start=True,
-    asks_nothing=True,
-    optional=True,
-)
-
-
-def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
-    """Whether a private message only asks its reader to sign up. It then shows the answer by itself."""
-    message = tx.messages.find(reference, reader_id) if reference else None
-    asking = (REGISTRATION.name, LAST_CALL.name, SIGNED_OFF.name)
-    return message is not None and all(prompt.kind in asking for prompt in message.prompts)
+LAST_CALL = SignUpLastCall  # alias
+EVE = MeetingStartReminder  # alias
+SESSION = SessionStartReminder  # alias
+OUTCOME = MeetingOutcome  # alias
+MINUTES = MinutesPublished  # alias

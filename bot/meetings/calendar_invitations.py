@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from typing import Self
 
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
@@ -13,8 +14,9 @@ from bot.domain.prompts.prompts import Prompt
 from bot.facts.changes import find_telling_time
 from bot.meetings.calendar_entries import Difference, list_all_differences, list_differences
 from bot.meetings.cards.calendar_invitations import build_invitation, render_invitation
-from bot.notifications.legacy import PromptKind
-from bot.phrases import Localizer, gettext_noop
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -22,31 +24,53 @@ AWAKE = timedelta(minutes=70)
 """Somebody who has used Plenary within this time gets a mail at any hour. That time is exact to an hour."""
 
 
+class CalendarInvitation(Notification):
+    """Always a mail, also for people in a chat. It is left out if another mail has taken its event along."""
+
+    name = "calendar-invitation"
+    topic = gettext_noop("A mail for your calendar")
+    reason = gettext_noop("This mail keeps your calendar up to date.")
+    audience = Audience(right=Action.HELP)  # somebody who has left gets the cancellations
+
+    uid: str
+    sequence: int
+    digest: str
+
+    @classmethod
+    def of(cls, difference: Difference) -> Self:
+        entry = difference.entry
+        return cls(entry.uid, entry.sequence, entry.digest)
+
+    def find_difference(self, tx: Transaction, member: Member) -> Difference | None:
+        """What is left to mail about its event."""
+        return next((one for one in list_differences(tx, member) if one.entry.uid == self.uid), None)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        difference = self.find_difference(ctx.tx, ctx.reader)
+        if difference is None:
+            return None
+        event = build_invitation(ctx.tx, difference, ctx.reader, ctx.l10n, ctx.url).event
+        return render_invitation(ctx.tx, difference, event, ctx.reader.zone, ctx.l10n)
+
+    def dump(self) -> tuple[int, str]:
+        return 0, f"{self.uid} {self.sequence} {self.digest}"
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:
+        uid, _, rest = data.partition(" ")
+        sequence, _, digest = rest.partition(" ")
+        return cls(uid, int(sequence or 0), digest)
+
+
+CALENDAR_INVITATION = CalendarInvitation  # alias
+
+
 def read_uid(prompt: Prompt) -> str:
-    return prompt.data.partition(" ")[0]
+    return CalendarInvitation.from_prompt(prompt).uid
 
 
 def find_difference(tx: Transaction, prompt: Prompt, member: Member) -> Difference | None:
-    """What is left to mail about a prompt's event."""
-    return next((one for one in list_differences(tx, member) if one.entry.uid == read_uid(prompt)), None)
-
-
-def _render(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str) -> Card | None:
-    difference = find_difference(tx, prompt, member)
-    if difference is None:
-        return None
-    event = build_invitation(tx, difference, member, l10n, url).event
-    return render_invitation(tx, difference, event, member.zone, l10n)
-
-
-CALENDAR_INVITATION = PromptKind(
-    "calendar-invitation",
-    _render,
-    topic=gettext_noop("A mail for your calendar"),
-    right=Action.HELP,  # somebody who has left gets the cancellations
-    why=gettext_noop("This mail keeps your calendar up to date."),
-)
-"""Always a mail, also for people in a chat. It is left out if another mail has taken its event along."""
+    return CalendarInvitation.from_prompt(prompt).find_difference(tx, member)
 
 
 def list_invitations(tx: Transaction) -> list[Prompt]:
@@ -54,12 +78,13 @@ def list_invitations(tx: Transaction) -> list[Prompt]:
     differences = [*list_all_differences(tx)]
     if not differences:
         return []
-    unsent = tx.calendar_entries.list_unsent(CALENDAR_INVITATION.name)
+    stored = tx.calendar_entries.list_unsent(CalendarInvitation.name)
+    unsent = {(member_id, CalendarInvitation.load(0, data)) for member_id, data in stored}
     awake = tx.calendar_entries.list_awake(tx.now - AWAKE)
     return [
         _build_prompt(one, _find_due_time(tx, one, is_awake=one.entry.member_id in awake), tx.now)
         for one in differences
-        if (one.entry.member_id, _write_unit(one)) not in unsent
+        if (one.entry.member_id, CalendarInvitation.of(one)) not in unsent
     ]
 
 
@@ -76,12 +101,9 @@ def _find_due_time(tx: Transaction, difference: Difference, *, is_awake: bool) -
     return at if is_awake else choose_send_time(at, entry.starts_at, member.zone, member.hours)
 
 
-def _write_unit(difference: Difference) -> str:
-    return f"{difference.entry.uid} {difference.entry.sequence} {difference.entry.digest}"
-
-
 def _build_prompt(difference: Difference, due_at: datetime, now: datetime) -> Prompt:
     entry = difference.entry
-    unit = _write_unit(difference)
-    key = join_key(CALENDAR_INVITATION.name, unit, now, entry.member_id)
-    return Prompt(key, CALENDAR_INVITATION.name, 0, due_at, entry.starts_at, unit, entry.member_id)
+    invitation = CalendarInvitation.of(difference)
+    _, data = invitation.dump()
+    key = join_key(invitation.name, data, now, entry.member_id)
+    return invitation.to_prompt(key, entry.member_id, due_at, entry.starts_at)

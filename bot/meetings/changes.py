@@ -3,25 +3,24 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from functools import partial
 
+from bot.domain.calendar_events import Event
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, split_key
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.domain.people.people import Member
-from bot.domain.policy import Action
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.changes import Facts, find_differences, find_outdated, find_telling_time
 from bot.facts.meeting_changes import Fact, affects_travel, collect_facts
 from bot.facts.meetings import list_unopened_votes, read_meeting
-from bot.meetings.announcements import EVE, LAST_CALL
-from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, BRIEFING_NOW
-from bot.meetings.cards.calendar_feeds import list_meeting_events, list_moved_events, list_session_events
+from bot.meetings.announcements import MeetingStartReminder
+from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
+from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.changes import render_change, render_current, render_invited_change
-from bot.meetings.cards.rescheduling import render_open_at_move
-from bot.meetings.prompts import REGISTRATION
-from bot.notifications.legacy import PromptKind, read_heard, tell_change
-from bot.phrases import Localizer, gettext_noop
+from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
+from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder
+from bot.notifications.changes import ChangeNotice
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Position, Timing
+from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Card
@@ -30,71 +29,112 @@ TIME_TO_TRAVEL = timedelta(days=1)
 """From this long before a meeting, news of its date or place does not wait for the reader's hours."""
 
 
-def _read_change(tx: Transaction, prompt: Prompt) -> tuple[int, Facts]:
-    """The meeting of a prompt and what its reader has heard, also for the kinds of earlier versions."""
-    if prompt.kind == MEETING_MOVED.name:
-        move = tx.meetings.get_move(prompt.subject_id)
+class MeetingChangeMessage(Notification):
+    """Compares a meeting with what its reader has heard of it."""
+
+    timing = Timing.IN_WORKING_HOURS
+    position = Position.FIRST
+
+    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+        """The id of the meeting, and the changed facts as the reader knew them."""
+        raise NotImplementedError
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        meeting_id, heard = self.read_change(ctx.tx)
+        return render_change(ctx.tx, read_meeting(ctx.tx, meeting_id), heard, ctx.reader, ctx.l10n)
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        meeting_id, _ = self.read_change(ctx.tx)
+        return render_current(read_meeting(ctx.tx, meeting_id), ctx.l10n)
+
+    def list_events(self, ctx: RenderContext) -> list[Event]:
+        meeting_id, _ = self.read_change(ctx.tx)
+        return list_meeting_events(ctx, meeting_id)
+
+
+class MeetingChanged(ChangeNotice, MeetingChangeMessage):
+    """Tells the people who know of a meeting that it has changed or is cancelled."""
+
+    name = "meeting-changed"
+    reason = gettext_noop("You get this because you have heard of this meeting or take part in it.")
+
+    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+        return self.subject_id, self.heard
+
+    def render_for_invited(self, ctx: RenderContext) -> Card | None:
+        meeting = read_meeting(ctx.tx, self.subject_id)
+        return render_invited_change(ctx.tx, meeting, self.heard, ctx.l10n, ctx.url)
+
+
+class MeetingMoved(MeetingChangeMessage):
+    """A meeting has a new date. Only earlier versions sent this."""
+
+    name = "meeting-moved"
+
+    move_id: int
+
+    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+        move = tx.meetings.get_move(self.move_id)
         return move.meeting_id, {Fact.START: move.was.isoformat()}
-    if prompt.kind == SESSION_CHANGED.name:
-        session = expect(tx.sessions.get(prompt.subject_id))
-        return session.meeting_id, {Fact.SESSION.of(session.id): prompt.data}
-    if prompt.kind == LINK_CHANGED.name:
-        return prompt.subject_id, {Fact.LINK: ""}
-    if prompt.kind == MEETING_DROPPED.name:
-        return prompt.subject_id, {Fact.CANCELLED: ""}
-    return prompt.subject_id, read_heard(prompt)
 
 
-def _render_change(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    meeting_id, heard = _read_change(tx, prompt)
-    return render_change(tx, read_meeting(tx, meeting_id), heard, member, l10n)
+class MeetingCancelled(MeetingChangeMessage):
+    """A meeting is cancelled. Only earlier versions sent this."""
+
+    name = "meeting-dropped"
+
+    meeting_id: int
+
+    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+        return self.meeting_id, {Fact.CANCELLED: ""}
 
 
-def _render_for_invited(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, invitation: str
-) -> Card | None:
-    return render_invited_change(
-        tx, read_meeting(tx, prompt.subject_id), read_heard(prompt), l10n, invitation
-    )
+class SessionChanged(MeetingChangeMessage):
+    """A session has changed. Only earlier versions sent this."""
+
+    name = "session-changed"
+
+    session_id: int
+    old_start: str
+    """in ISO format, as in `Facts`"""
+
+    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+        session = expect(tx.sessions.get(self.session_id))
+        return session.meeting_id, {Fact.SESSION.of(session.id): self.old_start}
+
+    def list_events(self, ctx: RenderContext) -> list[Event]:
+        session = ctx.tx.sessions.get(self.session_id)
+        return list_meeting_events(ctx, session.meeting_id) if session else []
 
 
-def _render_current(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    meeting_id, _ = _read_change(tx, prompt)
-    return render_current(read_meeting(tx, meeting_id), l10n)
+class MeetingLinkChanged(MeetingChangeMessage):
+    """A meeting has a new link. Only earlier versions sent this."""
+
+    name = "link-changed"
+
+    meeting_id: int
+
+    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+        return self.meeting_id, {Fact.LINK: ""}
 
 
-MEETING_CHANGED = PromptKind(
-    "meeting-changed",
-    _render_change,
-    afterwards=_render_current,
-    waits=True,
-    collects=True,
-    comes_first=True,
-    for_invited=_render_for_invited,
-    why=gettext_noop("You get this because you have heard of this meeting or take part in it."),
-    calendar=list_meeting_events,
+MEETING_CHANGED = MeetingChanged  # alias
+OPEN_AT_MOVE = MeetingMovedWithOpenVotes  # alias
+MEETING_MOVED = MeetingMoved  # alias
+MEETING_DROPPED = MeetingCancelled  # alias
+SESSION_CHANGED = SessionChanged  # alias
+LINK_CHANGED = MeetingLinkChanged  # alias
+
+_ABOUT_MEETING: tuple[type[Notification], ...] = (
+    SignUpReminder,
+    SignUpLastCall,
+    ScheduledBriefing,
+    LateBriefing,
+    BriefingCopy,
+    MeetingStartReminder,
+    MeetingChanged,
+    MeetingLinkChanged,
 )
-OPEN_AT_MOVE = PromptKind(
-    "open-at-move",
-    render_open_at_move,
-    topic=gettext_noop("New date for the meeting"),
-    right=Action.OPEN_PLENARY_VOTE,
-)
-
-# Only earlier versions have planned these four.
-_declare_earlier = partial(
-    PromptKind, card=_render_change, afterwards=_render_current, waits=True, comes_first=True
-)
-MEETING_MOVED = _declare_earlier("meeting-moved", calendar=list_moved_events)
-MEETING_DROPPED = _declare_earlier("meeting-dropped", calendar=list_meeting_events)
-SESSION_CHANGED = _declare_earlier("session-changed", calendar=list_session_events)
-LINK_CHANGED = _declare_earlier("link-changed", calendar=list_meeting_events)
-
-_ABOUT_MEETING = (
-    REGISTRATION, LAST_CALL, BRIEFING, BRIEFING_NOW, BRIEFING_AGAIN, EVE, MEETING_CHANGED, LINK_CHANGED,
-)  # fmt: skip
 """The messages that tell people of the meeting that is their subject."""
 
 
@@ -122,7 +162,7 @@ def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_
     readers = list_informed(tx, meeting, with_declined=is_major) - {actor_id}
     starts_at = _find_first_affected(tx, meeting, changed, after)
     notice = TIME_TO_TRAVEL if is_major else timedelta(0)
-    tell_change(tx, MEETING_CHANGED, meeting.id, before, after, readers, starts_at, notice)
+    MeetingChanged.send_change(tx, meeting.id, before, after, readers, starts_at, notice)
     tx.meeting_changes.collect(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
     tx.timers.cancel(key)

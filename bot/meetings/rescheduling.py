@@ -16,10 +16,9 @@ from bot.elections.seating import move_terms
 from bot.facts.meeting_changes import collect_facts
 from bot.facts.meetings import read_meeting
 from bot.meetings.agenda import keep_agenda_open
-from bot.meetings.cards.rescheduling import describe_move
-from bot.meetings.changes import OPEN_AT_MOVE, tell_meeting_change
+from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes, describe_move
+from bot.meetings.changes import tell_meeting_change
 from bot.meetings.planning import plan_meeting
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -82,7 +81,7 @@ def move_dependants(tx: Transaction, move: Move, actor_id: int | None) -> Meetin
     times = {"from": move.was.isoformat(), "to": move.becomes.isoformat()}
     tx.log.append("meeting-moved", Key.MEETING.of(meeting_id), times, actor_id)
     heads = {m.id for role in ("chair", "secretary") for m in tx.people.list_with_role(role)}
-    tell(tx, join_key("open-at-move", move.id), OPEN_AT_MOVE, move.id, heads - {actor_id})
+    MeetingMovedWithOpenVotes(move.id).send(tx, heads - {actor_id}, key=join_key("open-at-move", move.id))
     return meeting
 
 

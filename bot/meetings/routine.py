@@ -9,14 +9,12 @@ from bot.commands.due_timers import DueTimer, Steps
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
-from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, wake_routine
 from bot.facts.votes import lock_vote
-from bot.meetings.cards import routine as cards
-from bot.minutes.cards.steps import render_minutes_over
+from bot.meetings.cards.routine import MOST_RESULTS, FinalResultsNotice, PublishMinutesNotice
 from bot.minutes.versions import ask_secretariat, draft_minutes, publish_minutes
-from bot.notifications.legacy import PromptKind, tell
+from bot.notifications.notification import Notification
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -26,13 +24,12 @@ from bot.votes.finality import make_final
 from bot.votes.officers import list_certifiers
 from bot.votes.routine import open_as_planned
 
-FINAL_NOTICE = PromptKind(
-    "routine-final", cards.render_final_notice, afterwards=cards.render_results_over, right=Action.DECIDE
-)
-PUBLISH_NOTICE = PromptKind(
-    "routine-publish", cards.render_publish_notice, afterwards=render_minutes_over, right=Action.DECIDE
-)
-_KINDS = {Routine.FINAL: FINAL_NOTICE, Routine.PUBLISH: PUBLISH_NOTICE}
+FINAL_NOTICE = FinalResultsNotice  # alias
+PUBLISH_NOTICE = PublishMinutesNotice  # alias
+_KINDS: dict[Routine, type[Notification]] = {
+    Routine.FINAL: FinalResultsNotice,
+    Routine.PUBLISH: PublishMinutesNotice,
+}
 _TIMERS = {
     Routine.OPEN: TimerKind.ROUTINE_OPEN,
     Routine.FINAL: TimerKind.ROUTINE_FINAL,
@@ -86,14 +83,18 @@ def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
         return
     routine = steps[0].routine
     subject_ids = [step.subject_id for step in unannounced if step.at - NOTICE <= tx.now + TOGETHER]
-    size = cards.MOST_RESULTS if routine is Routine.FINAL else 1
+    size = MOST_RESULTS if routine is Routine.FINAL else 1
     readers = [member.id for member in list_certifiers(tx)]
     for start in range(0, len(subject_ids), size):
         together = subject_ids[start : start + size]
         for subject_id in together:
             tx.routine.announce(routine, subject_id, together[0])
-        key = join_key(_KINDS[routine].name, together[0], tx.now)
-        tell(tx, key, _KINDS[routine], together[0], readers, ",".join(map(str, together)), tx.now + NOTICE)
+        notice = (
+            FinalResultsNotice(tuple(together))
+            if routine is Routine.FINAL
+            else PublishMinutesNotice(together[0])
+        )
+        notice.send(tx, readers, key=join_key(notice.name, together[0], tx.now), deadline=tx.now + NOTICE)
 
 
 def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:

@@ -29,15 +29,15 @@ from bot.facts.minutes import (
     read_minutes_state,
 )
 from bot.facts.routine import find_notice, wake_routine, will_plenary_take
-from bot.minutes.cards.minutes import write_number
+from bot.minutes.cards.actions import ActionAssigned, ActionUnassigned
+from bot.minutes.cards.minutes import MinutesCorrected, write_number
+from bot.minutes.cards.steps import MinutesStepDue
 from bot.minutes.content import Content, read_content
 from bot.minutes.drafts import draft_content
 from bot.minutes.earlier_drafts import list_earlier_texts
-from bot.minutes.prompts import ACTION_GIVEN, ACTION_TAKEN, MINUTES_CORRECTED, MINUTES_STEP
 from bot.minutes.search import index_minutes
 from bot.minutes.sent_content import correct_content, update_content
 from bot.minutes.typed_names import note_typed_names
-from bot.notifications.legacy import tell
 from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -100,7 +100,7 @@ def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote, by: int | No
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
     readers = vote_facts.list_asked(tx, vote) - {by}
-    tell(tx, key, MINUTES_CORRECTED, minutes.meeting_id, readers, str(minutes.latest.number))
+    MinutesCorrected(minutes.meeting_id, minutes.latest.number).send(tx, readers, key=key)
 
 
 def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
@@ -112,10 +112,10 @@ def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
             continue
         key = Key.ACTION.of(action.id, "corrected", minutes.latest.number)
         owners = {action.member_id} if difference.after else set()
-        tell(tx, key, ACTION_GIVEN, action.id, owners - {by}, deadline=action.due_at)
+        ActionAssigned(action.id).send(tx, owners - {by}, key=key, deadline=action.due_at)
         if difference.before:
             former = {difference.before.member_id or action.member_id, action.member_id}
-            tell(tx, join_key(key, "taken"), ACTION_TAKEN, action.id, former - owners - {by})
+            ActionUnassigned(action.id).send(tx, former - owners - {by}, key=join_key(key, "taken"))
 
 
 def publish_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int | None) -> Minutes:
@@ -206,8 +206,8 @@ def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
         and not needs_new_version(tx, minutes)
     ):
         return
-    planned = tx.deliveries.list_about(MINUTES_STEP.list_names(), meeting_id)
+    planned = tx.deliveries.list_about(MinutesStepDue.list_names(), meeting_id)
     # A message that is still to be sent will show this step too.
     waiting = {one.prompt.member_id for one in planned if one.fate is PromptState.NEW}
     readers = (member.id for member in list_certifiers(tx) if member.id not in waiting)
-    tell(tx, Key.MINUTES.of(meeting_id, occasion), MINUTES_STEP, meeting_id, readers)
+    MinutesStepDue(meeting_id).send(tx, readers, key=Key.MINUTES.of(meeting_id, occasion))

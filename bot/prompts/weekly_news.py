@@ -4,77 +4,77 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Deadline, Prompt
+from bot.domain.prompts.prompts import Deadline
 from bot.facts.groups import list_lead_ids
 from bot.facts.news import WEEKLY, add_weeks, collect_week, find_week_start, list_updates_of_week
 from bot.groups.cards.update_lists import ROOM
 from bot.notifications.audience import Recipient, list_recipients
-from bot.notifications.legacy import OldReminder
-from bot.phrases import Localizer
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway, Position, Redraw, Timing
+from bot.notifications.reminder import PlanningContext, Reminder
 from bot.ports import Transaction
 from bot.prompts.cards.news import render_week
 from bot.prompts.cards.reminders import MOST_PARTS
 from bot.views import Card, Text
 
 
-def _list_weeks(tx: Transaction) -> Iterator[Deadline]:
-    """The news of a week can be sent until the next one ends."""
-    ended = find_week_start(tx, tx.now)
-    for group in tx.groups.all():
-        if group.id != tx.groups.plenary.id:
-            yield from (
-                Deadline(group.id, add_weeks(tx, ended, n), add_weeks(tx, ended, n + 1)) for n in (0, 1)
-            )
+class WeeklyGroupNews(Reminder):
+    """Tells the members of a group what has happened in it during the past week."""
+
+    name = WEEKLY
+    timing = Timing.UNLESS_WEEK_IS_FULL
+    audience = Audience(if_away=IfAway.SKIP, is_optional=True)
+    redraw = Redraw.REMOVED_WORDS_ONLY
+    position = Position.LAST
+    whom = "members"
+    has_start = True
+    asks_nothing = True
+
+    group_id: int
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        """The news of a week can be sent until the next one ends."""
+        ended = find_week_start(tx, tx.now)
+        for group in tx.groups.all():
+            if group.id != tx.groups.plenary.id:
+                yield from (
+                    Deadline(group.id, add_weeks(tx, ended, n), add_weeks(tx, ended, n + 1)) for n in (0, 1)
+                )
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
+        tx, deadline = ctx.tx, ctx.deadline
+        people = tx.memberships.list_joined_before(deadline.subject_id, deadline.runs_from)
+        if not people:
+            return
+        week = collect_week(tx, deadline.subject_id, deadline.at)
+        if week.updates or week.outputs or week.closed:
+            yield from list_recipients(tx, people)
+
+    @classmethod
+    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> tuple[int]:
+        return (subject_id,)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """The weeks of a reader's groups come in one message, so they share its room."""
+        tx, reader = ctx.tx, ctx.reader
+        updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
+        busy = {update.group_id for update in updates if update.member_id != reader.id} | {self.group_id}
+        week = collect_week(tx, self.group_id, ctx.deadline)
+        return render_week(tx, week, reader, ctx.l10n, ROOM // min(len(busy), MOST_PARTS))
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("There is nothing to show here any more."))
+
+    def name_topic(self, ctx: RenderContext) -> str:
+        return ctx.l10n.words("{group} this week", group=ctx.tx.groups.get(self.group_id))
+
+    def explain(self, ctx: RenderContext) -> Text:
+        group = ctx.tx.groups.get(self.group_id)
+        if ctx.reader.id in list_lead_ids(ctx.tx, group.id):
+            return ctx.l10n.text("You get this because you lead {group}.", group=group)
+        return ctx.l10n.text("You get this because you take part in {community}.", community=group)
 
 
-def _list_readers(tx: Transaction, deadline: Deadline, *_: object) -> Iterator[Recipient]:
-    people = tx.memberships.list_joined_before(deadline.subject_id, deadline.runs_from)
-    if not people:
-        return
-    week = collect_week(tx, deadline.subject_id, deadline.at)
-    if week.updates or week.outputs or week.closed:
-        yield from list_recipients(tx, people)
-
-
-def _render_news(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str) -> Card | None:
-    """The weeks of a reader's groups come in one message, so they share its room."""
-    updates = list_updates_of_week(tx, tx.memberships.list_group_ids(member.id), prompt.deadline)
-    busy = {update.group_id for update in updates if update.member_id != member.id} | {prompt.subject_id}
-    week = collect_week(tx, prompt.subject_id, prompt.deadline)
-    return render_week(tx, week, member, l10n, ROOM // min(len(busy), MOST_PARTS))
-
-
-def _render_emptied(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    return l10n.card(_name_week(tx, prompt, l10n), l10n.text("There is nothing to show here any more."))
-
-
-def _explain(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Text:
-    group = tx.groups.get(prompt.subject_id)
-    if member.id in list_lead_ids(tx, group.id):
-        return l10n.text("You get this because you lead {group}.", group=group)
-    return l10n.text("You get this because you take part in {community}.", community=group)
-
-
-def _name_week(tx: Transaction, prompt: Prompt, l10n: Localizer) -> str:
-    return l10n.words("{group} this week", group=tx.groups.get(prompt.subject_id))
-
-
-WEEKLY_NEWS = OldReminder(
-    WEEKLY,
-    _render_news,
-    afterwards=_render_emptied,
-    looks_back=True,
-    topic=_name_week,
-    deadlines=_list_weeks,
-    readers=_list_readers,
-    whom="members",
-    why=_explain,
-    has_start=True,
-    asks_nothing=True,
-    optional=True,
-    avoids_full_week=True,
-    skips_absent=True,
-    channels=lambda _tx, group_id: (group_id,),
-    comes_last=True,
-)
+WEEKLY_NEWS = WeeklyGroupNews  # alias

@@ -1,4 +1,4 @@
-"""The messages around a meeting: last call, the day before, each session, its outcome and its minutes."""
+"""The messages around a meeting: the day before, each session, and its outcome."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session, Site, is_named_in
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.domain.zones import name_zone
@@ -18,8 +17,6 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_own_answer, find_session_number, read_meeting
 from bot.meetings.cards.briefing_message import build_briefing_button, describe_own_part
 from bot.meetings.cards.sessions import name_session
-from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons, must_sign_up
-from bot.minutes.cards import minutes as minutes_cards
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -39,35 +36,12 @@ _BEGINS = {
 _BEGINS_LATER = gettext_noop("{meeting} begins on {day} at {hour}")
 
 
-def _count_days(tx: Transaction, at: datetime, zone: str) -> int:
+def count_days(tx: Transaction, at: datetime, zone: str) -> int:
     return (_find_day(at, zone) - _find_day(tx.now, zone)).days
 
 
 def _find_day(at: datetime, zone: str) -> date:
     return to_local(at, zone).date()
-
-
-def render_last_call(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Asks until the reader has answered, also while the meeting takes place."""
-    meeting = read_meeting(tx, prompt.subject_id)
-    if not meeting.is_ahead(tx.now) or meeting.starts_at != prompt.deadline or not member.organisation_id:
-        return None
-    if find_own_answer(tx, meeting, member):
-        return None
-    own = tx.organisations.get(member.organisation_id)
-    if not must_sign_up(tx, meeting, own):
-        title = ask_whether_coming(tx, l10n)
-    elif _count_days(tx, meeting.starts_at, member.zone) == 1:
-        title = l10n.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
-    else:
-        title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
-    return l10n.card(
-        title,
-        describe_start(tx, meeting, tx.groups.plenary.title_in(l10n.language), l10n),
-        build_registration_buttons(meeting, l10n),
-    )
 
 
 def describe_start(tx: Transaction, meeting: Meeting, name: str, l10n: Localizer) -> Text:
@@ -88,7 +62,7 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, l10n: Localize
         room = _find_room(tx, meeting, member)
         zone = room.zone if room else meeting.zone
         hour = _name_hour_of_room(meeting, room, zone, l10n)
-    begins = _BEGINS.get(_count_days(tx, meeting.starts_at, zone), _BEGINS_LATER)
+    begins = _BEGINS.get(count_days(tx, meeting.starts_at, zone), _BEGINS_LATER)
     title = l10n.words(
         begins,
         meeting=tx.groups.plenary.title_in(l10n.language),
@@ -116,14 +90,6 @@ def _find_room(tx: Transaction, meeting: Meeting, member: Member) -> Site | None
     """The site in the reader's zone, otherwise the one in the meeting's, otherwise the first."""
     sites = tx.sites.of_meeting(meeting.id)
     return min(sites, key=lambda site: (site.zone != member.zone, site.zone != meeting.zone), default=None)
-
-
-def render_eve_over(tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str) -> Card:
-    meeting = read_meeting(tx, prompt.subject_id)
-    title = l10n.title(meeting)
-    if meeting.dropped_at:
-        return l10n.card(title, l10n.text("This meeting is cancelled."))
-    return l10n.card(title, describe_start(tx, meeting, title, l10n))
 
 
 def render_session(
@@ -194,13 +160,3 @@ def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, l10n: L
         if action.member_id == member.id and action.done_at is None:
             day = _find_day(action.due_at, member.zone)
             yield l10n.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
-
-
-def render_published(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    minutes = tx.minutes.get(prompt.subject_id)
-    if minutes is None or minutes.published_at is None:
-        return None
-    read = l10n.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
-    return minutes_cards.render_published(tx, minutes, l10n, read)

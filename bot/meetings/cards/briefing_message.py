@@ -12,12 +12,11 @@ from bot.domain.groups.updates import Update
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.prose import ProseLine, Run
 from bot.facts.agenda import list_agenda_items
 from bot.facts.briefing import list_news_for, list_presentations
 from bot.facts.calendar_buttons import offer_calendar
-from bot.facts.meetings import find_own_answer, is_signed_up, read_meeting
+from bot.facts.meetings import find_own_answer, is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_state, render_figures
 from bot.groups.cards.updates import render_body
@@ -151,11 +150,8 @@ def _write_title(tx: Transaction, meeting: Meeting, l10n: Localizer) -> str:
     return l10n.words("Briefing for {meeting} on {day}", meeting=tx.groups.plenary, day=day)
 
 
-def render_invited_notice(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, invitation: str
-) -> Card:
+def render_invited_notice(tx: Transaction, meeting: Meeting, l10n: Localizer, invitation: str) -> Card:
     """Says only that the briefing is there, because its content is for people who have come."""
-    meeting = read_meeting(tx, prompt.subject_id)
     link = f"{invitation}/meetings/{meeting.id}/briefing"
     return l10n.card(
         _write_title(tx, meeting, l10n),
@@ -175,11 +171,8 @@ def render_briefing(
     )
 
 
-def adapt_briefing(
-    tx: Transaction, prompt: Prompt, member: Member, card: Card, l10n: Localizer, _: str
-) -> Card:
+def adapt_briefing(tx: Transaction, meeting: Meeting, member: Member, card: Card, l10n: Localizer) -> Card:
     """A mail has room for the agenda and the reports. People who have signed up have their invitation."""
-    meeting = read_meeting(tx, prompt.subject_id)
     how = find_own_answer(tx, meeting, member)
     part = describe_own_part(tx, meeting, member, how, l10n).spans if how else ()
     body: list[Element] = [

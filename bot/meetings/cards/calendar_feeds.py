@@ -9,12 +9,12 @@ from bot.domain.calendar_events import Event
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session, list_places
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.facts.meetings import has_declined, number_sessions, read_meeting
 from bot.facts.to_do import list_own_actions, list_own_votes
 from bot.facts.votes import list_extensions
 from bot.groups.cards import calls
 from bot.meetings.cards import sessions
+from bot.notifications.notification import RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import plain
@@ -107,15 +107,6 @@ def _list_actions(tx: Transaction, member: Member, l10n: Localizer, url: str) ->
         )
 
 
-def list_session_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
-    session = tx.sessions.get(prompt.subject_id)
-    return list_events(tx, read_meeting(tx, session.meeting_id), l10n, url, link=True) if session else []
-
-
-def list_moved_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
-    meeting = read_meeting(tx, tx.meetings.get_move(prompt.subject_id).meeting_id)
-    return list_events(tx, meeting, l10n, url, link=True)
-
-
-def list_meeting_events(tx: Transaction, prompt: Prompt, l10n: Localizer, url: str) -> list[Event]:
-    return list_events(tx, read_meeting(tx, prompt.subject_id), l10n, url, link=True)
+def list_meeting_events(ctx: RenderContext, meeting_id: int) -> list[Event]:
+    """The events of a meeting for a private message, with the link for taking part."""
+    return list_events(ctx.tx, read_meeting(ctx.tx, meeting_id), ctx.l10n, ctx.url, link=True)

@@ -6,15 +6,16 @@ from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.domain.votes.meetings import ends_too_early
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.meetings import find_session_number, read_meeting
 from bot.facts.votes import find_call
 from bot.meetings.cards.meetings import render_line
 from bot.meetings.cards.sessions import name_session
-from bot.phrases import Localizer
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards import questions
@@ -75,10 +76,17 @@ def _render_kept_close(vote: Vote, meeting: Meeting, l10n: Localizer) -> list[El
     ]
 
 
-def render_open_at_move(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    meeting = read_meeting(tx, tx.meetings.get_move(prompt.subject_id).meeting_id)
-    open_votes = render_open_votes(tx, meeting, l10n)
-    title = l10n.words("The meeting has moved while votes are open")
-    return l10n.card(title, render_line(meeting, l10n), *open_votes) if open_votes else None
+class MeetingMovedWithOpenVotes(Notification):
+    """Tells the chairs and secretaries which votes were open when a meeting moved."""
+
+    name = "open-at-move"
+    topic = gettext_noop("New date for the meeting")
+    audience = Audience(right=Action.OPEN_PLENARY_VOTE)
+
+    move_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        meeting = read_meeting(ctx.tx, ctx.tx.meetings.get_move(self.move_id).meeting_id)
+        open_votes = render_open_votes(ctx.tx, meeting, ctx.l10n)
+        title = ctx.l10n.words("The meeting has moved while votes are open")
+        return ctx.l10n.card(title, render_line(meeting, ctx.l10n), *open_votes) if open_votes else None

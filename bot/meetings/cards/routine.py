@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+from typing import Self
+
 from bot.domain.meetings.routine import Routine
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import is_announced
 from bot.facts.votes import read_vote
 from bot.minutes.cards.minutes import link_public_edition
+from bot.minutes.cards.steps import render_minutes_over
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Text
@@ -18,10 +22,6 @@ from bot.votes.cards.questions import render_vote_line, say_numbered_question
 
 MOST_RESULTS = 8
 """In one message, so that its button can name them all."""
-
-
-def _list_votes(tx: Transaction, prompt: Prompt) -> list[Vote]:
-    return [read_vote(tx, int(number)) for number in (prompt.data or str(prompt.subject_id)).split(",")]
 
 
 def _build_result_buttons(votes: list[Vote], l10n: Localizer) -> Actions | Button:
@@ -39,47 +39,78 @@ def _render_result(vote: Vote, l10n: Localizer) -> Text:
     return l10n.paragraph(*say_numbered_question(vote, l10n))
 
 
-def render_final_notice(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    votes = [vote for vote in _list_votes(tx, prompt) if is_announced(tx, Routine.FINAL, vote.id)]
-    if not votes:
-        return None
-    count = len(votes)
-    numbers = ",".join(str(vote.id) for vote in votes)
-    return l10n.card(
-        l10n.count_words(
-            "Tomorrow I make {count} result final", "Tomorrow I make {count} results final", count
-        ),
-        l10n.text("There has been no challenge."),
-        *(_render_result(vote, l10n) for vote in votes),
-        l10n.button("Wait for me", "hold-step", Routine.FINAL.value, numbers),
-        _build_result_buttons(votes, l10n),
-    )
+class FinalResultsNotice(Notification):
+    """Tells the secretariat a day before Plenary makes results final."""
+
+    name = "routine-final"
+    audience = Audience(right=Action.DECIDE)
+
+    vote_ids: tuple[int, ...]
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        votes = [vote for vote in self._list_votes(tx) if is_announced(tx, Routine.FINAL, vote.id)]
+        if not votes:
+            return None
+        count = len(votes)
+        numbers = ",".join(str(vote.id) for vote in votes)
+        return l10n.card(
+            l10n.count_words(
+                "Tomorrow I make {count} result final", "Tomorrow I make {count} results final", count
+            ),
+            l10n.text("There has been no challenge."),
+            *(_render_result(vote, l10n) for vote in votes),
+            l10n.button("Wait for me", "hold-step", Routine.FINAL.value, numbers),
+            _build_result_buttons(votes, l10n),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        votes = [vote for vote in self._list_votes(tx) if vote.state in COUNTED_STATES]
+        if not votes:
+            return None
+        settled = l10n.say("Nothing is left to do.")
+        left = l10n.say("The secretariat makes the result final.")
+        lines = (render_vote_line(vote, settled if is_final(vote) else left, l10n) for vote in votes)
+        return l10n.card(l10n.words("Results"), *lines, _build_result_buttons(votes, l10n))
+
+    def _list_votes(self, tx: Transaction) -> list[Vote]:
+        return [read_vote(tx, vote_id) for vote_id in self.vote_ids]
+
+    def dump(self) -> tuple[int, str]:
+        return self.vote_ids[0], ",".join(map(str, self.vote_ids))
+
+    @classmethod
+    def load(cls, subject_id: int, data: str) -> Self:
+        return cls(tuple(map(int, data.split(","))) if data else (subject_id,))
 
 
-def render_results_over(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    votes = [vote for vote in _list_votes(tx, prompt) if vote.state in COUNTED_STATES]
-    if not votes:
-        return None
-    settled = l10n.say("Nothing is left to do.")
-    left = l10n.say("The secretariat makes the result final.")
-    lines = (render_vote_line(vote, settled if is_final(vote) else left, l10n) for vote in votes)
-    return l10n.card(l10n.words("Results"), *lines, _build_result_buttons(votes, l10n))
+class PublishMinutesNotice(Notification):
+    """Tells the secretariat a day before Plenary publishes minutes."""
 
+    name = "routine-publish"
+    audience = Audience(right=Action.DECIDE)
 
-def render_publish_notice(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    if not is_announced(tx, Routine.PUBLISH, prompt.subject_id):
-        return None
-    number = str(prompt.subject_id)
-    return l10n.card(
-        l10n.words("Tomorrow I publish the minutes: {meeting}", meeting=read_meeting(tx, prompt.subject_id)),
-        l10n.text("They are agreed. Once published, they can no longer change."),
-        link_public_edition(prompt.subject_id, l10n, url),
-        l10n.button("Wait for me", "hold-step", Routine.PUBLISH.value, number),
-        l10n.button("Read the minutes", "note", number),
-    )
+    meeting_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        if not is_announced(tx, Routine.PUBLISH, self.meeting_id):
+            return None
+        number = str(self.meeting_id)
+        return l10n.card(
+            l10n.words(
+                "Tomorrow I publish the minutes: {meeting}", meeting=read_meeting(tx, self.meeting_id)
+            ),
+            l10n.text("They are agreed. Once published, they can no longer change."),
+            link_public_edition(self.meeting_id, l10n, ctx.url),
+            l10n.button("Wait for me", "hold-step", Routine.PUBLISH.value, number),
+            l10n.button("Read the minutes", "note", number),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_minutes_over(ctx.tx, self.meeting_id, ctx.l10n)
+
+    def dump(self) -> tuple[int, str]:
+        """The stored format repeats the id, as that of `FinalResultsNotice` does."""
+        return self.meeting_id, str(self.meeting_id)

@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import Presence, find_own_presence
 from bot.domain.meetings.meetings import Attendance, Meeting, Registration
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.facts import meetings as meeting_facts
-from bot.facts.meetings import find_own_answer, is_signed_up, number_sessions, read_meeting
+from bot.facts.meetings import find_own_answer, is_signed_up, number_sessions
 from bot.facts.organisations import list_related
 from bot.meetings.cards import sessions
-from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Element, Strong, Style, Text, link_button
+from bot.views import Actions, Button, Element, Strong, Style, Text
 
 
 def render_participation(
@@ -96,89 +93,11 @@ def build_registration_buttons(meeting: Meeting, l10n: Localizer, not_coming: st
     return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in Attendance))
 
 
-def render_registration_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Asks whether the reader comes, until they have answered themselves."""
-    meeting = meeting_facts.find_meeting_at(tx, prompt.deadline)
-    if meeting is None or member.organisation_id is None or find_own_answer(tx, meeting, member):
-        return None
-    return l10n.card(
-        ask_whether_coming(tx, l10n),
-        describe_when_and_where(tx, meeting, l10n),
-        build_registration_buttons(meeting, l10n),
-        _warn_of_lost_vote(tx, meeting, member, l10n),
-    )
-
-
-def render_invited_request(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, invitation: str
-) -> Card:
-    """The same question for somebody who must accept their invitation first."""
-    meeting = read_meeting(tx, prompt.subject_id)
-    return l10n.card(
-        ask_whether_coming(tx, l10n),
-        describe_when_and_where(tx, meeting, l10n),
-        link_button(l10n.words("Accept and answer"), f"{invitation}/meetings/{meeting.id}", Style.PRIMARY),
-        _warn_of_lost_vote(tx, meeting, member, l10n),
-    )
-
-
-def _warn_of_lost_vote(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Text | None:
-    own = tx.organisations.get(expect(member.organisation_id))
-    if own.is_person or not must_sign_up(tx, meeting, own):
-        return None
-    return l10n.text("{organisation} can only vote if one of you comes.", Style.MUTED, organisation=own.name)
-
-
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:
     """Whether an organisation has a vote that it would lose without a sign-up."""
     related = list_related(tx, organisation)
     is_at_stake = organisation.votes and tx.community.needs_sign_up
     return is_at_stake and not any(is_signed_up(tx, meeting, other.id) for other in related)
-
-
-def render_registration_over(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card:
-    """Shows the answers to an old request, or why it needs none any more."""
-    return render_answered(tx, prompt, member, l10n, url) or _render_unanswered(tx, prompt, member, l10n)
-
-
-def render_answered(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """The card keeps its buttons if only a colleague has answered."""
-    meeting = tx.meetings.get(prompt.subject_id)
-    if meeting is None or meeting.dropped_at or member.organisation_id is None:
-        return None
-    own = find_own_answer(tx, meeting, member)
-    answers = render_answers(tx, member, meeting, l10n)
-    if not answers:
-        return None
-    change = l10n.button("Change", "attend", str(meeting.id), form=True)
-    buttons = change if own else build_registration_buttons(meeting, l10n)
-    return l10n.card(ask_whether_coming(tx, l10n), *answers, buttons if meeting.is_ahead(tx.now) else None)
-
-
-def _render_unanswered(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> Card:
-    meeting = read_meeting(tx, prompt.subject_id)
-    if meeting.dropped_at:
-        return l10n.card(l10n.words("The meeting is cancelled"))
-    if meeting.starts_at != prompt.deadline:
-        can_answer = member.organisation_id is not None and meeting.is_ahead(tx.now)
-        return l10n.card(
-            l10n.words("New date for the meeting"),
-            l10n.text("{meeting} begins {at}.", meeting=meeting, at=meeting.starts_at),
-            build_registration_buttons(meeting, l10n) if can_answer else None,
-            l10n.button("See the meeting", "meeting", str(meeting.id)),
-        )
-    name = tx.organisations.get(member.organisation_id).name if member.organisation_id else member.name
-    return l10n.card(
-        l10n.words("{organisation} did not sign up", organisation=name),
-        l10n.text("{meeting} began {at}.", meeting=meeting, at=meeting.starts_at),
-        l10n.button("See the meeting", "meeting", str(meeting.id)),
-    )
 
 
 def render_answers(tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer) -> list[Text]:
@@ -200,25 +119,6 @@ def _describe_unattended(tx: Transaction, registration: Registration, l10n: Loca
         return None
     name = tx.organisations.get(registration.organisation_id).name
     return l10n.text("{organisation} is signed up, but none of its people is expected.", organisation=name)
-
-
-def render_signed_off(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    meeting = read_meeting(tx, prompt.subject_id)
-    registration = tx.sign_ups.registration(meeting.id, member.organisation_id or 0)
-    if registration is None or registration.attendance is not Attendance.NO or not meeting.is_ahead(tx.now):
-        return None
-    organisation = tx.organisations.get(registration.organisation_id).name
-    return l10n.card(
-        l10n.words("{organisation} is no longer signed up", organisation=organisation),
-        l10n.text(
-            "{person} took back the sign-up for {meeting}. If you come, it is valid again.",
-            person=tx.people.member(registration.member_id).name,
-            meeting=meeting,
-        ),
-        build_registration_buttons(meeting, l10n),
-    )
 
 
 def ask_whether_coming(tx: Transaction, l10n: Localizer) -> str:

@@ -27,14 +27,13 @@ from bot.facts.meetings import (
     list_delegates,
 )
 from bot.facts.organisations import has_organisations, list_related
-from bot.meetings.announcements import follow_answer, is_sign_up_request
+from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import name_not_coming, render_answers
 from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
-from bot.meetings.prompts import SIGNED_OFF
-from bot.notifications.legacy import tell
+from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
 from bot.phrases import gettext_noop
@@ -288,7 +287,7 @@ def sign_off(ctx: Context) -> Reply:
     register_organisation(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
-        tell(ctx.tx, join_key("signed-off", ctx.request_key), SIGNED_OFF, meeting.id, readers)
+        SignUpWithdrawn(meeting.id).send(ctx.tx, readers, key=join_key("signed-off", ctx.request_key))
         _confirm_signing_off(ctx, meeting, organisation, list(attendees))
     return ctx.show(
         ctx.l10n.words("{organisation} is no longer signed up", organisation=organisation.name),

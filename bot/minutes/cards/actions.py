@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from datetime import timedelta
+
 from bot.domain.meetings.actions import ActionPoint
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.people import name_organisation
 from bot.facts.to_do import has_owner
-from bot.phrases import Localizer
+from bot.notifications.audience import Recipient
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, IfAway, Timing
+from bot.notifications.reminder import PlanningContext, Reminder
+from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Person, Spans, Strong, Style, Text
 
@@ -49,49 +55,92 @@ def build_reassign_button(action: ActionPoint, l10n: Localizer) -> Button:
     return l10n.button("New owner: action {number}", "reassign", str(action.id), form=True, number=action.id)
 
 
-def render_due_action(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    """Reminds the owner of an action, or tells them that it is theirs. None once it is done."""
-    action = tx.actions.get(prompt.subject_id)
-    if action is None or action.done_at or action.member_id != member.id or not has_owner(tx, action):
-        return None
-    task = l10n.excerpt(action.text, IN_TITLE)
-    title = l10n.words("Your action: {task}", task=task)
-    when = l10n.text("Due {at}.", at=action.due_at)
-    if action.is_overdue(tx.now):
-        title = l10n.words("Your action is late: {task}", task=task)
-        when = l10n.text("It was due {at}.", Style.NOTICE, at=action.due_at)
-    meeting = tx.meetings.get(action.meeting_id) if action.meeting_id else None
-    return l10n.card(
-        title,
-        l10n.paragraph(action.text) if task != action.text else None,
-        l10n.text("Agreed at {meeting}.", Style.MUTED, meeting=meeting) if meeting else None,
-        when,
-        l10n.button("Done", "done", str(action.id)),
-    )
+class OwnActionMessage(Notification):
+    """Shows an action to its owner, until it is done or somebody else has it."""
+
+    topic = gettext_noop("An action of yours")
+
+    action_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        action = tx.actions.get(self.action_id)
+        if action is None or action.done_at or action.member_id != ctx.reader.id or not has_owner(tx, action):
+            return None
+        task = l10n.excerpt(action.text, IN_TITLE)
+        title = l10n.words("Your action: {task}", task=task)
+        when = l10n.text("Due {at}.", at=action.due_at)
+        if action.is_overdue(tx.now):
+            title = l10n.words("Your action is late: {task}", task=task)
+            when = l10n.text("It was due {at}.", Style.NOTICE, at=action.due_at)
+        meeting = tx.meetings.get(action.meeting_id) if action.meeting_id else None
+        return l10n.card(
+            title,
+            l10n.paragraph(action.text) if task != action.text else None,
+            l10n.text("Agreed at {meeting}.", Style.MUTED, meeting=meeting) if meeting else None,
+            when,
+            l10n.button("Done", "done", str(action.id)),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return _render_action_over(ctx, self.action_id)
 
 
-def render_taken_action(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
+class ActionAssigned(OwnActionMessage):
+    """Tells somebody that an action is now theirs, or that it has changed."""
+
+    name = "action-given"
+
+
+class ActionReminder(OwnActionMessage, Reminder):
+    """Reminds the owner of an open action before it is due."""
+
+    name = "action-due"
+    reason = gettext_noop("This action is yours and was still open.")
+    audience = Audience(if_away=IfAway.SKIP)
+    whom = "owner"
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        for action in tx.actions.list_open():
+            if action.due_at > tx.now:
+                yield Deadline(action.id, action.given_at, action.due_at)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
+        """The message that gives somebody an action replaces the reminders until a day after it."""
+        tx = ctx.tx
+        action = tx.actions.get(ctx.deadline.subject_id)
+        if action and action.done_at is None and has_owner(tx, action):
+            given = tx.deliveries.list_about(ActionAssigned.list_names(), action.id)
+            told_at = max((one.prompt.due_at for one in given), default=BEGINNING_OF_TIME)
+            yield Recipient(tx.people.member(action.member_id), since=told_at + timedelta(days=1))
+
+
+class ActionUnassigned(Notification):
     """Tells the former owner, because a mail cannot be edited and an edit in a chat goes unnoticed."""
-    action = tx.actions.get_even_withdrawn(prompt.subject_id)
-    if action is None or (action.member_id == member.id and action.withdrawn_at is None):
-        return None
-    return render_action_over(tx, prompt, member, l10n, url)
+
+    name = "action-taken"
+    topic = OwnActionMessage.topic
+    timing = Timing.IN_WORKING_HOURS
+
+    action_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        action = ctx.tx.actions.get_even_withdrawn(self.action_id)
+        if action is None or (action.member_id == ctx.reader.id and action.withdrawn_at is None):
+            return None
+        return _render_action_over(ctx, self.action_id)
 
 
-def render_action_over(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
+def _render_action_over(ctx: RenderContext, action_id: int) -> Card | None:
     """Says that an action is done, or that it is no longer the reader's."""
-    action = tx.actions.get_even_withdrawn(prompt.subject_id)
+    action = ctx.tx.actions.get_even_withdrawn(action_id)
     if action is None:
         return None
     fate = (
-        l10n.text("It was done {at}.", at=action.done_at)
+        ctx.l10n.text("It was done {at}.", at=action.done_at)
         if action.done_at
-        else l10n.text("It is no longer yours.")
+        else ctx.l10n.text("It is no longer yours.")
     )
-    return l10n.card(l10n.words("Your action"), l10n.paragraph(action.text), fate)
+    return ctx.l10n.card(ctx.l10n.words("Your action"), ctx.l10n.paragraph(action.text), fate)

@@ -7,9 +7,7 @@ from dataclasses import replace
 from bot.domain.community import choose_name
 from bot.domain.instants import to_local
 from bot.domain.meetings.minutes import Edition, Erased, Minutes, MinutesState, Part, Version
-from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.meetings import read_meeting
@@ -29,6 +27,8 @@ from bot.minutes.content import Content
 from bot.minutes.public import select_edition
 from bot.minutes.readers import list_rounds
 from bot.minutes.typed_names import hide_typed_names
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Redraw
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Code, Element, Link, Spans, Style, Text, join_list, join_sentences
@@ -288,35 +288,43 @@ def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
     return l10n.say("Do you agree with the {note} of {meeting}?", note=name, meeting=meeting)
 
 
-def render_corrected(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    minutes = tx.minutes.get(prompt.subject_id)
-    calls = list_minutes_calls(tx, minutes)[-1:] if minutes else []
-    if minutes is None or not calls or not vote_facts.is_open(tx, calls[0]):
-        return None
-    title = l10n.words(
-        "The minutes of {meeting} were corrected", meeting=read_meeting(tx, minutes.meeting_id)
-    )
-    card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, member, l10n)
-    if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
-        card = l10n.card(title, *card.buttons)
-    changes = next((one.changes for one in minutes.versions if str(one.number) == prompt.data), [])
-    return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, l10n)
-
-
-def render_corrected_ending(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    """Replaces the notice of a correction once the time for objections is over."""
-    minutes = tx.minutes.get(prompt.subject_id)
-    calls = list_minutes_calls(tx, minutes) if minutes else []
-    return (
-        render_vote_over(tx, replace(prompt, subject_id=calls[-1].id), member, l10n, url) if calls else None
-    )
-
-
 def render_comments(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[tuple[Element, ...]]:
     """The comments of all rounds, the newest first. Only members may read them."""
     votes = reversed([*list_rounds(tx, minutes)])
     return [remark for vote in votes for remark in render_discussion(tx, vote, l10n)]
+
+
+class MinutesCorrected(Notification):
+    """Tells the people who are asked about the minutes that a corrected version has been sent round."""
+
+    name = "note-corrected"
+    redraw = Redraw.BUTTONS_ONLY
+
+    meeting_id: int
+    version: int | None
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        minutes = tx.minutes.get(self.meeting_id)
+        calls = list_minutes_calls(tx, minutes)[-1:] if minutes else []
+        if minutes is None or not calls or not vote_facts.is_open(tx, calls[0]):
+            return None
+        title = l10n.words(
+            "The minutes of {meeting} were corrected", meeting=read_meeting(tx, minutes.meeting_id)
+        )
+        card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, ctx.reader, l10n)
+        if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
+            card = l10n.card(title, *card.buttons)
+        changes = next((one.changes for one in minutes.versions if one.number == self.version), [])
+        return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, l10n)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        """Shows how the call has ended, once the time for objections is over."""
+        minutes = ctx.tx.minutes.get(self.meeting_id)
+        calls = list_minutes_calls(ctx.tx, minutes) if minutes else []
+        if not calls:
+            return None
+        prompt = replace(
+            self.to_prompt(ctx.key, ctx.reader.id, ctx.due_at, ctx.deadline), subject_id=calls[-1].id
+        )
+        return render_vote_over(ctx.tx, prompt, ctx.reader, ctx.l10n, ctx.url)

@@ -9,8 +9,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep
 from bot.domain.meetings.routine import Routine
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.policy import Action
 from bot.domain.votes.rolls import build_plenary_roll
 from bot.domain.votes.votes import Vote
 from bot.facts import minutes as facts
@@ -21,6 +20,8 @@ from bot.facts.votes import find_call
 from bot.minutes.cards.minutes import write_title
 from bot.minutes.readers import find_members_version
 from bot.minutes.unsent import find_unsent
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style, join_sentences
@@ -183,34 +184,42 @@ _NEWS = {
 }
 
 
-def render_next_step(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    minutes = tx.minutes.get(prompt.subject_id)
-    meeting = tx.meetings.get(prompt.subject_id)
-    state = read_minutes_state(tx, minutes) if minutes else None
-    step = find_next_step(tx, meeting, l10n) if meeting else None
-    if minutes is None or meeting is None or step is None or state not in _NEWS:
-        return None
-    if facts.has_unsent_corrections(tx, minutes):
-        state = MinutesState.DRAFT
-    return l10n.card(
-        l10n.words(_NEWS[state], meeting=meeting),
-        l10n.paragraph(f"{step.title}. ", *step.text),
-        l10n.button("Read the minutes", "note", str(minutes.meeting_id)),
-        *build_step_buttons(tx, minutes, l10n),
-    )
+class MinutesStepDue(Notification):
+    """Asks the secretariat for the next step with the minutes: to correct them or to publish them."""
+
+    name = "note"
+    audience = Audience(right=Action.DECIDE)
+
+    meeting_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        minutes = tx.minutes.get(self.meeting_id)
+        meeting = tx.meetings.get(self.meeting_id)
+        state = read_minutes_state(tx, minutes) if minutes else None
+        step = find_next_step(tx, meeting, l10n) if meeting else None
+        if minutes is None or meeting is None or step is None or state not in _NEWS:
+            return None
+        if facts.has_unsent_corrections(tx, minutes):
+            state = MinutesState.DRAFT
+        return l10n.card(
+            l10n.words(_NEWS[state], meeting=meeting),
+            l10n.paragraph(f"{step.title}. ", *step.text),
+            l10n.button("Read the minutes", "note", str(minutes.meeting_id)),
+            *build_step_buttons(tx, minutes, l10n),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return render_minutes_over(ctx.tx, self.meeting_id, ctx.l10n)
 
 
-def render_minutes_over(
-    tx: Transaction, prompt: Prompt, _member: Member, l10n: Localizer, _url: str
-) -> Card | None:
-    minutes = tx.minutes.get(prompt.subject_id)
+def render_minutes_over(tx: Transaction, meeting_id: int, l10n: Localizer) -> Card:
+    minutes = tx.minutes.get(meeting_id)
     is_published = minutes is not None and minutes.number is not None
     return l10n.card(
         l10n.words("The minutes are published")
         if is_published
         else l10n.words("The minutes are not published yet"),
-        l10n.paragraph(l10n.title(read_meeting(tx, prompt.subject_id))),
-        l10n.button("Read the minutes", "note", str(prompt.subject_id)),
+        l10n.paragraph(l10n.title(read_meeting(tx, meeting_id))),
+        l10n.button("Read the minutes", "note", str(meeting_id)),
     )

@@ -11,11 +11,10 @@ from bot.domain.refusal import Refusal
 from bot.facts.briefing import list_manual_briefings
 from bot.facts.prompts import replan_prompts
 from bot.meetings.audience import write_stamp
-from bot.meetings.briefing import BRIEFING, BRIEFING_AGAIN, list_briefed
+from bot.meetings.briefing import BriefingCopy, ScheduledBriefing, list_briefed
 from bot.meetings.cards.briefing_message import render_briefing
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
 from bot.notifications.audience import list_reached, list_recipients
-from bot.notifications.legacy import tell
 from bot.prompts import previews
 from bot.prompts.upcoming import count_audience
 from bot.requests import Reply
@@ -27,7 +26,7 @@ def _require_briefing_to_send(ctx: Context) -> None:
     meeting = find_coming_meeting(ctx)
     if meeting.starts_at <= ctx.now:
         raise Refusal("The meeting has begun, so I no longer send its briefing.")
-    if not BRIEFING.is_switched_on(ctx.tx):
+    if not ScheduledBriefing.is_switched_on(ctx.tx):
         raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
 
 
@@ -48,7 +47,7 @@ def brief(ctx: Context) -> Reply:
     if not ctx.is_sure:
         channels = len(tx.conversations.followers(tx.groups.plenary.id))
         briefed = list_recipients(tx, list_briefed(tx, meeting))
-        readers = {ctx.member.id, *list_reached(tx, BRIEFING, briefed, meeting.id, mails=ctx.mails)}
+        readers = {ctx.member.id, *list_reached(tx, ScheduledBriefing, briefed, meeting.id, mails=ctx.mails)}
         audience = count_audience(len(readers), channels, ctx.l10n)
         message = previews.Message(render_briefing(tx, meeting, ctx.l10n), ())
         intro = (
@@ -58,8 +57,8 @@ def brief(ctx: Context) -> Reply:
         )
         ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send the briefing"))
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
-        key = join_key(BRIEFING_AGAIN.name, meeting.id, write_stamp(ctx.now))
-        tell(tx, key, BRIEFING_AGAIN, meeting.id, [ctx.member.id], deadline=meeting.starts_at)
+        key = join_key(BriefingCopy.name, meeting.id, write_stamp(ctx.now))
+        BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
         replan_prompts(tx)  # writes to the outbox cause no planning
     return ctx.done(
         "Briefing",

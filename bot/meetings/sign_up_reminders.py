@@ -1,0 +1,238 @@
+"""The private messages that ask people whether they are coming to a meeting (RULES §3)."""
+
+from __future__ import annotations
+
+from bot.domain.expecting import expect
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.people.delegations import Rank
+from bot.domain.prompts.prompts import Deadline
+from bot.facts.meetings import (
+    find_meeting_at,
+    find_own_answer,
+    is_for_next_meeting,
+    list_coming_meeting_starts,
+    list_delegates,
+    read_meeting,
+)
+from bot.meetings.cards.announcements import count_days, describe_start
+from bot.meetings.cards.sign_ups import (
+    ask_whether_coming,
+    build_registration_buttons,
+    must_sign_up,
+    render_answers,
+)
+from bot.meetings.cards.whereabouts import describe_when_and_where
+from bot.notifications.audience import Recipient, list_recipients
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Audience, IfAway, ToDo
+from bot.notifications.reminder import PlanningContext, Reminder
+from bot.phrases import gettext_noop
+from bot.ports import Transaction
+from bot.views import Card, Style, Text, link_button
+
+
+class SignUpReminder(Reminder):
+    """Asks the members who have not said whether they are coming to a meeting."""
+
+    name = "registration"
+    topic = gettext_noop("Signing up for the meeting")
+    label = gettext_noop("“Are you coming?”")
+    reason = gettext_noop("You had not said if you are coming.")
+    audience = Audience(if_away=IfAway.SKIP)
+    whom = "everybody"
+
+    meeting_id: int
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> list[Deadline]:
+        return list_coming_meeting_starts(tx)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        answers = ctx.tx.sign_ups.answers(ctx.deadline.subject_id)
+        members = ctx.tx.people.list_all_confirmed()
+        return [Recipient(member) for member in members if member.id not in answers]
+
+    @classmethod
+    def can_nudge(cls, tx: Transaction, deadline: Deadline) -> bool:
+        return is_for_next_meeting(tx, deadline)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """Asks until the reader has answered. A meeting that has moved gets new reminders."""
+        meeting = find_meeting_at(ctx.tx, ctx.deadline)
+        if meeting is None or not _can_be_asked(ctx, meeting):
+            return None
+        return ctx.l10n.card(
+            ask_whether_coming(ctx.tx, ctx.l10n),
+            describe_when_and_where(ctx.tx, meeting, ctx.l10n),
+            build_registration_buttons(meeting, ctx.l10n),
+            _warn_of_lost_vote(ctx, meeting),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        """Shows the answer, or says why none is needed any more."""
+        return _render_answered(ctx, self.meeting_id) or _render_unanswered(ctx, self.meeting_id)
+
+    def render_for_invited(self, ctx: RenderContext) -> Card:
+        """The same question for somebody who must accept their invitation first."""
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        link = f"{ctx.url}/meetings/{meeting.id}"
+        return ctx.l10n.card(
+            ask_whether_coming(ctx.tx, ctx.l10n),
+            describe_when_and_where(ctx.tx, meeting, ctx.l10n),
+            link_button(ctx.l10n.words("Accept and answer"), link, Style.PRIMARY),
+            _warn_of_lost_vote(ctx, meeting),
+        )
+
+
+class SignUpLastCall(Reminder):
+    """Asks the delegates and alternates who have still not answered, shortly before the meeting."""
+
+    name = "last-call"
+    topic = gettext_noop("Last call to sign up")
+    label = topic
+    audience = Audience(if_away=IfAway.SKIP)
+    to_do = ToDo.NOT_LISTED  # the list finds a missing sign-up without this message
+    whom = "delegates"
+
+    meeting_id: int
+
+    @classmethod
+    def deadlines(cls, tx: Transaction) -> list[Deadline]:
+        return list_coming_meeting_starts(tx)
+
+    @classmethod
+    def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
+        tx = ctx.tx
+        organisations = tx.organisations.all()
+        tx.read_people(organisations)
+        asked = {member for own in organisations for member in list_delegates(tx, own.id, *Rank)}
+        return list_recipients(tx, asked - tx.sign_ups.answers(ctx.deadline.subject_id).keys())
+
+    @classmethod
+    def name_question(cls) -> str:
+        return SignUpReminder.name
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        """Asks until the reader has answered, also while the meeting takes place."""
+        tx, l10n = ctx.tx, ctx.l10n
+        meeting = read_meeting(tx, self.meeting_id)
+        if (
+            not meeting.is_ahead(tx.now)
+            or meeting.starts_at != ctx.deadline
+            or not _can_be_asked(ctx, meeting)
+        ):
+            return None
+        own = tx.organisations.get(expect(ctx.reader.organisation_id))
+        if not must_sign_up(tx, meeting, own):
+            title = ask_whether_coming(tx, l10n)
+        elif count_days(tx, meeting.starts_at, ctx.reader.zone) == 1:
+            title = l10n.words(
+                "{organisation} cannot vote tomorrow unless it signs up", organisation=own.name
+            )
+        else:
+            title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
+        return l10n.card(
+            title,
+            describe_start(tx, meeting, tx.groups.plenary.title_in(l10n.language), l10n),
+            build_registration_buttons(meeting, l10n),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return _render_answered(ctx, self.meeting_id) or _render_unanswered(ctx, self.meeting_id)
+
+    def explain(self, ctx: RenderContext) -> Text:
+        organisation_id = ctx.reader.organisation_id
+        name = ctx.tx.organisations.get(organisation_id).name if organisation_id else "—"
+        return ctx.l10n.text("You get this because you speak for {organisation}.", organisation=name)
+
+
+class SignUpWithdrawn(Notification):
+    """Tells people that a colleague has taken back their organisation's sign-up."""
+
+    name = "signed-off"
+    topic = SignUpReminder.topic
+
+    meeting_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx, l10n = ctx.tx, ctx.l10n
+        meeting = read_meeting(tx, self.meeting_id)
+        registration = tx.sign_ups.registration(meeting.id, ctx.reader.organisation_id or 0)
+        if (
+            registration is None
+            or registration.attendance is not Attendance.NO
+            or not meeting.is_ahead(tx.now)
+        ):
+            return None
+        organisation = tx.organisations.get(registration.organisation_id).name
+        return l10n.card(
+            l10n.words("{organisation} is no longer signed up", organisation=organisation),
+            l10n.text(
+                "{person} took back the sign-up for {meeting}. If you come, it is valid again.",
+                person=tx.people.member(registration.member_id).name,
+                meeting=meeting,
+            ),
+            build_registration_buttons(meeting, l10n),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return _render_answered(ctx, self.meeting_id)
+
+
+def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
+    """Whether a private message only asks its reader to sign up. It then shows the answer by itself."""
+    message = tx.messages.find(reference, reader_id) if reference else None
+    asking = (SignUpReminder.name, SignUpLastCall.name, SignUpWithdrawn.name)
+    return message is not None and all(prompt.kind in asking for prompt in message.prompts)
+
+
+def _can_be_asked(ctx: RenderContext, meeting: Meeting) -> bool:
+    """Whether the reader has an organisation and has not answered. A colleague's answer does not count."""
+    return ctx.reader.organisation_id is not None and not find_own_answer(ctx.tx, meeting, ctx.reader)
+
+
+def _warn_of_lost_vote(ctx: RenderContext, meeting: Meeting) -> Text | None:
+    own = ctx.tx.organisations.get(expect(ctx.reader.organisation_id))
+    if own.is_person or not must_sign_up(ctx.tx, meeting, own):
+        return None
+    return ctx.l10n.text(
+        "{organisation} can only vote if one of you comes.", Style.MUTED, organisation=own.name
+    )
+
+
+def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
+    """The card keeps its buttons if only a colleague has answered."""
+    tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+    meeting = tx.meetings.get(meeting_id)
+    if meeting is None or meeting.dropped_at or reader.organisation_id is None:
+        return None
+    own = find_own_answer(tx, meeting, reader)
+    answers = render_answers(tx, reader, meeting, l10n)
+    if not answers:
+        return None
+    change = l10n.button("Change", "attend", str(meeting.id), form=True)
+    buttons = change if own else build_registration_buttons(meeting, l10n)
+    return l10n.card(ask_whether_coming(tx, l10n), *answers, buttons if meeting.is_ahead(tx.now) else None)
+
+
+def _render_unanswered(ctx: RenderContext, meeting_id: int) -> Card:
+    """Says that the meeting is cancelled, has moved or has begun."""
+    tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+    meeting = read_meeting(tx, meeting_id)
+    if meeting.dropped_at:
+        return l10n.card(l10n.words("The meeting is cancelled"))
+    if meeting.starts_at != ctx.deadline:
+        can_answer = reader.organisation_id is not None and meeting.is_ahead(tx.now)
+        return l10n.card(
+            l10n.words("New date for the meeting"),
+            l10n.text("{meeting} begins {at}.", meeting=meeting, at=meeting.starts_at),
+            build_registration_buttons(meeting, l10n) if can_answer else None,
+            l10n.button("See the meeting", "meeting", str(meeting.id)),
+        )
+    name = tx.organisations.get(reader.organisation_id).name if reader.organisation_id else reader.name
+    return l10n.card(
+        l10n.words("{organisation} did not sign up", organisation=name),
+        l10n.text("{meeting} began {at}.", meeting=meeting, at=meeting.starts_at),
+        l10n.button("See the meeting", "meeting", str(meeting.id)),
+    )
