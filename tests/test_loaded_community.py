@@ -11,8 +11,7 @@ from adapters.formats import community
 from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
 from adapters.program.startup import load_named_community
-from bot.groups.prompts import REPORT_DUE
-from bot.notifications.legacy import tell
+from bot.groups.cards.report_messages import ReportReminder
 from bot.people import founding
 from bot.ports import Transaction
 from tests.rigs.communities import described
@@ -58,7 +57,7 @@ def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Off
 
     def leave_out(tx: Transaction) -> None:
         gone = next(group for group in tx.groups.all() if group.slug == "procurement")
-        tell(tx, "late", REPORT_DUE, gone.id, [clerk.id])
+        ReportReminder(gone.id).send(tx, [clerk.id], key="late")
         left = tuple(group for group in tx.community.groups if group.slug != gone.slug)
         tx.load_community(replace(tx.community, groups=left), "less")
 

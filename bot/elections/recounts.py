@@ -15,7 +15,7 @@ from bot.facts import votes as facts
 from bot.facts.elections import find_cap, has_ranked, list_withdrawn
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-from bot.votes.prompts import send_result
+from bot.votes.notifying import send_result
 
 
 def strike_withdrawn(tx: Transaction, vote: Vote) -> bool:

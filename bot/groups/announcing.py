@@ -44,9 +44,6 @@ class AnnouncementPosted(Notification):
         return [expect(tx.updates.get(subject_id)).group_id]
 
 
-ANNOUNCED = AnnouncementPosted  # alias
-
-
 @dataclass(frozen=True, slots=True)
 class Reach:
     """How an announcement would get to its audience. Only `size` includes a sender outside the channels."""

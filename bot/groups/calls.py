@@ -12,7 +12,6 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import is_decent
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.groups import list_lead_ids, list_member_ids
-from bot.groups.apologies import CallDeclined, CallRejoined
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
 from bot.groups.cards.news_requests import ask_for_two_lines
@@ -198,13 +197,3 @@ def _is_followed_up(tx: Transaction, call: Call) -> bool:
         return True
     held = tx.calls.list_held(call.group_id, tx.groups.get(call.group_id).founded_at)
     return call in series.list_followed_up(held)
-
-
-CALL_NEWS = CallPlanned  # alias
-CALL_CHANGED = CallChanged  # alias
-SERIES_CHANGED = CallSeriesChanged  # alias
-CALL_BEGINS = CallBegins  # alias
-CALL_MISSED = CallDeclined  # alias
-CALL_REJOINED = CallRejoined  # alias
-CALL = CallReminder  # alias
-CALL_OVER = CallFollowUp  # alias

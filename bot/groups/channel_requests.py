@@ -146,7 +146,3 @@ def send_request(tx: Transaction, group_id: int, request: ChannelRequest, reader
     key = join_key(ChannelRequested.name, group_id, request.channel_id, deadline)
     asked = ChannelRequested.from_prompt(earlier) if earlier else ChannelRequested(group_id, request)
     asked.send(tx, readers, key=key, deadline=deadline)
-
-
-CHANNEL_ASKED = ChannelRequested  # alias
-CHANNEL_ALLOWED = ChannelAllowed  # alias

@@ -94,7 +94,3 @@ class UpdateDeleted(Notification):
 
     def name_topic(self, ctx: RenderContext) -> str:
         return name_update_topic(ctx, self.update_id)
-
-
-SUGGESTED = UpdateSuggested  # alias
-DELETED = UpdateDeleted  # alias

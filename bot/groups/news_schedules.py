@@ -21,8 +21,6 @@ LATEST = timedelta(hours=12)
 OPEN_FOR = timedelta(days=4)
 """It can wait over a weekend for its reader's hours, but it ends before the next one comes."""
 
-NEWS_SCHEDULED = ScheduledNewsRequest  # alias
-
 
 def list_scheduled_requests(tx: Transaction, *, late_by: timedelta = LATEST) -> Iterator[Prompt]:
     """Each member's next request, or one that is at most so late. Its card skips people with fresh posts."""

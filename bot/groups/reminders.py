@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import CLOSE, MOST_UNANSWERED, list_occasions
+from bot.domain.prompts.prompts import CLOSE, MOST_UNANSWERED, list_send_times
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_meeting_at, find_report_deadline
 from bot.notifications.audience import Recipient
@@ -41,7 +41,7 @@ class GroupLeadReminder(Reminder):
         if len(unanswered) < MOST_UNANSWERED:
             return
         sent = unanswered[MOST_UNANSWERED - 1]
-        times = [occasion.at for occasion in list_occasions(ctx.rule, ctx.deadline)]
+        times = [time.at for time in list_send_times(ctx.rule, ctx.deadline)]
         covered = max((at for at in times if at <= sent + CLOSE), default=sent)
         turns = (covered, *(at for at in times if at > covered))
         for turn, (_, rung) in zip(turns, rungs, strict=False):

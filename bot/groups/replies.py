@@ -12,24 +12,12 @@ from bot.domain.keys import Key, join_key
 from bot.domain.policy import Target
 from bot.domain.votes.remarks import Remark, RemarkKind
 from bot.groups.cards import replies as cards
-from bot.groups.cards.replies import (
-    RemarkCut,
-    RemarkFileNotShared,
-    ReplyHidden,
-    ReplyNotShared,
-    UpdateReplied,
-)
+from bot.groups.cards.replies import UpdateReplied
 from bot.ports import Transaction
 from bot.votes import remarks
 
 TOGETHER = timedelta(minutes=10)
 """How long the message about a reply waits for further ones."""
-
-REPLIED = UpdateReplied  # alias
-REPLY_HIDDEN = ReplyHidden  # alias
-UNCONFIRMED = ReplyNotShared  # alias
-CUT = RemarkCut  # alias
-FILE_LEFT = RemarkFileNotShared  # alias
 
 
 def find_who_may_reply(ctx: Context) -> Target:

@@ -15,8 +15,8 @@ from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
 from bot.facts.reports import is_silent, list_groups_without_news
 from bot.facts.update_buttons import offer_update
-from bot.groups import prompts
 from bot.groups.cards import updates as cards
+from bot.groups.cards.news_requests import NewsReminder, NewsRequested
 from bot.groups.cards.news_schedules import ScheduledNewsRequest
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
@@ -37,11 +37,11 @@ OTHER_USES = "other-uses"
 
 def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
     """The groups for which the latest request for news still waits for a member's answer."""
-    kinds = (prompts.NEWS_DUE.name, prompts.NEWS_ASKED.name, ScheduledNewsRequest.name)
+    kinds = (NewsReminder.name, NewsRequested.name, ScheduledNewsRequest.name)
     prompt, sent_at = next(iter(tx.messages.list_sent_to(member.id, 1, kinds)), (None, tx.now))
     if prompt is None or sent_at < tx.now - ANSWERED_WITHIN:
         return ()
-    if prompt.kind == prompts.NEWS_DUE.name:
+    if prompt.kind == NewsReminder.name:
         meeting = find_meeting_at(tx, prompt.deadline)
         return list_groups_without_news(tx, member, meeting) if meeting else ()
     group = tx.groups.get(prompt.subject_id)
@@ -133,6 +133,3 @@ class UpdateUnposted(Notification):
         if data == _CONFIRMED:
             return cls(subject_id, has_awaited_confirmation=True)
         return cls(subject_id, other_uses=tuple(data.split(",")) if data else ())
-
-
-UNPOSTED = UpdateUnposted  # alias

@@ -109,7 +109,7 @@ class SessionStartReminder(Reminder):
         return list_recipients(tx, [member for member, how in coming.items() if how is Attendance.ONLINE])
 
     @classmethod
-    def build_channel_key(cls, tx: Transaction, deadline: Deadline) -> str:
+    def build_channel_key(cls, _tx: Transaction, deadline: Deadline) -> str:
         return join_key("session", deadline.subject_id, write_stamp(deadline.at))
 
     @classmethod
@@ -183,7 +183,7 @@ class MeetingOutcome(Reminder):
         return list_recipients(tx, untold, cls(meeting.id, write_stamp(at)))
 
     @classmethod
-    def belongs_to(cls, tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
+    def belongs_to(cls, _tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
         return deadline.subject_id == meeting.id
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -230,7 +230,7 @@ class MinutesPublished(Reminder):
         return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
 
     @classmethod
-    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> tuple[int]:
+    def list_channel_groups(cls, tx: Transaction, _subject_id: int) -> tuple[int]:
         return (tx.groups.plenary.id,)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -239,10 +239,3 @@ class MinutesPublished(Reminder):
             return None
         read = ctx.l10n.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
         return render_published(ctx.tx, minutes, ctx.l10n, read)
-
-
-LAST_CALL = SignUpLastCall  # alias
-EVE = MeetingStartReminder  # alias
-SESSION = SessionStartReminder  # alias
-OUTCOME = MeetingOutcome  # alias
-MINUTES = MinutesPublished  # alias

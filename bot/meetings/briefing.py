@@ -126,9 +126,6 @@ class BriefingCopy(BriefingMessage):
     name = AGAIN
 
 
-BRIEFING = ScheduledBriefing  # alias
-BRIEFING_NOW = LateBriefing  # alias
-BRIEFING_AGAIN = BriefingCopy  # alias
 _BRIEFINGS = (ScheduledBriefing, LateBriefing, BriefingCopy)
 
 

@@ -56,21 +56,10 @@ class CalendarInvitation(Notification):
         return 0, f"{self.uid} {self.sequence} {self.digest}"
 
     @classmethod
-    def load(cls, subject_id: int, data: str) -> Self:
+    def load(cls, _subject_id: int, data: str) -> Self:
         uid, _, rest = data.partition(" ")
         sequence, _, digest = rest.partition(" ")
         return cls(uid, int(sequence or 0), digest)
-
-
-CALENDAR_INVITATION = CalendarInvitation  # alias
-
-
-def read_uid(prompt: Prompt) -> str:
-    return CalendarInvitation.from_prompt(prompt).uid
-
-
-def find_difference(tx: Transaction, prompt: Prompt, member: Member) -> Difference | None:
-    return CalendarInvitation.from_prompt(prompt).find_difference(tx, member)
 
 
 def list_invitations(tx: Transaction) -> list[Prompt]:

@@ -15,7 +15,6 @@ from bot.meetings.announcements import MeetingStartReminder
 from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.changes import render_change, render_current, render_invited_change
-from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
 from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder
 from bot.notifications.changes import ChangeNotice
 from bot.notifications.notification import Notification, RenderContext
@@ -58,7 +57,7 @@ class MeetingChanged(ChangeNotice, MeetingChangeMessage):
     name = "meeting-changed"
     reason = gettext_noop("You get this because you have heard of this meeting or take part in it.")
 
-    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+    def read_change(self, _tx: Transaction) -> tuple[int, Facts]:
         return self.subject_id, self.heard
 
     def render_for_invited(self, ctx: RenderContext) -> Card | None:
@@ -85,7 +84,7 @@ class MeetingCancelled(MeetingChangeMessage):
 
     meeting_id: int
 
-    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+    def read_change(self, _tx: Transaction) -> tuple[int, Facts]:
         return self.meeting_id, {Fact.CANCELLED: ""}
 
 
@@ -114,16 +113,9 @@ class MeetingLinkChanged(MeetingChangeMessage):
 
     meeting_id: int
 
-    def read_change(self, tx: Transaction) -> tuple[int, Facts]:
+    def read_change(self, _tx: Transaction) -> tuple[int, Facts]:
         return self.meeting_id, {Fact.LINK: ""}
 
-
-MEETING_CHANGED = MeetingChanged  # alias
-OPEN_AT_MOVE = MeetingMovedWithOpenVotes  # alias
-MEETING_MOVED = MeetingMoved  # alias
-MEETING_DROPPED = MeetingCancelled  # alias
-SESSION_CHANGED = SessionChanged  # alias
-LINK_CHANGED = MeetingLinkChanged  # alias
 
 _ABOUT_MEETING: tuple[type[Notification], ...] = (
     SignUpReminder,

@@ -24,8 +24,6 @@ from bot.votes.finality import make_final
 from bot.votes.officers import list_certifiers
 from bot.votes.routine import open_as_planned
 
-FINAL_NOTICE = FinalResultsNotice  # alias
-PUBLISH_NOTICE = PublishMinutesNotice  # alias
 _KINDS: dict[Routine, type[Notification]] = {
     Routine.FINAL: FinalResultsNotice,
     Routine.PUBLISH: PublishMinutesNotice,

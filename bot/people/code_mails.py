@@ -9,7 +9,6 @@ from urllib.parse import quote
 from bot.domain.keys import join_key
 from bot.domain.people.codes import INVITATION, SIGN_IN
 from bot.domain.people.people import Member, Platform
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.notifications.notification import Notification, RenderContext
@@ -22,7 +21,6 @@ from bot.people.cards.code_mails import (
     WelcomeMail,
 )
 from bot.people.signing_in import is_only_listed, make_code
-from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -77,17 +75,6 @@ def _is_trusted(tx: Transaction, member: Member) -> bool:
 def plan_mail(tx: Transaction, mail: MailWithSecret, within: timedelta) -> None:
     key = join_key(mail.name, mail.member_id, tx.now)
     tx.deliveries.plan([mail.to_prompt(key, mail.member_id, tx.now, tx.now + within)])
-
-
-def write_code_mail(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> tuple[str, Card] | None:
-    kind = next(
-        kind
-        for kind in (AddressCodeMail, InvitationMail, SignInMail, WelcomeMail)
-        if kind.name == prompt.kind
-    )
-    return write_mail(kind.from_prompt(prompt), RenderContext.of(tx, prompt, member, l10n, url))
 
 
 def write_mail(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:

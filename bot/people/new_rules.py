@@ -110,13 +110,9 @@ class SettingsOverruled(Notification):
         return 0, " ".join(self.settings)
 
     @classmethod
-    def load(cls, subject_id: int, data: str) -> Self:  # noqa: ARG003
+    def load(cls, _subject_id: int, data: str) -> Self:
         known = {one.value for one in Setting}
         return cls(tuple(Setting(key) for key in data.split() if key in known))
-
-
-NEW_RULES = CommunityRulesChanged  # alias
-SETTINGS_LOST = SettingsOverruled  # alias
 
 
 def follow_new_rules(tx: Transaction, before: Community) -> None:

@@ -2,160 +2,254 @@
 
 from __future__ import annotations
 
-from bot.elections import prompts as elections
-from bot.groups import calls, channel_requests, chat_updates, replies, unposted
-from bot.groups import prompts as groups
-from bot.groups.announcing import ANNOUNCED
-from bot.groups.news_schedules import NEWS_SCHEDULED
-from bot.meetings import announcements, briefing, calendar_invitations, changes, routine
-from bot.meetings import prompts as meetings
-from bot.minutes import prompts as minutes
+from bot.elections.cards.notices import (
+    CandidateNominated,
+    CandidateNotSeconded,
+    CandidateOutcome,
+    ElectionCalled,
+    ElectionCancelled,
+    ElectionDrafted,
+    ElectionSettled,
+    NomineeAnswered,
+    SeatOffered,
+)
+from bot.elections.cards.seats import SeatTermEnded, SeatTermEnding, SeatVacated
+from bot.groups.announcing import AnnouncementPosted
+from bot.groups.apologies import CallDeclined, CallRejoined
+from bot.groups.calls import CallBegins, CallFollowUp, CallReminder
+from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
+from bot.groups.cards.hidden_updates import UpdateHidden
+from bot.groups.cards.joining import GroupJoined
+from bot.groups.cards.lifecycle import COME_TO, GroupRestProposed
+from bot.groups.cards.mandates import MandateAdopted
+from bot.groups.cards.news_requests import NewsReminder, NewsRequested
+from bot.groups.cards.news_schedules import ScheduledNewsRequest
+from bot.groups.cards.replies import (
+    RemarkCut,
+    RemarkFileNotShared,
+    ReplyHidden,
+    ReplyNotShared,
+    UpdateReplied,
+)
+from bot.groups.cards.report_messages import ReportReminder, TroubleReported, UpdateCopied
+from bot.groups.cards.reviews import MandateRenewalReminder, MandateReviewReminder
+from bot.groups.cards.role_changes import GroupRoleChanged
+from bot.groups.cards.roles import GroupHandedOver, OrganisationUnrepresented, VacantRoleReminder
+from bot.groups.cards.standing import StandingAtRisk, StandingDecided, StandingLost
+from bot.groups.channel_requests import ChannelAllowed, ChannelRequested
+from bot.groups.chat_updates import UpdateDeleted, UpdateSuggested
+from bot.groups.unposted import UpdateUnposted
+from bot.meetings.announcements import (
+    MeetingOutcome,
+    MeetingStartReminder,
+    MinutesPublished,
+    SessionStartReminder,
+)
+from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
+from bot.meetings.calendar_invitations import CalendarInvitation
+from bot.meetings.cards.missing import MissingItemsReminder
+from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
+from bot.meetings.cards.routine import FinalResultsNotice, PublishMinutesNotice
+from bot.meetings.changes import (
+    MeetingCancelled,
+    MeetingChanged,
+    MeetingLinkChanged,
+    MeetingMoved,
+    SessionChanged,
+)
+from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder, SignUpWithdrawn
+from bot.minutes.cards.actions import ActionAssigned, ActionReminder, ActionUnassigned
+from bot.minutes.cards.minutes import MinutesCorrected
+from bot.minutes.cards.steps import MinutesStepDue
 from bot.notifications.notification import MessageEdit, Notification
 from bot.notifications.reminder import Reminder
-from bot.people import new_rules
-from bot.people import prompts as people
-from bot.prompts import weekly_news
-from bot.votes import date_polls, group_notices
-from bot.votes import prompts as votes
+from bot.people.cards.absences import AbsenceChanged
+from bot.people.cards.claims import ClaimConfirmed, ClaimMade, ClaimRefused
+from bot.people.cards.closed_accounts import AccountClosed
+from bot.people.cards.code_mails import AddressCodeMail, InvitationMail, SignInMail, WelcomeMail
+from bot.people.cards.corrections import AccountLinkRequested, SamePersonSuspected
+from bot.people.cards.delegates import DelegateChanged
+from bot.people.cards.enquiries import EnquiryAnswered, EnquiryReceived
+from bot.people.cards.handover import OrganisationHandover
+from bot.people.cards.leaving import AccountDetached, ActionOwnerLeft, PersonLeft
+from bot.people.cards.offices import OfficeChanged
+from bot.people.cards.own_data import ErasurePlanned
+from bot.people.cards.workspaces import (
+    ClientSecretExpiring,
+    ConnectionCut,
+    WorkspaceAdmitted,
+    WorkspaceWaiting,
+)
+from bot.people.new_rules import CommunityRulesChanged, SettingsOverruled
+from bot.prompts.weekly_news import WeeklyGroupNews
+from bot.votes.cards.consensus_notices import ConsensusCallOpened, ObjectionRaised, ObjectionWithdrawn
+from bot.votes.cards.minutes_news import MinutesCommented
+from bot.votes.cards.notices import (
+    AlternateVoted,
+    BallotRecorded,
+    ChallengeDecided,
+    VoteCancelled,
+    VoteClosedInOutage,
+    VoteExtended,
+    VoteQuestionUnclear,
+    VoteRemarkHidden,
+    VoteResumed,
+)
+from bot.votes.cards.officers import (
+    QuorumReminder,
+    ResultChallenged,
+    ResultToCertify,
+    VoteKeyLost,
+    VoteNeedsLot,
+    VoteNotOpened,
+    VoteSuggested,
+    VoteSuspended,
+    VoteTied,
+    VoteWithoutResult,
+)
+from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
+from bot.votes.date_polls import DatePollClosed, DatePollOpened
+from bot.votes.group_notices import GroupVoteOpened
+from bot.votes.reminders import VoteOpened, VoteReminder
 
 REMINDER_KINDS: tuple[type[Reminder], ...] = (
-    announcements.EVE,
-    announcements.LAST_CALL,
-    announcements.MINUTES,
-    announcements.OUTCOME,
-    announcements.SESSION,
-    briefing.BRIEFING,
-    calls.CALL,
-    calls.CALL_OVER,
-    group_notices.GROUP_VOTE,
-    groups.MANDATE_EXPIRING,
-    groups.NEWS_DUE,
-    groups.REPORT_DUE,
-    groups.REVIEW_DUE,
-    groups.ROLE_VACANT,
-    meetings.ACTION_DUE,
-    meetings.MISSING,
-    meetings.REGISTRATION,
-    votes.FORECAST,
-    votes.VOTE,
-    weekly_news.WEEKLY_NEWS,
+    ActionReminder,
+    CallFollowUp,
+    CallReminder,
+    GroupVoteOpened,
+    MandateRenewalReminder,
+    MandateReviewReminder,
+    MeetingOutcome,
+    MeetingStartReminder,
+    MinutesPublished,
+    MissingItemsReminder,
+    NewsReminder,
+    QuorumReminder,
+    ReportReminder,
+    ScheduledBriefing,
+    SessionStartReminder,
+    SignUpLastCall,
+    SignUpReminder,
+    VacantRoleReminder,
+    VoteReminder,
+    WeeklyGroupNews,
 )
 """The planner sends these at the times in the community file."""
 
 MESSAGE_KINDS: tuple[type[Notification], ...] = (
-    briefing.BRIEFING_AGAIN,
-    briefing.BRIEFING_NOW,
-    calendar_invitations.CALENDAR_INVITATION,
-    calls.CALL_BEGINS,
-    calls.CALL_CHANGED,
-    calls.CALL_MISSED,
-    calls.CALL_NEWS,
-    calls.CALL_REJOINED,
-    calls.SERIES_CHANGED,
-    changes.LINK_CHANGED,
-    changes.MEETING_CHANGED,
-    changes.MEETING_DROPPED,
-    changes.MEETING_MOVED,
-    changes.OPEN_AT_MOVE,
-    changes.SESSION_CHANGED,
-    channel_requests.CHANNEL_ALLOWED,
-    channel_requests.CHANNEL_ASKED,
-    chat_updates.DELETED,
-    chat_updates.SUGGESTED,
-    date_polls.DATE_ASKED,
-    date_polls.DATE_FOUND,
-    elections.CANDIDATE_OUTCOME,
-    elections.ELECTION_CALLED,
-    elections.ELECTION_CANCELLED,
-    elections.ELECTION_DRAFTED,
-    elections.ELECTION_SETTLED,
-    elections.NOMINATED,
-    elections.NOMINEE_ANSWERED,
-    elections.NOT_STANDING,
-    elections.SEAT_OFFERED,
-    elections.SEAT_VACANT,
-    elections.TERM_ENDED,
-    elections.TERM_ENDING,
-    groups.HANDOVER_GROUP,
-    groups.JOINED,
-    groups.MANDATE_ADOPTED,
-    groups.NEWS_ASKED,
-    NEWS_SCHEDULED,
-    ANNOUNCED,
-    groups.NOT_REPRESENTED,
-    groups.REPORT_TROUBLE,
-    groups.REST,
-    groups.ROLE_CHANGED,
-    groups.STANDING_INACTIVE,
-    groups.STANDING_RISK,
-    groups.STANDING_SAID,
-    groups.UPDATE_COPIED,
-    groups.UPDATE_HIDDEN,
-    meetings.SIGNED_OFF,
-    minutes.MINUTES_CORRECTED,
-    votes.MINUTES_COMMENT,
-    minutes.MINUTES_STEP,
-    minutes.ACTION_GIVEN,
-    minutes.ACTION_TAKEN,
-    new_rules.NEW_RULES,
-    new_rules.SETTINGS_LOST,
-    people.ACCOUNT_CLOSED,
-    people.ACCOUNT_ENDED,
-    people.ACTION_OWNERLESS,
-    people.ADMITTED,
-    people.AWAY,
-    people.CLAIM,
-    people.CONFIRMED,
-    people.CONNECTION_CUT,
-    people.DELEGATE,
-    people.ENQUIRY,
-    people.ENQUIRY_REPLY,
-    people.HANDOVER_ORGANISATION,
-    people.LEFT,
-    people.LINK,
-    people.MAIL_CODE,
-    people.MAIL_INVITATION,
-    people.MAIL_SIGN_IN,
-    people.MAIL_WELCOME,
-    people.OFFICE,
-    people.REFUSED_CLAIM,
-    people.SAME_PERSON,
-    people.SECRET_EXPIRES,
-    people.TO_BE_FORGOTTEN,
-    people.WORKSPACE_WAITS,
-    replies.CUT,
-    replies.FILE_LEFT,
-    replies.REPLIED,
-    replies.REPLY_HIDDEN,
-    replies.UNCONFIRMED,
-    routine.FINAL_NOTICE,
-    routine.PUBLISH_NOTICE,
-    unposted.UNPOSTED,
-    votes.CALLED,
-    votes.CERTIFY,
-    votes.CHALLENGED,
-    votes.EXTENDED,
-    votes.HIDDEN,
-    votes.KEY_LOST,
-    votes.LOT,
-    votes.MISSED,
-    votes.NOT_OPENED,
-    votes.NO_RESULT,
-    votes.OBJECTED,
-    votes.OPENING,
-    votes.OWN_RESULT,
-    votes.RECORDED,
-    votes.RESERVE,
-    votes.RESULT,
-    votes.RESUMED,
-    votes.RETRACTED,
-    votes.RULED,
-    votes.SUGGESTED,
-    votes.SUSPENDED,
-    votes.TIE,
-    votes.UNCLEAR,
-    votes.VOIDED,
-    *groups.COME_TO.values(),
+    AbsenceChanged,
+    AccountClosed,
+    AccountDetached,
+    AccountLinkRequested,
+    ActionAssigned,
+    ActionOwnerLeft,
+    ActionUnassigned,
+    AddressCodeMail,
+    AlternateVoted,
+    AnnouncementPosted,
+    BallotRecorded,
+    BriefingCopy,
+    CalendarInvitation,
+    CallBegins,
+    CallChanged,
+    CallDeclined,
+    CallPlanned,
+    CallRejoined,
+    CallSeriesChanged,
+    CandidateNominated,
+    CandidateNotSeconded,
+    CandidateOutcome,
+    ChallengeDecided,
+    ChannelAllowed,
+    ChannelRequested,
+    ClaimConfirmed,
+    ClaimMade,
+    ClaimRefused,
+    ClientSecretExpiring,
+    CommunityRulesChanged,
+    ConnectionCut,
+    ConsensusCallOpened,
+    DatePollClosed,
+    DatePollOpened,
+    DelegateChanged,
+    ElectionCalled,
+    ElectionCancelled,
+    ElectionDrafted,
+    ElectionSettled,
+    EnquiryAnswered,
+    EnquiryReceived,
+    ErasurePlanned,
+    FinalResultsNotice,
+    GroupHandedOver,
+    GroupJoined,
+    GroupRestProposed,
+    GroupRoleChanged,
+    InvitationMail,
+    LateBriefing,
+    MandateAdopted,
+    MeetingCancelled,
+    MeetingChanged,
+    MeetingLinkChanged,
+    MeetingMoved,
+    MeetingMovedWithOpenVotes,
     MessageEdit,
+    MinutesCommented,
+    MinutesCorrected,
+    MinutesStepDue,
+    NewsRequested,
+    NomineeAnswered,
+    ObjectionRaised,
+    ObjectionWithdrawn,
+    OfficeChanged,
+    OrganisationHandover,
+    OrganisationUnrepresented,
+    OwnVoteResult,
+    PersonLeft,
+    PublishMinutesNotice,
+    RemarkCut,
+    RemarkFileNotShared,
+    ReplyHidden,
+    ReplyNotShared,
+    ResultChallenged,
+    ResultToCertify,
+    SamePersonSuspected,
+    ScheduledNewsRequest,
+    SeatOffered,
+    SeatTermEnded,
+    SeatTermEnding,
+    SeatVacated,
+    SessionChanged,
+    SettingsOverruled,
+    SignInMail,
+    SignUpWithdrawn,
+    StandingAtRisk,
+    StandingDecided,
+    StandingLost,
+    TroubleReported,
+    UpdateCopied,
+    UpdateDeleted,
+    UpdateHidden,
+    UpdateReplied,
+    UpdateSuggested,
+    UpdateUnposted,
+    VoteCancelled,
+    VoteClosedInOutage,
+    VoteExtended,
+    VoteKeyLost,
+    VoteNeedsLot,
+    VoteNotOpened,
+    VoteOpened,
+    VoteQuestionUnclear,
+    VoteRemarkHidden,
+    VoteResult,
+    VoteResumed,
+    VoteSuggested,
+    VoteSuspended,
+    VoteTied,
+    VoteWithoutResult,
+    WelcomeMail,
+    WorkspaceAdmitted,
+    WorkspaceWaiting,
+    *COME_TO.values(),
 )
-"""These are sent when something happens, usually with `tell`."""
+"""These are sent when something happens, usually with `Notification.send`."""

@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.domain.expecting import expect
 from bot.domain.people.people import Unreachable
 from bot.domain.prompts.arrivals import Arrival, SendingProgress, Stage, count_arrivals
-from bot.people.prompts import MAIL_INVITATION
+from bot.people.cards.code_mails import InvitationMail
 from bot.people.unreachable import Invited, find_obstacle
 from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
@@ -19,7 +19,7 @@ from bot.prompts.planning import DAY, find_delivery_time, list_schedules
 
 def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, Arrival]:
     tx.read_people(sent)
-    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    invited = tx.deliveries.latest_by_member(InvitationMail.name)
     return {reader: find_arrival(tx, posted, invited) for reader, posted in sent.items()}
 
 
@@ -60,7 +60,7 @@ _INVITED: Mapping[str, Stage] = {
 
 
 def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
-    invited = tx.deliveries.latest_by_member(MAIL_INVITATION.name).values()
+    invited = tx.deliveries.latest_by_member(InvitationMail.name).values()
     stages = dict(_INVITED)
     if BY_MAIL in tx.senders.list_broken():
         stages[PromptState.NEW] = Stage.UNREACHED

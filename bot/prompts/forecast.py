@@ -9,7 +9,7 @@ from datetime import datetime
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
 from bot.domain.prompts.daytime import choose_send_time
-from bot.meetings.prompts import REGISTRATION
+from bot.meetings.sign_up_reminders import SignUpReminder
 from bot.notifications.audience import Recipient, find_return
 from bot.notifications.reminder import History
 from bot.ports import Transaction
@@ -111,7 +111,7 @@ def find_next_invitation(tx: Transaction, *, mails: bool) -> datetime | None:
     """When the next person is asked to sign up for a meeting for the first time."""
     times: list[datetime] = []
     for schedule in list_schedules(tx):
-        if schedule.kind is REGISTRATION:
+        if schedule.kind is SignUpReminder:
             asked = find_history(tx, schedule)
             prompts = _forecast_schedule(tx, schedule, schedule.deadline.at, None, mails=mails)
             times += (prompt.at for prompt in prompts if not asked.get(prompt.member.id))

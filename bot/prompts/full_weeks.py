@@ -9,7 +9,7 @@ from bot.domain.instants import from_local, to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY, MIDNIGHT, find_next_decent
 from bot.domain.prompts.prompts import Prompt
-from bot.meetings.calendar_invitations import CALENDAR_INVITATION
+from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.notifications.notification import MessageEdit
 from bot.notifications.options import Timing
 from bot.ports import Transaction
@@ -38,6 +38,6 @@ def _count_messages(tx: Transaction, member: Member, since: datetime) -> int:
     sent = [one for one in tx.messages.list_sent_to(member.id, LOOKED_AT, _COUNTED) if one[1] >= since]
     waiting = (one.prompt for one in tx.deliveries.list_waiting_for(member.id) if one.prompt.due_at <= tx.now)
     invitations = [
-        p for p in (*waiting, *(prompt for prompt, _ in sent)) if p.kind == CALENDAR_INVITATION.name
+        p for p in (*waiting, *(prompt for prompt, _ in sent)) if p.kind == CalendarInvitation.name
     ]
-    return len(invitations) + len({at for prompt, at in sent if prompt.kind != CALENDAR_INVITATION.name})
+    return len(invitations) + len({at for prompt, at in sent if prompt.kind != CalendarInvitation.name})

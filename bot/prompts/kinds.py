@@ -11,19 +11,21 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
-from bot.elections import prompts as elections
+from bot.elections.cards.notices import CandidateNominated, SeatOffered
 from bot.facts.meetings import is_asked_for, list_delegates
 from bot.facts.page_parts import render_part
 from bot.facts.to_do import find_open_duties
-from bot.groups import prompts as groups
-from bot.groups import unposted
-from bot.groups.news_schedules import NEWS_SCHEDULED
-from bot.meetings import announcements
-from bot.meetings import prompts as meetings
+from bot.groups.cards.news_requests import NewsRequested
+from bot.groups.cards.news_schedules import ScheduledNewsRequest
+from bot.groups.cards.report_messages import ReportReminder
+from bot.groups.unposted import UpdateUnposted
+from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder
+from bot.minutes.cards.actions import ActionReminder
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Position, Timing, ToDo
 from bot.notifications.reminder import Reminder
-from bot.people import prompts as people
+from bot.people.cards.claims import ClaimMade
+from bot.people.cards.corrections import AccountLinkRequested
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
@@ -52,7 +54,7 @@ CHANGE_NOTICES = _list_names_with(Timing.AFTER_CORRECTIONS)
 WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
 ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.to_do is ToDo.ON_DESK)
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question())
-_FOR_NEWS = frozenset({groups.NEWS_ASKED.name, NEWS_SCHEDULED.name, unposted.UNPOSTED.name})
+_FOR_NEWS = frozenset({NewsRequested.name, ScheduledNewsRequest.name, UpdateUnposted.name})
 
 LOOKED_AT = 50
 """How many of a member's latest messages are searched for open questions."""
@@ -178,24 +180,24 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
     meeting = tx.meetings.next()
     if meeting:
         if due.registration:
-            yield _build_prompt(meetings.REGISTRATION, meeting.id, meeting.starts_at, member)
+            yield _build_prompt(SignUpReminder, meeting.id, meeting.starts_at, member)
         elif _is_last_call(tx, meeting, member):
-            yield _build_prompt(announcements.LAST_CALL, meeting.id, meeting.starts_at, member)
+            yield _build_prompt(SignUpLastCall, meeting.id, meeting.starts_at, member)
         for group in due.updates:
-            yield _build_prompt(groups.REPORT_DUE, group.id, meeting.starts_at, member)
+            yield _build_prompt(ReportReminder, group.id, meeting.starts_at, member)
     for action in due.actions:
-        yield _build_prompt(meetings.ACTION_DUE, action.id, action.due_at, member)
+        yield _build_prompt(ActionReminder, action.id, action.due_at, member)
     for candidate in tx.elections.of_member(member.id):
-        asks = elections.SEAT_OFFERED if candidate.seat else elections.NOMINATED
+        asks = SeatOffered if candidate.seat else CandidateNominated
         yield _build_prompt(asks, candidate.id, tx.now, member)
     for claim in due.claims:
-        yield _build_prompt(people.CLAIM, claim.id, tx.now, member)
-    yield _build_prompt(people.LINK, member.id, tx.now, member)
+        yield _build_prompt(ClaimMade, claim.id, tx.now, member)
+    yield _build_prompt(AccountLinkRequested, member.id, tx.now, member)
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
     """Whether a delegate or alternate must hear of a missing sign-up, although no request is open."""
-    is_near = meeting.starts_at <= tx.now or is_asked_for(tx, meeting, announcements.LAST_CALL.name)
+    is_near = meeting.starts_at <= tx.now or is_asked_for(tx, meeting, SignUpLastCall.name)
     return is_near and member.id in list_delegates(tx, member.organisation_id or 0, *Rank)
 
 

@@ -12,10 +12,10 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.addresses import reads_in_chat
 from bot.meetings.calendar_entries import Difference, list_differences
-from bot.meetings.calendar_invitations import CALENDAR_INVITATION, find_difference, read_uid
+from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.meetings.cards.calendar_invitations import add_way_to_answer, build_invitation
 from bot.notifications.notification import RenderContext
-from bot.people.prompts import MAIL_CODE
+from bot.people.cards.code_mails import AddressCodeMail
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
@@ -50,7 +50,7 @@ def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l
         community,
         (*dict.fromkeys(reasons), note),
         is_private=prompts[0].kind in WITH_SECRET,
-        member_id=0 if prompts[0].kind == MAIL_CODE.name else member.id,
+        member_id=0 if prompts[0].kind == AddressCodeMail.name else member.id,
         reply_to=reply_to,
         is_quoted=writer is not None,
     )
@@ -97,8 +97,8 @@ def _find_difference(
 
     A mail that asks something gets none, because mail programs delete it once they have used its invitation.
     """
-    if prompts[0].kind == CALENDAR_INVITATION.name:
-        return find_difference(tx, prompts[0], member)
+    if prompts[0].kind == CalendarInvitation.name:
+        return CalendarInvitation.from_prompt(prompts[0]).find_difference(tx, member)
     if any(prompt.kind in ASKING for prompt in prompts):
         return None
     uids = _list_uids(tx, prompts, member, l10n, url)
@@ -124,7 +124,8 @@ def find_time_after_notice(
     """When to look at an invitation again, if a waiting mail with the same news can take it along."""
     if reads_in_chat(tx, member):
         return None
+    uid = CalendarInvitation.from_prompt(invitation).uid
     for notice in (waiting.prompt for waiting in tx.deliveries.list_waiting_for(member.id)):
-        if read_uid(invitation) in _list_uids(tx, [notice], member, l10n, url):
+        if uid in _list_uids(tx, [notice], member, l10n, url):
             return max(notice.due_at, tx.now) + AFTER_NOTICE
     return None

@@ -13,7 +13,7 @@ from bot.domain.votes.drafts import calculate_close
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
 from bot.facts.routine import find_notice, will_plenary_take
-from bot.meetings.announcements import SESSION
+from bot.meetings.announcements import SessionStartReminder
 from bot.notifications.audience import list_reached
 from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer
@@ -54,7 +54,7 @@ def list_sendings(tx: Transaction, meeting: Meeting, *, mails: bool = True) -> l
     listed = (schedule for schedule in list_schedules(tx) if schedule.kind.label)
     schedules = (schedule for schedule in listed if schedule.kind.belongs_to(tx, schedule.deadline, meeting))
     for sending in (sending for schedule in schedules for sending in _forecast(tx, schedule, mails=mails)):
-        key = sending.kind, None if sending.kind == SESSION.name else sending.first
+        key = sending.kind, None if sending.kind == SessionStartReminder.name else sending.first
         known = merged.get(key, sending)
         merged[key] = replace(known, last=sending.last, readers=known.readers | sending.readers)
     return sorted(merged.values(), key=lambda sending: sending.first)

@@ -53,7 +53,7 @@ class WeeklyGroupNews(Reminder):
             yield from list_recipients(tx, people)
 
     @classmethod
-    def list_channel_groups(cls, tx: Transaction, subject_id: int) -> tuple[int]:
+    def list_channel_groups(cls, _tx: Transaction, subject_id: int) -> tuple[int]:
         return (subject_id,)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -75,6 +75,3 @@ class WeeklyGroupNews(Reminder):
         if ctx.reader.id in list_lead_ids(ctx.tx, group.id):
             return ctx.l10n.text("You get this because you lead {group}.", group=group)
         return ctx.l10n.text("You get this because you take part in {community}.", community=group)
-
-
-WEEKLY_NEWS = WeeklyGroupNews  # alias

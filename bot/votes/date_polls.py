@@ -103,7 +103,3 @@ def tell_date(tx: Transaction, poll: QuickPoll) -> None:
         key = Key.POLL.of(poll.id, "found")
         deadline = min([tx.now + NEWS_FOR, *(at for at in poll.instants.values() if at > tx.now)])
         DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)
-
-
-DATE_ASKED = DatePollOpened  # alias
-DATE_FOUND = DatePollClosed  # alias

@@ -116,6 +116,3 @@ def _say_who_votes(tx: Transaction, vote: Vote, unit: Unit | None, l10n: Localiz
         organisation=unit.name,
         at=vote.closes_at,
     )
-
-
-GROUP_VOTE = GroupVoteOpened  # alias

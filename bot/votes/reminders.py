@@ -6,7 +6,13 @@ from collections.abc import Collection, Iterator
 from datetime import datetime
 
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, build_key, list_occasions, schedule_reader
+from bot.domain.prompts.prompts import (
+    BEGINNING_OF_TIME,
+    Deadline,
+    build_key,
+    list_send_times,
+    schedule_reader,
+)
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts import votes as facts
@@ -91,11 +97,11 @@ class BallotRequest(VoteNotice):
         deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
         zone, hours = ctx.reader.zone, ctx.reader.hours
         planned = [
-            (due.at, build_key(rule, due.occasion, deadline))
+            (time.at, build_key(rule, time, deadline))
             for rule in ctx.tx.community.prompts
             if rule.about == self.name
-            for due in schedule_reader(
-                list_occasions(rule, deadline), deadline, zone, hours, rule.apart, BEGINNING_OF_TIME
+            for time in schedule_reader(
+                list_send_times(rule, deadline), deadline, zone, hours, rule.apart, BEGINNING_OF_TIME
             )
         ]
         return bool(planned) and ctx.key.startswith(max(planned)[1])

@@ -14,8 +14,8 @@ from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
 from bot.ports.record import Epoch
 from bot.votes.cards.officers import VoteSuspended
+from bot.votes.notifying import ask_officers
 from bot.votes.officers import list_openers
-from bot.votes.prompts import ask_officers
 
 GRACE = timedelta(days=1)
 """Overdue timers wait this long, so that people can check first."""

@@ -13,7 +13,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_vote_item, has_missed_item, wake_routine, will_plenary_take
 from bot.ports import Transaction
 from bot.ports.votes import Seals
-from bot.votes import prompts
+from bot.votes import notifying
 from bot.votes.cards.officers import VoteNotOpened
 from bot.votes.officers import list_openers
 from bot.votes.opening import open_vote
@@ -60,4 +60,4 @@ def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
 
 def _leave_to_openers(tx: Transaction, vote: Vote) -> None:
     tx.routine.hold(Routine.OPEN, vote.id)
-    prompts.ask_officers(tx, vote, VoteNotOpened, list_openers(tx, vote), tx.now.isoformat())
+    notifying.ask_officers(tx, vote, VoteNotOpened, list_openers(tx, vote), tx.now.isoformat())

@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING
 from bot.domain.prompts.daytime import find_next_decent
 from bot.domain.prompts.prompts import ASKED
 from bot.home.grammar import NOUNS, Verb
+from bot.notifications.options import Timing
 from bot.prompts.kinds import ASKING, KINDS
 from bot.service.diagnosis.problems import find_problems
 from bot.views import Card, Style, Text
@@ -343,9 +344,9 @@ def a_secretary_who_empties_a_seat_learns_how_to_fill_it(judge: Judge, act: Act)
 def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
     for kind in (KINDS[prompt.kind] for prompt in witnesses.list_prompts(judge.world, message)):
-        if member.wants_fewer and (kind.optional or getattr(kind, "asks_nothing", False)):
+        if member.wants_fewer and (kind.audience.is_optional or getattr(kind, "asks_nothing", False)):
             yield f"despite “fewer”: {kind.name}", message.text
-        if member.has_stopped_mail and message.is_mail and not kind.awaited:
+        if member.has_stopped_mail and message.is_mail and kind.timing is not Timing.URGENT:
             yield f"despite “Stop all mails”: {kind.name}", message.text
 
 
@@ -353,7 +354,8 @@ def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> F
 def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
     for prompt in witnesses.list_prompts(judge.world, message):
-        is_urgent = KINDS[prompt.kind].awake or prompt.deadline < message.at + timedelta(days=4)
+        ignores_hours = KINDS[prompt.kind].overrides("list_awake")
+        is_urgent = ignores_hours or prompt.deadline < message.at + timedelta(days=4)
         decent = find_next_decent(message.at - timedelta(minutes=5), member.zone, member.hours)
         if prompt.kind in ASKING and not is_urgent and decent > message.at:
             yield f"outside the reader's hours: {prompt.kind}", f"{message.at}, {member.zone}, {member.hours}"

@@ -271,8 +271,7 @@ def plan_no_prompt(patch: pytest.MonkeyPatch) -> None:
 
 
 def remind_nobody(patch: pytest.MonkeyPatch, kind: str) -> None:
-    silent = replace(kinds.REMINDERS[kind], readers=lambda *_: [])
-    patch.setitem(kinds.REMINDERS, kind, silent)
+    patch.setattr(kinds.REMINDERS[kind], "recipients", staticmethod(lambda _: []))
 
 
 def remind_late(patch: pytest.MonkeyPatch) -> None:

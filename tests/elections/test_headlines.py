@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.expecting import expect
-from bot.elections import prompts
+from bot.elections.cards.notices import ElectionCalled, ElectionSettled
 from tests.rigs.makers import Makers
 from tests.rigs.office import Office, as_form, read_untouched
 from tests.rigs.outgoing import deliver
@@ -30,7 +30,7 @@ def test_a_call_says_whom_to_elect(office: Office) -> None:
     office.does("Sam", "meeting new “Autumn” date 2026-10-27")
     office.does("Sam", "call-election sag ngo until 2026-10-01")
 
-    card = expect(office.shows("Sam", prompts.ELECTION_CALLED.name, 1, office.now))
+    card = expect(office.shows("Sam", ElectionCalled.name, 1, office.now))
 
     assert card.title == "Elect 3 NGOs to Strategic Advisory Group"
     assert "NGO seat 1" not in str(card)
@@ -46,7 +46,7 @@ def test_a_nomination_names_the_nominator_first(club: Makers) -> None:
 
 
 def test_a_result_names_the_winner_first(club: Makers) -> None:
-    card = expect(club.shows("Sam", prompts.ELECTION_SETTLED.name, 1, club.now))
+    card = expect(club.shows("Sam", ElectionSettled.name, 1, club.now))
 
     assert card.title == "Ana is elected: Treasurer"
 

@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.groups.calls import SERIES_CHANGED
+from bot.groups.cards.call_news import CallSeriesChanged
 from bot.ports import Transaction
 from bot.prompts.kinds import render_afterwards, render_prompt
 from tests.rigs.mail_office import MailOffice
@@ -73,7 +73,7 @@ def test_a_cancellation_comes_with_its_replacement(
 
 def test_an_old_change_does_not_mix_with_a_later_one(post: MailOffice) -> None:
     def redraw_first(tx: Transaction) -> str:
-        prompt = tx.deliveries.list_about(SERIES_CHANGED.list_names(), 1)[0].prompt
+        prompt = tx.deliveries.list_about(CallSeriesChanged.list_names(), 1)[0].prompt
         about = (tx, prompt, tx.people.find_by_name("mia")[0], WORDS("en"), "")
         return lines(expect(render_prompt(*about) or render_afterwards(*about)))
 

@@ -16,8 +16,7 @@ from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import find_timetable, list_agenda_items
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.tasks import list_meeting_tasks
-from bot.minutes.cards.steps import find_next_step
-from bot.minutes.prompts import MINUTES_STEP
+from bot.minutes.cards.steps import MinutesStepDue, find_next_step
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.kinds import render_afterwards
@@ -421,14 +420,14 @@ def test_a_correction_holds_up_publishing_until_it_is_discarded(agreed: HeldMeet
 def test_the_secretary_is_asked_to_send_the_minutes_round_once_a_result_is_final(closed: HeldMeeting) -> None:
     assert closed.told("routine-final")
     closed.passes(days=1)
-    assert "Send it round" in repr(closed.messages(MINUTES_STEP.name)["clerk"])
+    assert "Send it round" in repr(closed.messages(MinutesStepDue.name)["clerk"])
 
 
 def test_a_secretary_who_has_not_got_the_draft_yet_is_not_told_twice(closed: HeldMeeting) -> None:
     closed.passes(days=2)
     closed.office.confirms("clerk", "certify 1")
 
-    told = [name for kind, name, _ in closed.office.do(deliver) if kind == MINUTES_STEP.name]
+    told = [name for kind, name, _ in closed.office.do(deliver) if kind == MinutesStepDue.name]
 
     assert told == ["clerk"]
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from bot.domain.people.people import Member
-from bot.notifications.legacy import tell
-from bot.people.prompts import CONFIRMED
+from bot.people.cards.claims import ClaimConfirmed
 from bot.ports import Address, Deferred
 from bot.views import Card, plain
 from tests.rigs.office import Office
@@ -65,4 +64,4 @@ class Post:
     def tell(self) -> None:
         """Sends something to Ana."""
         key = f"confirmed:{self.office.now}"
-        self.office.do(lambda tx: tell(tx, key, CONFIRMED, self.ana.id, [self.ana.id]))
+        self.office.do(lambda tx: ClaimConfirmed(self.ana.id).send(tx, [self.ana.id], key=key))

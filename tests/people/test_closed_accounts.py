@@ -15,10 +15,9 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Member, Platform, Unreachable
 from bot.facts.people import mention
-from bot.notifications.legacy import tell
+from bot.people.cards.claims import ClaimConfirmed
 from bot.people.closed_accounts import note_account
 from bot.people.code_mails import send_sign_in_link
-from bot.people.prompts import CONFIRMED
 from bot.people.signing_in import sign_in
 from bot.people.workspaces import leave_conversation
 from bot.ports import Address, ConnectionBroken, Gone, Transaction, Uncertain
@@ -333,7 +332,7 @@ def test_a_refused_message_only_closes_a_closed_account(
 ) -> None:
     scene.slack.closed = {"Ivy"} if is_asked else set()
     scene.slack.failures.append(Gone("refused", why))
-    scene.office.do(lambda tx: tell(tx, "hello", CONFIRMED, scene.ivy.id, [scene.ivy.id]))
+    scene.office.do(lambda tx: ClaimConfirmed(scene.ivy.id).send(tx, [scene.ivy.id], key="hello"))
 
     scene.tick()
 

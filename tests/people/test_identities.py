@@ -11,8 +11,8 @@ from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
+from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.organisation_import import load_organisations
-from bot.people.prompts import SAME_PERSON
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
@@ -94,11 +94,13 @@ def test_where_the_list_comes_later_the_secretariat_is_asked_then(office: Office
 
 
 def _asked_whether_same(office: Office) -> list[Prompt]:
-    return office.do(lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SAME_PERSON.name])
+    return office.do(
+        lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SamePersonSuspected.name]
+    )
 
 
 def _card(tx: Transaction, prompt: Prompt) -> Card:
-    card = SAME_PERSON.card and SAME_PERSON.card(
+    card = SamePersonSuspected.card and SamePersonSuspected.card(
         tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"), ""
     )
     assert card

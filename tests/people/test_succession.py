@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member
+from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.organisation_import import load_organisations
-from bot.people.prompts import SAME_PERSON
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
@@ -100,7 +100,7 @@ def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(delegated:
     delegated.do(lambda tx: load_organisations(tx, [row]))
 
     asked = delegated.do(
-        lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SAME_PERSON.name]
+        lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SamePersonSuspected.name]
     )
     assert len(asked) == 1
     delegated.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].data} yes")

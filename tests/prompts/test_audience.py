@@ -13,11 +13,10 @@ import pytest
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.people import IdentityKey, Platform, Unreachable
 from bot.domain.prompts.prompts import Deadline
-from bot.meetings.announcements import MINUTES
+from bot.meetings.announcements import MinutesPublished
 from bot.meetings.planning import plan_meeting
-from bot.meetings.prompts import REGISTRATION
-from bot.notifications.legacy import tell
-from bot.people.prompts import OFFICE
+from bot.meetings.sign_up_reminders import SignUpReminder
+from bot.people.cards.offices import OfficeChanged
 from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped
 from bot.ports import MAIL, Gone, Transaction
@@ -122,10 +121,10 @@ def test_somebody_who_leaves_hears_only_what_is_about_themselves(coming: Coming)
     bo = find_id(coming, "bo")
 
     def leave(tx: Transaction) -> None:
-        tell(tx, "before", REGISTRATION, 1, [bo], deadline=BEGINS)
+        SignUpReminder(1).send(tx, [bo], key="before", deadline=BEGINS)
         tx.people.set(bo, organisation_id=None)
-        tell(tx, "after", REGISTRATION, 1, [bo], deadline=BEGINS)
-        tell(tx, "own", OFFICE, bo, [bo])
+        SignUpReminder(1).send(tx, [bo], key="after", deadline=BEGINS)
+        OfficeChanged(bo).send(tx, [bo], key="own")
         assert [prompt.key.partition(":")[0] for prompt in tx.deliveries.planned] == ["before", "own"]
 
     coming.do(leave)
@@ -139,7 +138,7 @@ def test_the_minutes_go_to_everybody_whom_no_channel_reaches(coming: Coming) -> 
     coming.do(
         lambda tx: tx.conversations.follow(tx.conversations.followers(tx.groups.plenary.id)[0].id, None, ())
     )
-    schedule = Schedule(rule, MINUTES, Deadline(1, BEGINS, BEGINS + DAY), ())
+    schedule = Schedule(rule, MinutesPublished, Deadline(1, BEGINS, BEGINS + DAY), ())
 
     audience = coming.do(lambda tx: list_audience(tx, schedule, {}))
 

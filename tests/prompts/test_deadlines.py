@@ -9,9 +9,8 @@ import pytest
 
 from bot.domain.meetings.meetings import Phase
 from bot.facts.prompts import replan_prompts
-from bot.groups.prompts import REPORT_DUE
+from bot.groups.cards.report_messages import ReportReminder
 from bot.meetings.planning import plan_meeting
-from bot.notifications.legacy import tell
 from bot.ports import Transaction
 from tests.prompts.prompted import DAY, HOUR, Prompted
 from tests.rigs.office import find_group
@@ -129,7 +128,7 @@ def test_what_an_earlier_version_has_sent_is_not_repeated(
     (begins,) = plan(bot, 27)
 
     def send_old(tx: Transaction) -> None:
-        tell(tx, "update-due:40320m", REPORT_DUE, find_group(tx).id, [lea], deadline=begins)
+        ReportReminder(find_group(tx).id).send(tx, [lea], key="update-due:40320m", deadline=begins)
 
     with monkeypatch.context() as old_version:
         old_version.setattr("bot.prompts.planning.list_schedules", lambda _: ())

@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from adapters.mail.render import Mail, Writer
 from bot.domain.expecting import expect
 from bot.domain.prompts.prompts import Prompt
-from bot.prompts.kinds import KINDS, join_cards
+from bot.notifications.notification import RenderContext
+from bot.ports import Transaction
+from bot.prompts.kinds import join_cards, load_notification
 from bot.views import Card, plain
 from tests.prompts.prompted import Prompted
 from tests.rigs.office import WORDS, find_group
+
+
+def render(tx: Transaction, prompt: Prompt, reader: int) -> Card | None:
+    ctx = RenderContext.of(tx, prompt, tx.people.member(reader), WORDS("en"))
+    return load_notification(prompt).render(ctx)
 
 
 def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> Mail:
@@ -16,9 +25,7 @@ def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> Mail:
     cards: list[tuple[Prompt, Card]] = []
     for kind, subject in about:
         prompt = Prompt("", kind, subject, bot.now, bot.now, "", reader)
-        render = KINDS[kind].card
-        assert render
-        card = bot.do(lambda tx: render(tx, prompt, tx.people.member(reader), WORDS("en"), ""))  # noqa: B023
+        card = bot.do(partial(render, prompt=prompt, reader=reader))
         cards.append((prompt, card or WORDS("en").card("Training this week")))
     return Writer(WORDS, "https://wg.test", "UTC").write_mail(join_cards(cards, WORDS("en")))
 
@@ -55,13 +62,12 @@ def test_the_mail_about_a_cancelled_vote_names_no_ballot_because_others_preview_
 def test_only_a_lead_reads_that_they_lead_the_group(bot: Prompted) -> None:
     readers = bot.person("ana", "A", "delegate", roles=("lead",)), bot.person("ben", "B", "delegate")
     prompt = Prompt("", "news", bot.do(find_group).id, bot.now, bot.now, "", 0)
-    explain = KINDS["news"].explain
 
-    said = bot.do(
-        lambda tx: [
-            plain(expect(explain(tx, prompt, tx.people.member(r), WORDS("en"))).spans) for r in readers
-        ]
-    )
+    def explain(tx: Transaction, reader: int) -> str:
+        ctx = RenderContext.of(tx, prompt, tx.people.member(reader), WORDS("en"))
+        return plain(expect(load_notification(prompt).explain(ctx)).spans)
+
+    said = bot.do(lambda tx: [explain(tx, reader) for reader in readers])
 
     assert said == [
         "You get this because you lead Training.",

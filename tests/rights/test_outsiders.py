@@ -132,7 +132,7 @@ def draw_messages(tx: Transaction, reader: str, name: str) -> list[object]:
 
 
 def test_only_messages_about_their_own_account_are_for_anybody() -> None:
-    assert {kind.name for kind in kinds.KINDS.values() if kind.right is Action.HELP} == FOR_ANYBODY
+    assert {kind.name for kind in kinds.KINDS.values() if kind.audience.right is Action.HELP} == FOR_ANYBODY
 
 
 @pytest.mark.parametrize("reader", OUTSIDERS)

@@ -41,7 +41,7 @@ from bot.domain.community import (
 from bot.domain.people.retention import PERIODS
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, Quorum, QuorumOf, Threshold
 from bot.domain.prompts.prompts import LAST_NOTICE
-from bot.groups.prompts import REPORT_DUE
+from bot.groups.cards.report_messages import ReportReminder
 from bot.prompts.kinds import REMINDERS
 
 _CHALLENGE = timedelta(days=5)
@@ -164,7 +164,7 @@ def _add_later_prompts(shape: CommunityShape) -> Iterator[tuple[str, PromptShape
 def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
     whom = REMINDERS[entry.about].whom
     before = entry.before
-    if entry.about == REPORT_DUE.name and all(time > LAST_NOTICE for time in before):
+    if entry.about == ReportReminder.name and all(time > LAST_NOTICE for time in before):
         before = (*before, LAST_NOTICE)  # also for files whose times once counted from the meeting
     return PromptRule(
         slug, entry.about, before, whom, entry.at, entry.apart, entry.afterwards, entry.stops_after

@@ -19,13 +19,12 @@ from bot.domain.votes.remarks import Remark, check_remark, find_right_to_hide
 from bot.facts.votes import read_vote
 from bot.groups.cards.replies import ReplyHidden, name_subject
 from bot.groups.commands.replies import show_reply
-from bot.notifications.legacy import tell
 from bot.requests import Reply
 from bot.views import Form
 from bot.votes import remarks as remark_steps
 from bot.votes.cards import questions, remark_forms
+from bot.votes.cards.notices import VoteRemarkHidden
 from bot.votes.commands.remarks import TEXT, describe_saved, show_remark
-from bot.votes.prompts import HIDDEN
 
 router = Router()
 
@@ -146,7 +145,7 @@ def hide(ctx: Context) -> Reply:
     if update:
         ReplyHidden(update.id, remark.id).send(ctx.tx, author, key=key)
     else:
-        tell(ctx.tx, key, HIDDEN, expect(remark.vote_id), author, str(remark.id))
+        VoteRemarkHidden(expect(remark.vote_id), remark.id).send(ctx.tx, author, key=key)
     ctx.confirm(
         ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
         None if is_gone else ctx.l10n.prose(remark.markdown),

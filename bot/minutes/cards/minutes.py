@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.domain.community import choose_name
 from bot.domain.instants import to_local
 from bot.domain.meetings.minutes import Edition, Erased, Minutes, MinutesState, Part, Version
@@ -34,7 +32,7 @@ from bot.ports import Transaction
 from bot.views import Button, Card, Code, Element, Link, Spans, Style, Text, join_list, join_sentences
 from bot.votes.cards import consensus, endorsements, questions
 from bot.votes.cards.minutes_news import add_corrections
-from bot.votes.cards.notices import render_vote_over
+from bot.votes.cards.notice_bases import render_vote_state
 from bot.votes.cards.remarks import render_discussion
 
 
@@ -322,9 +320,4 @@ class MinutesCorrected(Notification):
         """Shows how the call has ended, once the time for objections is over."""
         minutes = ctx.tx.minutes.get(self.meeting_id)
         calls = list_minutes_calls(ctx.tx, minutes) if minutes else []
-        if not calls:
-            return None
-        prompt = replace(
-            self.to_prompt(ctx.key, ctx.reader.id, ctx.due_at, ctx.deadline), subject_id=calls[-1].id
-        )
-        return render_vote_over(ctx.tx, prompt, ctx.reader, ctx.l10n, ctx.url)
+        return render_vote_state(ctx, calls[-1].id) if calls else None

@@ -51,7 +51,7 @@ class ConnectionCut(Notification):
         return 0, join_key(self.platform.value, self.tenant)
 
     @classmethod
-    def load(cls, subject_id: int, data: str) -> Self:  # noqa: ARG003
+    def load(cls, _subject_id: int, data: str) -> Self:
         platform, tenant = data.split(":", 1)
         return cls(Platform(platform), tenant)
 
@@ -74,7 +74,7 @@ class ClientSecretExpiring(Notification):
         return 0, self.secret_key
 
     @classmethod
-    def load(cls, subject_id: int, data: str) -> Self:  # noqa: ARG003
+    def load(cls, _subject_id: int, data: str) -> Self:
         return cls(data)
 
 

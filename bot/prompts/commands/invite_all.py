@@ -15,9 +15,8 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.people.cards import code_mails as mail_cards
 from bot.people.cards import workspaces
-from bot.people.cards.code_mails import render_invitation
+from bot.people.cards.code_mails import InvitationMail, render_invitation
 from bot.people.code_mails import send_invitation
-from bot.people.prompts import MAIL_INVITATION
 from bot.ports.messenger import BY_MAIL
 from bot.prompts import previews
 from bot.requests import Reply
@@ -65,7 +64,7 @@ def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:
-    invited = ctx.tx.deliveries.latest_by_member(MAIL_INVITATION.name)
+    invited = ctx.tx.deliveries.latest_by_member(InvitationMail.name)
     return sort_invitations(ctx.tx.people.list_without_account(), invited, ctx.now)
 
 

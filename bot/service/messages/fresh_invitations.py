@@ -11,9 +11,8 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Position
-from bot.people.cards.code_mails import add_invitation
+from bot.people.cards.code_mails import InvitationMail, add_invitation
 from bot.people.code_mails import issue_link, make_link
-from bot.people.prompts import MAIL_INVITATION
 from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import PromptState
@@ -61,8 +60,8 @@ def write_invitation(
         cards.append(load_notification(one).render_for_invited(ctx))
     until = tx.now + INVITATION
     card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], until, l10n)
-    key = join_key(MAIL_INVITATION.name, member.id, tx.now)
-    prompt = Prompt(key, MAIL_INVITATION.name, member.id, tx.now, until, "", member.id)
+    key = join_key(InvitationMail.name, member.id, tx.now)
+    prompt = Prompt(key, InvitationMail.name, member.id, tx.now, until, "", member.id)
     return FreshInvitation(member, code, card, prompt)
 
 

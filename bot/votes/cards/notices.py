@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from bot.domain.expecting import expect
-from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.consensus import follows_outage
 from bot.domain.votes.history import RULINGS, StepKind, find_last_step
 from bot.domain.votes.remarks import is_discussed
@@ -200,12 +198,6 @@ def render_with_state(
     tx: Transaction, vote: Vote, l10n: Localizer, title: str, *body: Element | Button
 ) -> Card:
     return questions.render_news(vote, title, l10n, *body, *history.render_state(tx, vote, l10n))
-
-
-def render_vote_over(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
-) -> Card | None:
-    return render_vote_state(RenderContext.of(tx, prompt, member, l10n, url), prompt.subject_id)
 
 
 class VoteQuestionUnclear(ExpiringVoteNotice):

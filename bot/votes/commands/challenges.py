@@ -16,7 +16,7 @@ from bot.facts.routine import wake_routine
 from bot.facts.votes import lock_vote
 from bot.ports import Transaction
 from bot.requests import Reply
-from bot.votes import officers, prompts
+from bot.votes import notifying, officers
 from bot.votes.cards.notices import ChallengeDecided
 from bot.votes.cards.officers import ResultChallenged
 from bot.votes.cards.questions import quote_question
@@ -58,8 +58,8 @@ def challenge(ctx: Context) -> Reply:
     reason = history.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
-    prompts.ask_judges(ctx.tx, vote)
-    prompts.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), readers, unit.id)
+    notifying.ask_judges(ctx.tx, vote)
+    notifying.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), readers, unit.id)
     announce(ctx.tx, vote, ctx.after)
     wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
@@ -169,7 +169,7 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
     people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
     readers = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
     step_number = len(ctx.tx.vote_history.steps(vote.id))
-    prompts.inform_members(ctx.tx, ChallengeDecided(vote.id), readers, step_number)
+    notifying.inform_members(ctx.tx, ChallengeDecided(vote.id), readers, step_number)
 
 
 def _require_certifiable(ctx: Context) -> None:

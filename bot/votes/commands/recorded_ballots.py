@@ -26,7 +26,7 @@ from bot.votes.casting import refuse_not_open, seal_ballot
 from bot.votes.choices import read_choice
 from bot.votes.choosers import choose_vote
 from bot.votes.lookup import find_vote
-from bot.votes.prompts import inform_members
+from bot.votes.notifying import inform_members
 
 router = Router()
 

@@ -17,7 +17,7 @@ from bot.votes.cards.notices import VoteResumed
 from bot.votes.cards.votes import render_vote
 from bot.votes.choosers import choose_vote
 from bot.votes.lookup import find_vote, lock_as_opener
-from bot.votes.prompts import inform_members
+from bot.votes.notifying import inform_members
 
 router = Router()
 

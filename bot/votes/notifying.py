@@ -15,35 +15,13 @@ from bot.facts.prompts import NEWS_FOR
 from bot.notifications.audience import list_people_in
 from bot.notifications.notification import Notification
 from bot.ports import Transaction
-from bot.votes.cards.consensus_notices import ConsensusCallOpened, ObjectionRaised, ObjectionWithdrawn
-from bot.votes.cards.minutes_news import MinutesCommented
+from bot.votes.cards.consensus_notices import ConsensusCallOpened
 from bot.votes.cards.notice_bases import OfficerRequest
-from bot.votes.cards.notices import (
-    AlternateVoted,
-    BallotRecorded,
-    ChallengeDecided,
-    VoteCancelled,
-    VoteClosedInOutage,
-    VoteExtended,
-    VoteQuestionUnclear,
-    VoteRemarkHidden,
-    VoteResumed,
-)
-from bot.votes.cards.officers import (
-    QuorumReminder,
-    ResultChallenged,
-    ResultToCertify,
-    VoteKeyLost,
-    VoteNeedsLot,
-    VoteNotOpened,
-    VoteSuggested,
-    VoteSuspended,
-    VoteTied,
-    VoteWithoutResult,
-)
+from bot.votes.cards.notices import VoteCancelled
+from bot.votes.cards.officers import ResultChallenged
 from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
 from bot.votes.officers import list_judges
-from bot.votes.reminders import VoteOpened, VoteReminder
+from bot.votes.reminders import VoteReminder
 
 
 def ask_for_objections(tx: Transaction, vote: Vote) -> None:
@@ -142,32 +120,3 @@ def inform_members(
     """Sends a message about a vote. Each member gets it once per occasion, whether asked or only informed."""
     vote_id, _ = notice.dump()
     notice.send(tx, (member.id for member in members), key=join_key(notice.name, vote_id, *occasion))
-
-
-OPENING = VoteOpened  # alias
-VOTE = VoteReminder  # alias
-RESULT = VoteResult  # alias
-OWN_RESULT = OwnVoteResult  # alias
-RESERVE = AlternateVoted  # alias
-EXTENDED = VoteExtended  # alias
-MISSED = VoteClosedInOutage  # alias
-RULED = ChallengeDecided  # alias
-VOIDED = VoteCancelled  # alias
-RESUMED = VoteResumed  # alias
-RECORDED = BallotRecorded  # alias
-UNCLEAR = VoteQuestionUnclear  # alias
-HIDDEN = VoteRemarkHidden  # alias
-TIE = VoteTied  # alias
-LOT = VoteNeedsLot  # alias
-NO_RESULT = VoteWithoutResult  # alias
-CERTIFY = ResultToCertify  # alias
-CHALLENGED = ResultChallenged  # alias
-SUSPENDED = VoteSuspended  # alias
-SUGGESTED = VoteSuggested  # alias
-FORECAST = QuorumReminder  # alias
-KEY_LOST = VoteKeyLost  # alias
-NOT_OPENED = VoteNotOpened  # alias
-CALLED = ConsensusCallOpened  # alias
-OBJECTED = ObjectionRaised  # alias
-RETRACTED = ObjectionWithdrawn  # alias
-MINUTES_COMMENT = MinutesCommented  # alias
