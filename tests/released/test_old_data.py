@@ -8,6 +8,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+from bot.prompts.kinds import KINDS
 from tests.released.mailed import Mailed, words_of
 from tests.released.opening import DATABASE, MINUTES, Opened
 from tests.rigs.waiting import until
@@ -43,6 +44,15 @@ def test_the_upgrade_edits_no_message(community: Opened) -> None:
         (known,) = database.execute("SELECT count(*) FROM drawings WHERE digest != ''").fetchone()
     assert known > 5
     assert [call.args["text"] for call in community.slack.calls if call.method == "chat.update"] == []
+
+
+def test_every_stored_notification_is_read_and_written_back_unchanged(upgraded: Opened) -> None:
+    """Keys contain the stored data, so another format would send a reminder twice."""
+    with closing(sqlite3.connect(upgraded.server.folder / DATABASE)) as database:
+        rows = database.execute("SELECT kind, subject_id, unit FROM deliveries").fetchall()
+
+    assert rows
+    assert [(kind, *KINDS[kind].load(*stored).dump()) for kind, *stored in rows] == rows
 
 
 def test_every_fact_still_shows(upgraded: Opened, version: Path) -> None:
