@@ -153,8 +153,8 @@ def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_
     is_major = affects_travel(changed)
     readers = list_informed(tx, meeting, with_declined=is_major) - {actor_id}
     starts_at = _find_first_affected(tx, meeting, changed, after)
-    notice = TIME_TO_TRAVEL if is_major else timedelta(0)
-    MeetingChanged.send_change(tx, meeting.id, before, after, readers, starts_at, notice)
+    lead_time = TIME_TO_TRAVEL if is_major else timedelta(0)
+    MeetingChanged.send_change(tx, meeting.id, before, after, readers, starts_at, lead_time)
     tx.meeting_changes.collect(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
     tx.timers.cancel(key)

@@ -43,12 +43,12 @@ class ChangeNotice(Notification):
         after: Facts,
         readers: Iterable[int],
         starts_at: datetime,
-        notice: timedelta = timedelta(0),
+        lead_time: timedelta = timedelta(0),
     ) -> None:
         """Plans a message about the facts that differ, or adds them to the one that a reader still awaits.
 
         `starts_at` is the earlier of the subject's old and new start. The message waits for corrections only
-        until shortly before it, and for its reader's hours only until `notice` before it.
+        until shortly before it, and for its reader's hours only until `lead_time` before it.
         """
         changed = find_differences(before, after)
         if not changed:
@@ -62,7 +62,7 @@ class ChangeNotice(Notification):
         for reader, facts in heard.items():
             if outdated := find_outdated(facts, after):
                 alike.setdefault(_write_facts(outdated), []).append(reader)
-        deadline = min([starts_at - notice, *(prompt.deadline for prompt in waiting)])
+        deadline = min([starts_at - lead_time, *(prompt.deadline for prompt in waiting)])
         for data, members in alike.items():
             key = join_key(cls.name, subject_id, tx.now, hash_text(data)[:12])
             cls.load(subject_id, data).send(tx, members, key=key, deadline=deadline)

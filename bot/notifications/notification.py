@@ -36,7 +36,7 @@ _PARSERS: dict[object, Callable[[str], object]] = {
     "str": str,
     "int | None": lambda text: int(text) if text else None,
 }
-"""How to read a stored field, by its annotation."""
+"""How to read a stored field, by its annotation. `from __future__ import annotations` makes it a string."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +75,7 @@ class Notification:
     """A kind of private message. Each subclass is a frozen dataclass.
 
     Its first field is the id of its subject, such as a vote. The others are stored in one column.
+    If they are not `int`, `str` or `int | None`, the subclass overrides `dump` and `load`.
     """
 
     __dataclass_fields__: ClassVar[dict[str, Field[Any]]]
@@ -95,6 +96,9 @@ class Notification:
 
     def __init_subclass__(cls) -> None:
         dataclass(frozen=True)(cls)
+        unreadable = [field.name for field in fields(cls)[1:] if field.type not in _PARSERS]
+        if unreadable and not cls.overrides("load"):
+            raise TypeError(f"{cls.__name__} must override `dump` and `load` to store {unreadable}")
 
     # What it says.
 

@@ -17,15 +17,15 @@ class Timing(Enum):
     PUNCTUAL = auto()
     """a reminder at its exact time, which is never moved into the reader's working hours"""
     IN_WORKING_HOURS = auto()
-    """in one message with everything else that is due then. The next four also wait for these hours"""
+    """in its reader's working hours, in one message with everything else that is due then"""
     ALONE_IN_WORKING_HOURS = auto()
-    """as a message of its own"""
+    """in working hours, as a message of its own"""
     VOTE_REQUEST = auto()
-    """before other waiting messages. If it is skipped, it can be planned again while the vote is open"""
+    """in working hours, before other messages. If it is skipped, it can be planned again"""
     AFTER_CORRECTIONS = auto()
-    """after some minutes for further changes. No other message takes it along early; see `ChangeNotice`"""
+    """in working hours, and never before some minutes for further changes have passed; see `ChangeNotice`"""
     UNLESS_WEEK_IS_FULL = auto()
-    """from Friday it can wait until Monday; see `bot.prompts.full_weeks`"""
+    """in working hours, but from Friday it can wait until Monday; see `bot.prompts.full_weeks`"""
 
     @property
     def waits_for_working_hours(self) -> bool:

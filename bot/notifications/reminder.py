@@ -44,7 +44,7 @@ class Reminder(Notification):
     to_do = ToDo.LISTED
 
     whom: ClassVar[str]
-    """the word for its recipients in the community file, such as `leads` or `secretary`"""
+    """the only word that a rule's `whom` may have, such as `leads`. It selects nobody: `recipients` does"""
     label: ClassVar[str] = ""
     """its name under *What Plenary will do* on a meeting's page; without one it is not listed there"""
     asks_nothing: ClassVar[bool] = False

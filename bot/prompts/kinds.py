@@ -54,6 +54,7 @@ CHANGE_NOTICES = _list_names_with(Timing.AFTER_CORRECTIONS)
 WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
 ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.to_do is ToDo.ON_DESK)
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question())
+_ASKING_SOME = frozenset(kind.name for kind in KINDS.values() if kind.overrides("asks_reader"))
 _FOR_NEWS = frozenset({NewsRequested.name, ScheduledNewsRequest.name, UpdateUnposted.name})
 
 LOOKED_AT = 50
@@ -210,7 +211,8 @@ def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:
         *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS),
     )
     for prompt in (*(prompt for prompt, _ in reversed(all_prompts)), *waiting):
-        if prompt.kind in QUESTIONS or load_notification(prompt).asks_reader:
+        asks_reader = prompt.kind in _ASKING_SOME and load_notification(prompt).asks_reader
+        if asks_reader or prompt.kind in QUESTIONS:
             yield prompt
 
 

@@ -19,10 +19,9 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.domain.prompts.daytime import find_next_decent
-from bot.domain.prompts.prompts import ASKED
 from bot.home.grammar import NOUNS, Verb
 from bot.notifications.options import Timing
-from bot.prompts.kinds import ASKING, KINDS
+from bot.prompts.kinds import ASKING, KINDS, load_notification
 from bot.service.diagnosis.problems import find_problems
 from bot.views import Card, Style, Text
 from tests.crowd import auditor, publishing, refused_forms, witnesses
@@ -369,7 +368,7 @@ def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Messag
         if len(times) > len({*times}):
             yield f"twice at once: {prompt.kind}", message.text
         most = sum(len(rule.at) + len(rule.before) for rule in rules if rule.about == prompt.kind)
-        if prompt.kind in ASKING and prompt.data != ASKED and 0 < most < len(times):
+        if prompt.kind in ASKING and not load_notification(prompt).asks_reader and 0 < most < len(times):
             yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
 
 

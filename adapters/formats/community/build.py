@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from adapters.formats.community import values
-from adapters.formats.community.defaults import list_later_prompts, read_usual_phases
+from adapters.formats.community.defaults import list_implicit_rules, read_usual_phases
 from adapters.formats.community.profile_schema import SHORTEST_CALL, ProfileShape, QuorumShape
 from adapters.formats.community.schema import (
     CalendarShape,
@@ -157,7 +157,7 @@ def _build_phases(shape: CommunityShape) -> PhasePlan:
 def _add_later_prompts(shape: CommunityShape) -> Iterator[tuple[str, PromptShape]]:
     own = shape.prompts
     yield from own.items()
-    for slug, rule in list_later_prompts({slug: entry.about for slug, entry in own.items()}, shape.members):
+    for slug, rule in list_implicit_rules({slug: entry.about for slug, entry in own.items()}, shape.members):
         yield slug, PromptShape.model_validate(rule)
 
 

@@ -18,11 +18,11 @@ from bot.domain.spelling import LANGUAGE
 _VOTING_KINDS = frozenset(GroupKind) - {GroupKind.INFORMATION}
 _PHASES = "phases"
 """A file has them in its `calendar`, but the defaults also apply without one."""
-_FIRST_PROMPTS = frozenset({
+_OFF_IF_OMITTED = frozenset({
     "vote", "update", "registration", "missing", "forecast", "action-due", "review-due", "mandate-expiring",
     "role-vacant",
 })  # fmt: skip
-"""The kinds that a file switches off by leaving them out. A file may be older than all the others."""
+"""The kinds that are off if a file's `prompts` omits them. Every other default rule is added."""
 
 
 def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
@@ -108,10 +108,10 @@ def find_voters(tree: dict[str, Any]) -> Voters | None:
     return Voters.SEATS if has_chair and all(rows) else None
 
 
-def list_later_prompts(known: Mapping[str, str], members: Members) -> Iterator[tuple[str, dict[str, Any]]]:
+def list_implicit_rules(known: Mapping[str, str], members: Members) -> Iterator[tuple[str, dict[str, Any]]]:
     """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
     for slug, rule in _read_defaults(is_club=members is Members.PEOPLE)["prompts"].items():
-        if rule["about"] not in {*_FIRST_PROMPTS, *known.values()}:
+        if rule["about"] not in {*_OFF_IF_OMITTED, *known.values()}:
             names = chain([slug], (f"{slug}-{number}" for number in count(2)))
             yield next(name for name in names if name not in known), rule
 
@@ -122,7 +122,7 @@ def list_omitted_prompts(tree: dict[str, Any]) -> list[str]:
     named = {rule["about"] for rule in tree.get("prompts", usual).values()}
     if "meeting" in named:  # its name in older files
         named.add("update")
-    return [rule["about"] for rule in usual.values() if rule["about"] in _FIRST_PROMPTS - named]
+    return [rule["about"] for rule in usual.values() if rule["about"] in _OFF_IF_OMITTED - named]
 
 
 def read_usual_phases(members: Members) -> dict[str, Any]:

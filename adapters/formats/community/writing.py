@@ -9,7 +9,7 @@ from typing import Any
 
 import yaml
 
-from adapters.formats.community.defaults import list_later_prompts
+from adapters.formats.community.defaults import list_implicit_rules
 from adapters.formats.community.logo import write_logo
 from adapters.formats.community.values import write_duration, write_limit, write_share
 from bot.domain.community import (
@@ -44,7 +44,7 @@ def write_community(community: Community) -> str:
 def build_tree(community: Community) -> dict[str, Any]:
     """Every key of a community's file with its value."""
     record = community.record
-    unsent = list_later_prompts(
+    unsent = list_implicit_rules(
         {prompt.slug: prompt.about for prompt in community.prompts}, community.members
     )
     tree = {

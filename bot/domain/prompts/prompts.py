@@ -23,14 +23,11 @@ class Prompt:
     """the `name` of a `Notification` class"""
     subject_id: int
     due_at: datetime
+    """when to send it"""
     deadline: datetime
     data: str = ""
     """the notification's other fields. Only its class reads them"""
     member_id: int | None = None
-
-
-ASKED = "asked"
-"""The `data` of a prompt whose reader has to act, while others are only informed."""
 
 
 BEGINNING_OF_TIME = datetime.min.replace(tzinfo=UTC)
@@ -63,7 +60,7 @@ class Deadline:
     due_before: timedelta = timedelta(0)
     """how long before the end the work is due, if late work is still accepted"""
     held_until: datetime = BEGINNING_OF_TIME
-    """the reminders before this instant become one, which comes then"""
+    """earlier reminders are merged into one at this time, or dropped if another follows soon"""
     unchanged_since: datetime | None = None
     """for work that can also be done later: when its subject last changed. `at` only sets the times"""
 
@@ -174,7 +171,7 @@ def may_remind(rule: PromptRule, deadline: Deadline, time: SendTime, ignored: Co
 
 @lru_cache(maxsize=10_000)
 def find_decent(at: datetime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
-    """The nearest hour that suits the reader, earlier if possible. At night only if no daytime is left."""
+    """The nearest time in the reader's working hours, earlier if possible. Unchanged if none is left."""
     earlier = find_latest_decent(at, zone, hours)
     earliest = max(deadline.runs_from, deadline.held_until)
     if earlier >= earliest:

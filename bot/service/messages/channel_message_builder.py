@@ -1,4 +1,4 @@
-"""Puts a notice for a channel together: the card, the address, and what to store afterwards."""
+"""Builds a message for a channel: the card, the address, and what to store afterwards."""
 
 from __future__ import annotations
 
@@ -22,10 +22,12 @@ BETWEEN_EDITS = timedelta(seconds=1)
 
 
 class TooLate(Exception):
-    """A notice has missed its time, and is left out."""
+    """A channel message has missed its time, and is left out."""
 
 
-def build_notice(tx: Transaction, slot: ChannelMessage, builder: MessageBuilder) -> OutgoingMessage | None:
+def build_channel_message(
+    tx: Transaction, slot: ChannelMessage, builder: MessageBuilder
+) -> OutgoingMessage | None:
     """None until the message that it answers is posted. Raises Refusal if there is nothing to show."""
     if not slot.reference and (is_too_late(tx, slot.key) or has_missed_start(tx, slot.key)):
         raise TooLate

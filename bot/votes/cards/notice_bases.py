@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Self
 
 from bot.domain.profiles import Kind
-from bot.domain.prompts.prompts import ASKED
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.notifications.notification import Notification, RenderContext
@@ -16,6 +15,9 @@ from bot.votes.cards import history, votes
 from bot.votes.cards.consensus import render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
 from bot.votes.cards.results import say_outcome
+
+_ASKED = "asked"
+"""How the outbox stores that a reader has to act, while others are only informed."""
 
 
 class VoteNotice(Notification):
@@ -46,11 +48,11 @@ class OfficerRequest(Notification):
         return self.is_asked
 
     def dump(self) -> tuple[int, str]:
-        return self.vote_id, ASKED if self.is_asked else ""
+        return self.vote_id, _ASKED if self.is_asked else ""
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
-        return cls(subject_id, is_asked=data == ASKED)
+        return cls(subject_id, is_asked=data == _ASKED)
 
 
 def render_vote_state(ctx: RenderContext, vote_id: int) -> Card | None:
