@@ -16,10 +16,11 @@ from adapters.web import submissions
 from adapters.web.pages import meeting as meeting_page
 from bot.domain import policy
 from bot.domain.refusal import NotAllowed, Refusal
+from bot.elections.cards.seats import SeatVacated
 from bot.elections.commands import elections
 from bot.meetings import calendar
 from bot.minutes import drafts, versions
-from bot.people import leaving
+from bot.people.cards.leaving import ActionOwnerLeft, PersonLeft
 from bot.prompts import kinds, planning
 from bot.requests import Args, Reply, Request
 from bot.service import dispatch
@@ -202,7 +203,8 @@ def offer_no_sending(patch: pytest.MonkeyPatch) -> None:
 
 
 def tell_nobody_of_leaving(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(leaving, "tell", lambda *_: None)
+    for kind in (PersonLeft, ActionOwnerLeft, SeatVacated):
+        patch.setattr(kind, "send", lambda *_, **__: None)
 
 
 def let_anybody_read(patch: pytest.MonkeyPatch) -> None:

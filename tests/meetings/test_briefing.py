@@ -9,10 +9,10 @@ import pytest
 
 from adapters.mail.render import Mail, Writer
 from bot.domain.backgrounds import About, Background, Paper, read_papers
+from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.sessions import Session, Sitting
-from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing
@@ -59,8 +59,7 @@ def test_the_mail_has_the_agenda_and_keeps_lists(room: Room) -> None:
 
     def write(tx: Transaction) -> Mail:
         (reader,) = tx.people.find_by_name("lead")
-        prompt = Prompt("", "briefing", room.first.id, tx.now, room.first.starts_at)
-        card = adapt_briefing(tx, prompt, reader, l10n.card("Briefing"), l10n, "")
+        card = adapt_briefing(tx, expect(tx.meetings.get(room.first.id)), reader, l10n.card("Briefing"), l10n)
         return Writer(WORDS, "https://x.test", "UTC").write_mail(card)
 
     mail = room.office.do(write)

@@ -11,6 +11,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
+from bot.notifications.notification import RenderContext
 from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.organisation_import import load_organisations
 from bot.people.signing_in import sign_in
@@ -100,9 +101,8 @@ def _asked_whether_same(office: Office) -> list[Prompt]:
 
 
 def _card(tx: Transaction, prompt: Prompt) -> Card:
-    card = SamePersonSuspected.card and SamePersonSuspected.card(
-        tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"), ""
-    )
+    ctx = RenderContext.of(tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"))
+    card = SamePersonSuspected.from_prompt(prompt).render(ctx)
     assert card
     return card
 
