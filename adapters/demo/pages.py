@@ -219,7 +219,8 @@ def _find_meeting(tx: Transaction) -> datetime | None:
 
 def _write_date(tx: Transaction, l10n: Localizer) -> str:
     """Today, and how far away the meeting is."""
-    meeting, today = read_meeting(tx, MEETING), l10n.weekday(tx.now.date())
+    meeting = read_meeting(tx, MEETING)
+    today = l10n.weekday(tx.now.date())
     if weeks := max(round((meeting.starts_at - tx.now) / timedelta(weeks=1)), 0):
         far = l10n.count("{count} week before the meeting", "{count} weeks before the meeting", weeks)
         return f"{today} · {plain(far)}"

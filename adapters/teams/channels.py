@@ -15,7 +15,9 @@ from adapters.teams.reference import Reference
 from bot.ports import ContentRejected, Gone
 
 KEPT = timedelta(hours=1)
-STANDARD, PRIVATE, SHARED = "standard", "private", "shared"
+STANDARD = "standard"
+PRIVATE = "private"
+SHARED = "shared"
 
 
 @dataclass(frozen=True, slots=True)

@@ -48,7 +48,8 @@ def _read_places(order: str) -> Iterator[tuple[str, str]]:
 
 def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
     """Shows a refusal next to the input that it names or quotes. Empty inputs get a short text."""
-    l10n, refused = reader.l10n, reply.view
+    l10n = reader.l10n
+    refused = reply.view
     if isinstance(refused, views.Card) and not reply.refused:  # the form was not sent yet
         return Fault({}, (views.Text((views.Strong(refused.title),), refused.language), *refused.body))
     empty = [field.name for field in form.inputs if not field.optional and is_empty(field)]

@@ -193,7 +193,8 @@ class Fitter:
 
     def is_first_day(self, words: str) -> bool:
         """Whether it is a first day and not a last one: “from Friday”."""
-        texts, known = split_texts(words), self.ctx.l10n.vocabulary
+        texts = split_texts(words)
+        known = self.ctx.l10n.vocabulary
         return not known.words("beginning").isdisjoint(texts) and known.words("ending").isdisjoint(texts)
 
     def _is_group(self, words: str, command: Command) -> bool:
@@ -207,7 +208,8 @@ class Fitter:
 
     def _is_person(self, words: str) -> bool:
         """Whether it can name somebody. “Keep vote 12 open” and “confirm my seat at the table” do not."""
-        tokens, small = fold_text(words).split(), self.ctx.l10n.vocabulary.words("small")
+        tokens = fold_text(words).split()
+        small = self.ctx.l10n.vocabulary.words("small")
         is_prose = (len(tokens) > 1 and tokens[0] in small) or sum(map(str.islower, words.split())) > 3
         is_sentence = is_prose and not self.ctx.tx.people.find_by_name(words)
         return not (is_sentence or any(map(str.isdecimal, tokens)))
@@ -217,6 +219,7 @@ class Fitter:
 
     def find_dates(self, words: str, *, moves: bool = False) -> tuple[str, ...]:
         """The dates that the words can mean. “A week earlier” is one only if it `moves` something."""
-        ctx, l10n = self.ctx, self.ctx.l10n
+        ctx = self.ctx
+        l10n = self.ctx.l10n
         planned = ctx.now + timedelta(days=365) if moves else None
         return find_dates(words, ctx.now, ctx.member.zone, l10n.vocabulary, l10n.zones_of, planned)

@@ -196,7 +196,8 @@ def _list_options(ctx: Context, param: Param) -> tuple[tuple[str, str], ...]:
 
 
 def ask_for_one_group(ctx: Context, command: Command, slugs: Collection[str]) -> Refusal:
-    refusal, l10n = Refusal("I can do this for one at a time.", remedy="Which do you mean?"), ctx.l10n
+    refusal = Refusal("I can do this for one at a time.", remedy="Which do you mean?")
+    l10n = ctx.l10n
     for group in (group for group in ctx.tx.groups.all() if group.slug in slugs):
         label = f"{l10n.name('verb', command.name).capitalize()} {group.name_in(l10n.language)}"
         args = Args.from_names({"group": group.slug}).to_button()

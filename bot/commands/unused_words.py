@@ -90,7 +90,8 @@ def _split_person(ctx: Context, words: str) -> Split:
 
 def _split_zone(ctx: Context, words: str) -> Split:
     """After a city there may only be its country: “Nairobi, Kenya”."""
-    tokens, zones_of = words.split(), ctx.l10n.zones_of
+    tokens = words.split()
+    zones_of = ctx.l10n.zones_of
     meant = find_zones(words, ctx.now, zones_of)
     for length in range(1, len(tokens) if len(meant) == 1 else 0):
         city, rest = " ".join(tokens[:length]).rstrip(","), " ".join(tokens[length:]).strip("(). ")

@@ -22,7 +22,8 @@ class CallAnswer(CallNotification):
     member_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         call = tx.calls.get(self.call_id)
         if call is None or call.starts_at != ctx.deadline or not call.is_ahead(tx.now):
             return None

@@ -64,7 +64,9 @@ class CallReminder(cards.CallNotification, Reminder):
         return cards.list_group_ids(tx, subject_id)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         call = tx.calls.get(self.call_id)
         if call is None or call.starts_at != ctx.deadline or not call.is_ahead(tx.now):
             return None
@@ -130,7 +132,9 @@ class CallFollowUp(cards.CallNotification, Reminder):
                 yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         call = tx.calls.get(self.call_id)
         if call is None or call.cancelled_at or call.ends_at > tx.now:
             return None

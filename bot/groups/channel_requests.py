@@ -65,7 +65,8 @@ class ChannelRequested(ChannelNotification):
     name = "channel-asked"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         channel = self._find_channel(tx)
         asker = self.find_asker(tx, ctx.deadline)

@@ -40,7 +40,9 @@ class UpdateSuggested(Notification):
     group_id: int | None
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         draft = tx.update_drafts.get(self.draft_id)
         own = list_postable_groups(tx, reader)
         if not (draft and draft.text and own):
@@ -53,7 +55,8 @@ class UpdateSuggested(Notification):
         return render_preview(draft, groups, l10n, note, is_copy, decline)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         draft = tx.update_drafts.get(self.draft_id)
         update = tx.updates.get(draft.update_id) if draft and draft.update_id else None
         if update is None:
@@ -79,7 +82,9 @@ class UpdateDeleted(Notification):
     update_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         update = tx.updates.get(self.update_id)
         if update is None:
             return None

@@ -105,7 +105,9 @@ class UpdateUnposted(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """The proposal again, unless the reader has answered, dropped the text or written another."""
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         draft = tx.update_drafts.find_latest(reader.id)
         if not (draft and draft.id == self.draft_id and draft.text and reader.organisation_id):
             return None

@@ -61,7 +61,8 @@ class MeetingStartReminder(Reminder):
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         """If the briefing or the last call has just told somebody the time, they need no reminder."""
-        tx, deadline = ctx.tx, ctx.deadline
+        tx = ctx.tx
+        deadline = ctx.deadline
         lately = deadline.at - max(ctx.rule.before) - NOT_RESENT_WITHIN / 2
         late = tx.deliveries.list_recent([LateBriefing.name, SignUpLastCall.name], deadline, lately)
         coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
@@ -174,7 +175,8 @@ class MeetingOutcome(Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
-        tx, at = ctx.tx, ctx.deadline.runs_from
+        tx = ctx.tx
+        at = ctx.deadline.runs_from
         meeting = read_meeting(tx, ctx.deadline.subject_id)
         outcomes = (facts.list_motions, facts.list_unopposed, facts.list_decisions)
         has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
@@ -221,7 +223,8 @@ class MinutesPublished(Reminder):
 
         Secretaries need none if Plenary has told them that it will publish these minutes.
         """
-        tx, meeting_id = ctx.tx, ctx.deadline.subject_id
+        tx = ctx.tx
+        meeting_id = ctx.deadline.subject_id
         coming = list_attendees(tx, read_meeting(tx, meeting_id))
         present = list_people_present(tx.attendance.of_meeting(meeting_id))
         involved = {*coming, *present, *list_all_delegates(tx)}

@@ -115,7 +115,8 @@ class SignUpLastCall(Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """Asks until the reader has answered, also while the meeting takes place."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         meeting = read_meeting(tx, self.meeting_id)
         if (
             not meeting.is_ahead(tx.now)
@@ -156,7 +157,8 @@ class SignUpWithdrawn(Notification):
     meeting_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         meeting = read_meeting(tx, self.meeting_id)
         registration = tx.sign_ups.registration(meeting.id, ctx.reader.organisation_id or 0)
         if (
@@ -203,7 +205,9 @@ def _warn_of_lost_vote(ctx: RenderContext, meeting: Meeting) -> Text | None:
 
 def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
     """The card keeps its buttons if only a colleague has answered."""
-    tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+    tx = ctx.tx
+    reader = ctx.reader
+    l10n = ctx.l10n
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at or reader.organisation_id is None:
         return None
@@ -218,7 +222,9 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
 
 def _render_unanswered(ctx: RenderContext, meeting_id: int) -> Card:
     """Says that the meeting is cancelled, has moved or has begun."""
-    tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+    tx = ctx.tx
+    reader = ctx.reader
+    l10n = ctx.l10n
     meeting = read_meeting(tx, meeting_id)
     if meeting.dropped_at:
         return l10n.card(l10n.words("The meeting is cancelled"))

@@ -79,7 +79,8 @@ def plan_mail(tx: Transaction, mail: MailWithSecret, within: timedelta) -> None:
 
 def write_mail(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
     """The address and card of a mail with a new secret, stored as a hash. None after its deadline."""
-    tx, member = ctx.tx, ctx.reader
+    tx = ctx.tx
+    member = ctx.reader
     if tx.now >= ctx.deadline:
         return None
     if not isinstance(mail, AddressCodeMail):
@@ -104,7 +105,9 @@ def issue_link(tx: Transaction, code: str, member: Member, until: datetime, *, i
 
 def _write_sign_in(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
     """A link for signing in. For listed people it also proves their address."""
-    tx, member, l10n = ctx.tx, ctx.reader, ctx.l10n
+    tx = ctx.tx
+    member = ctx.reader
+    l10n = ctx.l10n
     listed = is_only_listed(tx, member)
     invited = not isinstance(mail, SignInMail)
     if invited and not listed:

@@ -59,7 +59,8 @@ class CommunityRulesChanged(ChangeNotice):
     position = Position.FIRST
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         changed = find_outdated(self.heard, _collect_facts(tx.community))
         votes = list(_render_votes(tx, changed, l10n))
         if votes:

@@ -44,7 +44,8 @@ class WeeklyGroupNews(Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
-        tx, deadline = ctx.tx, ctx.deadline
+        tx = ctx.tx
+        deadline = ctx.deadline
         people = tx.memberships.list_joined_before(deadline.subject_id, deadline.runs_from)
         if not people:
             return
@@ -58,7 +59,8 @@ class WeeklyGroupNews(Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """The weeks of a reader's groups come in one message, so they share its room."""
-        tx, reader = ctx.tx, ctx.reader
+        tx = ctx.tx
+        reader = ctx.reader
         updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
         busy = {update.group_id for update in updates if update.member_id != reader.id} | {self.group_id}
         week = collect_week(tx, self.group_id, ctx.deadline)

@@ -126,7 +126,9 @@ class Sender:
 
     async def _deliver(self, messenger: ports.Messenger, outgoing: OutgoingMessage, until: float) -> str:
         """Edits or posts a message. If an earlier attempt may have worked, it looks for its message."""
-        address, card, mark = outgoing.address, outgoing.card, outgoing.mark
+        address = outgoing.address
+        card = outgoing.card
+        mark = outgoing.mark
         if outgoing.reference:
             await self._call_in_time(until, lambda: messenger.edit(address, outgoing.reference, card))
             return outgoing.reference

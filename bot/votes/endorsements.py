@@ -194,7 +194,8 @@ def _refuse_given(ctx: Context) -> None:
 @name_parameter("on")
 def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
-    words, candidates = ctx.text("on"), _list_candidates(ctx.tx, ctx.l10n)
+    words = ctx.text("on")
+    candidates = _list_candidates(ctx.tx, ctx.l10n)
     possible = [
         candidate for candidate in candidates if (candidate.endorsed if withdraws else candidate.latest)
     ]

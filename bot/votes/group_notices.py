@@ -64,7 +64,8 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """An open vote, and who votes for the reader. If that becomes the reader, it is their ballot."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None

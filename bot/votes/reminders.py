@@ -52,7 +52,8 @@ class BallotRequest(VoteNotice):
     """the organisation or person on the roll for whom the reader votes"""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         unit = facts.find_silent_unit(tx, vote, self.unit_id) if vote else None
         if vote is None or unit is None or not facts.is_asked(tx, vote, unit, ctx.reader):
@@ -95,7 +96,8 @@ class BallotRequest(VoteNotice):
         if vote.opened_at is None or is_show_of_hands(ctx.tx, vote):
             return False
         deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
-        zone, hours = ctx.reader.zone, ctx.reader.hours
+        zone = ctx.reader.zone
+        hours = ctx.reader.hours
         planned = [
             (time.at, build_key(rule, time, deadline))
             for rule in ctx.tx.community.prompts
@@ -182,7 +184,8 @@ def list_in_session(tx: Transaction, vote_id: int) -> Collection[int]:
 
 def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> Card | None:
     """What a request says once its reader is not asked any more: the ballot, and later the result."""
-    tx, l10n = ctx.tx, ctx.l10n
+    tx = ctx.tx
+    l10n = ctx.l10n
     vote = tx.votes.get(vote_id)
     unit = tx.rolls.get_unit(vote.id, unit_id) if vote else None
     if vote is None or unit is None:

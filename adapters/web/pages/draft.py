@@ -38,7 +38,8 @@ def routes(site: Site) -> list[Route]:
 
 def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
     """The page of a draft; None if the reader may not change it, or its profile no longer exists."""
-    l10n, reader = visit.l10n, visit.find_asker(tx)
+    l10n = visit.l10n
+    reader = visit.find_asker(tx)
     profile = tx.community.profile(vote.rule.profile)
     if profile is None or not may_change(tx, reader, vote):
         return None

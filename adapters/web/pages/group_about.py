@@ -39,7 +39,8 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     group = find_working_group(tx, slug)
     if group is None:
         return None
-    l10n, mandate = visit.l10n, tx.mandates.get_current(group.id)
+    l10n = visit.l10n
+    mandate = tx.mandates.get_current(group.id)
     objectives = mandate.charter.objectives if mandate else ()
     if not group.entry.purpose:
         objectives = objectives[1:]  # the first is shown as the purpose

@@ -28,7 +28,8 @@ def _list_groups(tx: Transaction, visit: Visit) -> list[Content]:
 
 
 def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
-    l10n, memberships = visit.l10n, tx.memberships.of_group(group.id)
+    l10n = visit.l10n
+    memberships = tx.memberships.of_group(group.id)
     units = len(find_represented(memberships))
     votes = len(tx.votes.open_in(group.id)) if visit.sees else 0
     is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)

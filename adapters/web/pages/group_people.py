@@ -98,7 +98,8 @@ def _list_options(
 
 
 def _describe_person(tx: Transaction, person: Member, held: Roles, visit: Visit) -> Content:
-    l10n, main = visit.l10n, find_main_role(held)
+    l10n = visit.l10n
+    main = find_main_role(held)
     others = (label_choice(role, l10n) for role in sorted(held & IN_CHARGE) if role is not main)
     vote = l10n.words("does not vote") if held & WITHOUT_VOTE else ""
     facts = (*others, name_organisation(tx, person.organisation_id), vote)

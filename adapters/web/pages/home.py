@@ -72,7 +72,8 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
 
 def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     """A member's home page. `others` are open votes that need nothing from them."""
-    member, l10n = expect(visit.member), visit.l10n
+    member = expect(visit.member)
+    l10n = visit.l10n
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
     tasks = render_part(lambda: list_tasks(tx, l10n, mails=mails), []) if visit.runs else []

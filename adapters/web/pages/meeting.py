@@ -204,7 +204,8 @@ def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content 
 
 def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
     """The card “For you”; None once the meeting is over, and for people without an organisation."""
-    member, l10n = visit.member, visit.l10n
+    member = visit.member
+    l10n = visit.l10n
     if member is None or member.organisation_id is None or not meeting.is_ahead(tx.now):
         return None
     answer = find_own_answer(tx, meeting, member)

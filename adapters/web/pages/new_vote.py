@@ -115,7 +115,9 @@ def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[str, Conta
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     """Everything that the reader can start, and their drafts. The forms keep the group in the query."""
-    member, l10n, open_to = expect(visit.member), visit.l10n, list_doors(tx, visit)
+    member = expect(visit.member)
+    l10n = visit.l10n
+    open_to = list_doors(tx, visit)
     decides = DECIDE in open_to
     group = visit.query.get("group", "")
     come_from = f"?{urlencode({'group': group})}" if group else ""

@@ -47,7 +47,8 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Content:
-    member, l10n = expect(visit.member), visit.l10n
+    member = expect(visit.member)
+    l10n = visit.l10n
     is_simple = tx.community.is_of_people and not is_file
     return {
         "sections": [
@@ -82,7 +83,8 @@ def _find_time(row: StoredRow) -> datetime | None:
 
 def _name_place(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
     """The group, organisation, meeting or vote to which an entry belongs."""
-    values, l10n = row.values, visit.l10n
+    values = row.values
+    l10n = visit.l10n
     places = []
     if "vote_id" in values:
         places.append(l10n.words("vote {number}", number=values["vote_id"]))
@@ -119,7 +121,8 @@ def _write_value(value: Any) -> str:  # noqa: ANN401 - the value of any column
 
 def _write_data(tx: Transaction, visit: Visit) -> str:
     """The same data as JSON. Each kind has its purpose and the date of its erasure."""
-    member, l10n = expect(visit.member), visit.l10n
+    member = expect(visit.member)
+    l10n = visit.l10n
     sections = [
         {
             "kind": kind.value,

@@ -81,7 +81,8 @@ def describe_person(tx: Transaction, member: Member, visit: Visit) -> Content:
 
 
 def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit: Visit) -> Content:
-    l10n, organisation = visit.l10n, entry.organisation
+    l10n = visit.l10n
+    organisation = entry.organisation
     delegate = find_delegate(tx, organisation)
     facts = (
         choose_name(tx.community.kind(organisation.kind).names, l10n.language),

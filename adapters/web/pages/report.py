@@ -75,7 +75,8 @@ def _find_open_meeting(tx: Transaction, group: Group) -> Meeting | None:
 
 def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | None:
     """The group's report for the next meeting and the one before; None if there is neither."""
-    l10n, meeting = visit.l10n, _find_open_meeting(tx, group)
+    l10n = visit.l10n
+    meeting = _find_open_meeting(tx, group)
     past = reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.last()
     previous = tx.updates.find_report(group.id, past.id) if past else None
     earlier = {"previous": previous, "previous_month": _name_month(past, l10n) if past else ""}

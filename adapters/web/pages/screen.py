@@ -81,7 +81,9 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
 
 def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """A result with the figures that the vote's secrecy allows."""
-    l10n, outcome, figures = visit.l10n, expect(vote.result), find_shown_figures(tx, vote)
+    l10n = visit.l10n
+    outcome = expect(vote.result)
+    figures = find_shown_figures(tx, vote)
     is_motion = vote.rule.kind is Kind.MOTION
     result: Content = {
         "question": say_question(vote.rule, l10n),

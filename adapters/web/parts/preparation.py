@@ -60,7 +60,9 @@ def _describe_sending(sending: Sending, visit: Visit) -> Plan:
 
 
 def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]:
-    l10n, phases, minutes = visit.l10n, find_phases(tx, meeting), tx.minutes.get(meeting.id)
+    l10n = visit.l10n
+    phases = find_phases(tx, meeting)
+    minutes = tx.minutes.get(meeting.id)
 
     def write(*days: datetime) -> str:
         return format_days(days[0], days[-1], visit.zone, l10n.language)

@@ -255,7 +255,8 @@ def read_part_heading(heading: str) -> str:
 
 def repeats_name(cell: str, parts: str) -> bool:
     """Whether a cell has these parts of a name, as “Reyes, Dr Ana” has, but not “Ana Reyes Consulting”."""
-    words, wanted = set(_list_words(cell)), set(_list_words(parts))
+    words = set(_list_words(cell))
+    wanted = set(_list_words(parts))
     is_unspaced = "".join(cell.split()) in ("".join(parts.split()), "".join(reversed(parts.split())))
     return is_unspaced or (wanted <= words and vocabulary.ORGANISATION_WORDS.isdisjoint(words - wanted))
 

@@ -91,7 +91,8 @@ class ElectionCalled(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """Lists no candidates, so that a nomination does not edit everybody's message."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         election = tx.elections.get(self.election_id)
         if election is None or not is_nominating(election, tx.now):
             return None
@@ -136,7 +137,8 @@ class CandidateNominated(Notification):
     candidate_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         candidate = tx.elections.candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         if candidate.consent is not Consent.ASKED or not is_nominating(election, tx.now):
@@ -189,7 +191,8 @@ class NomineeAnswered(CandidateNotice):
     """the seat that they held or were offered, if any"""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         candidate = tx.elections.candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         person = tx.people.member(candidate.member_id)
@@ -217,7 +220,8 @@ class SeatOffered(Notification):
     candidate_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         candidate = tx.elections.candidate(self.candidate_id)
         if candidate.consent is not Consent.ASKED or not facts.is_vacant(tx, candidate.seat):
             return None
@@ -246,7 +250,8 @@ class CandidateNotSeconded(Notification):
     candidate_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         candidate = tx.elections.candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         headline = l10n.text(
@@ -269,7 +274,8 @@ class CandidateOutcome(CandidateNotice):
     name = "candidate-outcome"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         candidate = tx.elections.candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         if election.state is not ElectionState.SETTLED or candidate.consent is not Consent.ACCEPTED:
@@ -297,7 +303,8 @@ class ElectionDrafted(ElectionNotice):
     name = "election-drafted"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         election = tx.elections.get(self.election_id)
         if election is None or election.state is not ElectionState.VOTING:
             return None
@@ -331,7 +338,8 @@ class ElectionCancelled(Notification):
     election_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         election = tx.elections.get(self.election_id)
         if election is None:
             return None
@@ -345,7 +353,8 @@ class ElectionSettled(ElectionNotice):
     audience = Audience(right=Action.ADMINISTER)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         election = tx.elections.get(self.election_id)
         if election is None or election.state is not ElectionState.SETTLED:
             return None

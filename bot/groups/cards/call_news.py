@@ -32,7 +32,9 @@ class CallPlanned(calls.CallNotification):
     """in ISO format. Only earlier versions set it, because they also sent this kind when a call was moved"""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         call = tx.calls.get(self.call_id)
         if call is None or call.ends_at <= tx.now:
             return None
@@ -107,7 +109,8 @@ class CallSeriesChanged(CallChangeNotice):
     name = "series-changed"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         series = tx.calls.get_series(self.subject_id)
         outdated = find_outdated(self.heard, list_series_facts(series)) if series else {}
         if series is None or not outdated or self._is_overtaken(ctx, series.id):
@@ -179,7 +182,8 @@ def _describe_replacement(tx: Transaction, call: Call | None, l10n: Localizer) -
 
 def _render_changed(ctx: RenderContext, call: Call, outdated: Facts) -> Card | None:
     """None if it was cancelled and planned again for the same time."""
-    tx, l10n = ctx.tx, ctx.l10n
+    tx = ctx.tx
+    l10n = ctx.l10n
     new = _find_replacement(tx, call)
     if new and new.starts_at.isoformat() == outdated.get("start", call.starts_at.isoformat()):
         return None
@@ -213,7 +217,8 @@ def _describe_earlier_times(written: str, series: Series, l10n: Localizer) -> Te
 
 def _render_old_news(ctx: RenderContext, call_id: int) -> Card | None:
     """After its first call, the message of a series names no date, so that it needs no further edit."""
-    tx, l10n = ctx.tx, ctx.l10n
+    tx = ctx.tx
+    l10n = ctx.l10n
     series = tx.calls.get_series(call_id)
     if series is None:
         return calls.render_outcome(ctx, call_id)

@@ -134,7 +134,8 @@ class GroupJoined(GroupNotice):
     name = "joined"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         if list_held_roles(tx, group.id, ctx.reader.id):
             return render_welcome(

@@ -155,7 +155,8 @@ class GroupRestProposed(GroupNotice):
     audience = Audience(right=Action.REST_GROUP, if_away=IfAway.HOLD)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         proposed = find_group_life(tx, group).rest_proposal(tx.now)
         if proposed is None:
@@ -184,7 +185,8 @@ class GroupStateNotice(GroupNotice):
     state: ClassVar[GroupState]
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         if group.state is not self.state:
             return None

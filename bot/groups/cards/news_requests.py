@@ -125,7 +125,8 @@ def render_request_over(ctx: RenderContext) -> Card:
 
 
 def _explain_end(ctx: RenderContext) -> Text:
-    tx, l10n = ctx.tx, ctx.l10n
+    tx = ctx.tx
+    l10n = ctx.l10n
     group_ids = tx.memberships.list_group_ids(ctx.reader.id)
     posted = tx.updates.of_organisation(ctx.reader.organisation_id or 0, ctx.due_at)
     ours = [update for update in posted if update.group_id in group_ids and update.posted_at <= ctx.deadline]

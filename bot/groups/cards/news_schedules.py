@@ -36,7 +36,9 @@ class ScheduledNewsRequest(Notification):
     group_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         schedule = tx.news_schedules.get(group.id)
         if schedule is None or tx.now >= ctx.deadline:

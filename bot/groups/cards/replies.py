@@ -133,7 +133,9 @@ class UpdateReplied(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """The replies of others, from the first one until the message became due."""
-        tx, reader, l10n = ctx.tx, ctx.reader, ctx.l10n
+        tx = ctx.tx
+        reader = ctx.reader
+        l10n = ctx.l10n
         update = tx.updates.get(self.update_id)
         if update is None or update.withdrawn_at is not None:
             return None
@@ -197,7 +199,8 @@ class ReplyHidden(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """It does not repeat the hidden words. *Edit* shows them to their author."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         reply = tx.remarks.get(self.reply_id)
         if reply is None or not reply.hidden or reply.withdrawn_at:
             return None

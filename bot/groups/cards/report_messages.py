@@ -63,7 +63,8 @@ class ReportReminder(GroupLeadReminder):
         return is_for_next_meeting(tx, deadline)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         meeting = find_meeting_at(tx, ctx.deadline)
         group = tx.groups.get(self.group_id)
         held = list_roles(tx, group, ctx.reader)
@@ -85,7 +86,8 @@ class ReportReminder(GroupLeadReminder):
 
     def render_expired(self, ctx: RenderContext) -> Card:
         """Shows the report in place of the request, or says why it is no longer needed."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         meeting = _find_asked_meeting(ctx)
         report = tx.updates.find_report(self.group_id, meeting.id) if meeting else None
         if report:
@@ -230,7 +232,8 @@ class UpdateCopied(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """The card does not repeat the words itself."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         update = tx.updates.get(self.update_id)
         if update is None or update.withdrawn_at is None:
             return None

@@ -62,7 +62,8 @@ class MandateReviewReminder(GroupMandateReminder):
                 yield Deadline(group.id, due, due + REVIEWED_WITHIN, unchanged_since=due)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         due = find_group_life(tx, group).unreviewed_since(tx.now)
         if due is None:
@@ -92,7 +93,8 @@ class MandateRenewalReminder(GroupMandateReminder):
                 yield Deadline(group.id, BEGINNING_OF_TIME, over_at)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         life = find_group_life(tx, group)
         if life.mandate is None or group.state not in ACTIVE_STATES or not life.is_to_be_renewed(tx.now):

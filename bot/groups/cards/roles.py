@@ -81,7 +81,8 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
     name = "unrepresented"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         organisation = tx.organisations.get(self.organisation_id)
         if organisation.id in find_represented(tx.memberships.of_group(group.id)):

@@ -54,7 +54,8 @@ def _list_recent(tx: Transaction) -> Iterator[Meeting]:
 def list_events(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *, link: bool) -> list[Event]:
     """An event for each session, with the link for taking part if `link` is set."""
     numbers = {session.id: number for number, session in number_sessions(tx, meeting)}
-    title, sites = l10n.title(meeting), tx.sites.of_meeting(meeting.id)
+    title = l10n.title(meeting)
+    sites = tx.sites.of_meeting(meeting.id)
     online = meeting.link if link else ""
 
     def build_event(session: Session) -> Event:

@@ -48,7 +48,8 @@ class FinalResultsNotice(Notification):
     vote_ids: tuple[int, ...]
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         votes = [vote for vote in self._list_votes(tx) if is_announced(tx, Routine.FINAL, vote.id)]
         if not votes:
             return None
@@ -65,7 +66,8 @@ class FinalResultsNotice(Notification):
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         votes = [vote for vote in self._list_votes(tx) if vote.state in COUNTED_STATES]
         if not votes:
             return None
@@ -94,7 +96,8 @@ class PublishMinutesNotice(Notification):
     meeting_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         if not is_announced(tx, Routine.PUBLISH, self.meeting_id):
             return None
         number = str(self.meeting_id)

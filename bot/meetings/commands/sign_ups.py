@@ -299,7 +299,8 @@ def sign_off(ctx: Context) -> Reply:
 def _confirm_signing_off(
     ctx: Context, meeting: Meeting, organisation: Organisation, attendees: list[int]
 ) -> None:
-    l10n, names = ctx.l10n, [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
+    l10n = ctx.l10n
+    names = [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
     intro = [
         l10n.text(
             "{organisation} then has no vote at {meeting}, and none of its people is expected.",

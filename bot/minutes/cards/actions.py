@@ -63,7 +63,8 @@ class OwnActionMessage(Notification):
     action_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         action = tx.actions.get(self.action_id)
         if action is None or action.done_at or action.member_id != ctx.reader.id or not has_owner(tx, action):
             return None

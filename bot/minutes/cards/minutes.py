@@ -280,7 +280,8 @@ def link_published(tx: Transaction, l10n: Localizer, url: str) -> list[Element]:
 
 
 def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
-    name, meeting = name_minutes(tx, l10n), read_meeting(tx, minutes.meeting_id)
+    name = name_minutes(tx, l10n)
+    meeting = read_meeting(tx, minutes.meeting_id)
     if name == l10n.words("Minutes"):
         return l10n.say("Do you agree with the minutes of {meeting}?", meeting=meeting)
     return l10n.say("Do you agree with the {note} of {meeting}?", note=name, meeting=meeting)
@@ -302,7 +303,8 @@ class MinutesCorrected(Notification):
     version: int | None
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         minutes = tx.minutes.get(self.meeting_id)
         calls = list_minutes_calls(tx, minutes)[-1:] if minutes else []
         if minutes is None or not calls or not vote_facts.is_open(tx, calls[0]):

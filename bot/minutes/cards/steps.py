@@ -193,7 +193,8 @@ class MinutesStepDue(Notification):
     meeting_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         minutes = tx.minutes.get(self.meeting_id)
         meeting = tx.meetings.get(self.meeting_id)
         state = read_minutes_state(tx, minutes) if minutes else None

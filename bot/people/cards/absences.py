@@ -57,7 +57,8 @@ class AbsenceChanged(Notification):
     member_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         absent = tx.people.member(self.member_id)
         until = absent.find_absence_end(tx.now)
         if until is None:

@@ -26,7 +26,8 @@ class AccountClosed(Notification):
     member_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         person = tx.people.member(self.member_id)
         if not is_in_question(tx, person):
             return None

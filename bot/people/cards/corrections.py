@@ -70,7 +70,8 @@ class SamePersonSuspected(Notification):
     other_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         first = tx.people.member(self.member_id)
         other = tx.people.member(self.other_id)
         return l10n.card(

@@ -29,7 +29,8 @@ class EnquiryReceived(Notification):
     enquiry_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         enquiry = tx.enquiries.get(self.enquiry_id)
         if enquiry is None or not enquiry.text or enquiry.replied_by is not None:
             return None

@@ -123,7 +123,8 @@ class ErasurePlanned(Notification):
     member_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         erasure = tx.erasures.get(ctx.reader.id)
         if erasure is None or erasure.done_at or erasure.due_at != ctx.deadline:
             return None

@@ -120,7 +120,8 @@ def _find_plan(ctx: Context) -> Absence | None:
 
 def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
     """A length counts from the first day, and a weekday is the one after it: “from Monday until Friday”."""
-    zone, known = ctx.member.zone, ctx.l10n.vocabulary
+    zone = ctx.member.zone
+    known = ctx.l10n.vocabulary
     until = put_off(words, since, ctx.now, zone)
     later = find_dates(ctx.words.get("until", ""), since, zone, known) if until <= since else ()
     if later and (meant := read_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):

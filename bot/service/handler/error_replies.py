@@ -28,7 +28,8 @@ def answer_refusal(refusal: Refusal, l10n: Localizer) -> Reply:
     cause, more = l10n.split_phrase(refusal.phrase)
     title = "".join(span for span in cause if isinstance(span, str))
     if len(title) > LONGEST_TITLE or not all(isinstance(span, str) for span in cause):
-        title, more = l10n.words("That did not work"), l10n.phrase(refusal.phrase)
+        title = l10n.words("That did not work")
+        more = l10n.phrase(refusal.phrase)
     body: list[Text | Actions] = [l10n.paragraph(*more, style=Style.NOTICE)] if more else []
     if refusal.remedy:
         body.append(l10n.paragraph(*l10n.phrase(refusal.remedy)))

@@ -38,7 +38,8 @@ def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> li
     background = tx.backgrounds.get(About.VOTE, vote.id)
     if not background:
         return []
-    text, papers = l10n.prose(background.text), background.papers
+    text = l10n.prose(background.text)
+    papers = background.papers
     excerpt = text.cut(lines=3, characters=300)
     elements: list[Element] = [
         *([excerpt] if background.text else []),

@@ -39,7 +39,8 @@ class ConsensusCallOpened(ExpiringVoteNotice):
     timing = Timing.VOTE_REQUEST
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
@@ -82,7 +83,8 @@ class ObjectionRaised(ObjectionNotice):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """Shows one objection, so that later ones do not change everybody's message."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None

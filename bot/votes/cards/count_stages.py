@@ -64,7 +64,8 @@ def _describe_transfer(rule: Rule, stage: Stage, l10n: Localizer) -> str:
     transfer = stage.transfer
     if transfer is None:
         return l10n.words("first preferences.")
-    option, votes = name_options(rule, [transfer.candidate], l10n), _write_votes(transfer.votes, l10n)
+    option = name_options(rule, [transfer.candidate], l10n)
+    votes = _write_votes(transfer.votes, l10n)
     if transfer.why is TransferReason.SURPLUS:
         return l10n.words("the surplus of {option}, {votes}, is transferred.", option=option, votes=votes)
     return l10n.words("{option} is excluded. Votes transferred: {votes}.", option=option, votes=votes)

@@ -53,7 +53,8 @@ def render_state(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element,
 
 
 def render_reruns(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
-    origin, after = render_origin(tx, vote, l10n), tx.vote_history.rerun_as(vote.id)
+    origin = render_origin(tx, vote, l10n)
+    after = tx.vote_history.rerun_as(vote.id)
     if after is None or read_vote(tx, after).state is VoteState.DRAFT:
         return origin
     return (*origin, l10n.text("Run again as vote {number}.", Style.MUTED, number=after))

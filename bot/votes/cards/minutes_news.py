@@ -74,7 +74,8 @@ class MinutesCommented(Notification):
     remark_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         remark = tx.remarks.get(self.remark_id)
         if remark is None or remark.vote_id is None or not remark.stands:
             return None

@@ -31,7 +31,8 @@ class AlternateVoted(VoteNotice):
     unit_id: str
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         acting = facts.find_casting_unit(tx, vote, ctx.reader.id) if vote else None
         if vote is None or acting is None:
@@ -70,7 +71,8 @@ class VoteExtended(ExpiringVoteNotice):
     """counted from 1; None in old messages, which show the latest extension"""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         steps = facts.list_extensions(tx, vote) if vote else ()
         if vote is None or not steps:
@@ -208,7 +210,8 @@ class VoteQuestionUnclear(ExpiringVoteNotice):
     remark_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         remark = tx.remarks.get(self.remark_id)
         if vote is None or remark is None or not remark.stands or not is_discussed(vote):

@@ -79,7 +79,8 @@ class VoteWithoutResult(OfficerRequest, ExpiringVoteNotice):
     name = "no-result"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
             return None
@@ -98,7 +99,8 @@ class ResultToCertify(OfficerRequest, ExpiringVoteNotice):
     to_do = ToDo.ON_DESK
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         if vote is None or not facts.is_ready_to_certify(tx, vote):
             return None
@@ -113,7 +115,8 @@ class ResultChallenged(OfficerRequest, ExpiringVoteNotice):
     name = "challenged"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         waiting = list_open_challenges(tx.vote_history.steps(self.vote_id)) if vote else ()
         if vote is None or not waiting:
@@ -142,7 +145,8 @@ class VoteSuspended(OfficerRequest):
     to_do = ToDo.LISTED
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         if (
             vote is None
@@ -179,7 +183,8 @@ class VoteSuggested(ExpiringVoteNotice):
     to_do = ToDo.LISTED
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != ctx.reader.id:
             return None
@@ -224,7 +229,8 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         """Only the secretariat may know who has not voted."""
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
             return None

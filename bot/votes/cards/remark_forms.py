@@ -10,7 +10,8 @@ from bot.views import Element, Form, Paragraph
 
 
 def build_reason_field(l10n: Localizer) -> Paragraph:
-    label, limit = l10n.words("Add a reason"), LONGEST[RemarkKind.REASON]
+    label = l10n.words("Add a reason")
+    limit = LONGEST[RemarkKind.REASON]
     return Paragraph("reason", label, "", _explain_reason(l10n), optional=True, limit=limit, shaped=True)
 
 

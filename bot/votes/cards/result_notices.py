@@ -21,7 +21,8 @@ class ResultNotice(VoteNotice):
     """The result of a vote, with the reader's own ballot."""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        tx, l10n = ctx.tx, ctx.l10n
+        tx = ctx.tx
+        l10n = ctx.l10n
         vote = read_vote(tx, self.vote_id)
         if vote.state not in (*COUNTED_STATES, VoteState.VOID) or vote.result is None:
             return None
