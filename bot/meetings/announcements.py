@@ -167,8 +167,11 @@ class MeetingOutcome(Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        meetings = [*tx.meetings.upcoming()]
         last = tx.meetings.last()
-        for meeting in dict.fromkeys([*([last] if last else []), *tx.meetings.upcoming()]):
+        if last and last not in meetings:
+            meetings.insert(0, last)
+        for meeting in meetings:
             at = facts.find_outcome_time(tx, meeting)
             if tx.now < at + NEWS_FOR:
                 yield Deadline(meeting.id, at, at + NEWS_FOR)
