@@ -18,7 +18,6 @@ from bot.groups.announcing import AnnouncementPosted
 from bot.groups.apologies import CallDeclined, CallRejoined
 from bot.groups.calls import CallBegins, CallFollowUp, CallReminder
 from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
-from bot.groups.cards.hidden_updates import UpdateHidden
 from bot.groups.cards.joining import GroupJoined
 from bot.groups.cards.lifecycle import COME_TO, GroupRestProposed
 from bot.groups.cards.mandates import MandateAdopted
@@ -36,6 +35,7 @@ from bot.groups.cards.reviews import MandateRenewalReminder, MandateReviewRemind
 from bot.groups.cards.role_changes import GroupRoleChanged
 from bot.groups.cards.roles import GroupHandedOver, OrganisationUnrepresented, VacantRoleReminder
 from bot.groups.cards.standing import StandingAtRisk, StandingDecided, StandingLost
+from bot.groups.cards.updates import UpdateHidden
 from bot.groups.channel_requests import ChannelAllowed, ChannelRequested
 from bot.groups.chat_updates import UpdateDeleted, UpdateSuggested
 from bot.groups.unposted import UpdateUnposted

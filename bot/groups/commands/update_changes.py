@@ -20,8 +20,8 @@ from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
 from bot.groups import publishing
 from bot.groups.cards import updates as cards
-from bot.groups.cards.hidden_updates import UpdateHidden
 from bot.groups.cards.reports import render_text
+from bot.groups.cards.updates import UpdateHidden
 from bot.groups.commands import reports
 from bot.groups.commands.announcing import authorise_announcing
 from bot.groups.commands.new_update import (
