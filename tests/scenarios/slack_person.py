@@ -85,9 +85,13 @@ class SlackPerson:
         """Presses *More* in the open modal, and reads it."""
         return tidy(self.slack.text_of(self._unfold().content))
 
+    def wait_for_modal(self) -> View:
+        """The modal in front. It may open only after Slack has got the answer to a command."""
+        return until(lambda: self.slack.modals(self.team, self.user))[-1]
+
     def _unfold(self) -> View:
         """The open modal with all its inputs."""
-        front = self.slack.modals(self.team, self.user)[-1]
+        front = self.wait_for_modal()
         if "More" in labels(front.blocks):
             self.client.press(self.user, front, "More")
             until(lambda: "More" not in labels(front.blocks))

@@ -92,9 +92,7 @@ def test_a_table_is_posted_from_the_menu_and_survives_an_edit_in_the_form(
     slack.presses("Post it", "June")
 
     slack.says(f"edit {authors.list_updates()[-1].id}")
-    inputs = (
-        block["element"] for block in stage.slack.modals(TEAM, slack.user)[-1].blocks if "element" in block
-    )
+    inputs = (block["element"] for block in slack.wait_for_modal().blocks if "element" in block)
     shown = next(element["initial_value"] for element in inputs if element["type"] == "rich_text_input")
     slack.client.submit(slack.user, values={"text": json.loads(json.dumps(shown).replace("120", "121"))})
 

@@ -123,10 +123,12 @@ def test_a_late_file_joins_a_preview_or_is_named_as_left_out(stage: Town, author
 
 
 def test_a_removed_file_leaves_its_update_and_nothing_else_changes(stage: Town, authors: Authors) -> None:
-    message = mention(authors, "update training: The list is ready.", files=[SALARIES, PRICES])
     slack = authors.slack
+    seen = len(slack.private())
+    message = mention(authors, "update training: The list is ready.", files=[SALARIES, PRICES])
+    read_answers(authors, seen)
     slack.says("edit 1")
-    (form,) = stage.slack.modals(TEAM, slack.user)
+    form = slack.wait_for_modal()
     shown = next(block["element"]["initial_value"] for block in form.blocks if block["type"] == "input")
     slack.client.submit(slack.user, values={"text": json.loads(json.dumps(shown).replace("ready", "final"))})
     assert "salaries" in list_texts(authors)[0]
@@ -181,6 +183,7 @@ def test_every_way_to_post_keeps_the_name_of_somebody_who_is_no_member(stage: To
     slack.says("update training: <@U0NADIA|nh1987> teaches in March.", raw=True)
     post_from_menu(authors, "<@U0NADIA> teaches in April.")
     slack.says("update training")
+    slack.wait_for_modal()
     slack.client.submit(slack.user, values={"text": write_rich(nadia, " teaches in May.")})
     slack.client.close(slack.user)
     post_from_menu(authors, "", attachments=[paste_table(("Who", "When"), (write_rich(nadia), "June"))])
