@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -10,7 +10,7 @@ from sqlalchemy import Insert, Select, Update, bindparam, case, delete, func, or
 
 from bot.domain.votes.quick_polls import Answers, QuickPoll, count_answers
 from store.schema.people import members
-from store.schema.votes import quick_answers, quick_counts, quick_polls
+from store.schema.votes import quick_additions, quick_answers, quick_counts, quick_polls
 from store.statements.queries import among, read_row, upsert
 from store.statements.sql import Sql
 from store.statements.subject import Subject
@@ -31,6 +31,7 @@ class QuickPolls(Subject):
         several: bool = False,
         most_choices: int | None = None,
         anonymous: bool = False,
+        allows_additions: bool = False,
         dates: bool = False,
         group_id: int | None = None,
     ) -> QuickPoll:
@@ -43,6 +44,7 @@ class QuickPolls(Subject):
             "several": several,
             "most_choices": most_choices,
             "anonymous": anonymous,
+            "allows_additions": allows_additions,
             "dates": dates,
             "opened_at": self._sql.now,
             "closes_at": closes_at,
@@ -57,19 +59,46 @@ class QuickPolls(Subject):
             self._sql.insert(quick_counts, poll_id=poll.id, option=option, people=people)
 
     def change(self, poll: QuickPoll) -> None:
-        """Stores its question, options and close. `lock` it first."""
-        wording = {"question": poll.question, "options": list(poll.options), "dates": poll.dates}
+        """Stores what an edit can change, and deletes the answers for removed options. `lock` it first."""
         self._sql.update(
-            quick_polls, poll.id, closes_at=poll.closes_at, rewordings=poll.rewordings, **wording
+            quick_polls,
+            poll.id,
+            question=poll.question,
+            options=list(poll.options),
+            dates=poll.dates,
+            rewordings=poll.rewordings,
+            allows_additions=poll.allows_additions,
+            closes_at=poll.closes_at,
         )
+        self._delete_removed(poll)
         self._sql.execute(delete(quick_counts).filter_by(poll_id=poll.id))
         self._store_counts(poll, self.answers(poll.id))
+
+    def _delete_removed(self, poll: QuickPoll) -> None:
+        present = poll.by_number
+        additions = delete(quick_additions).filter_by(poll_id=poll.id)
+        self._sql.execute(additions.where(quick_additions.c.option.not_in([*present])))
+        for member_id, choices in self.answers(poll.id).items():
+            own = {"poll_id": poll.id, "member_id": member_id}
+            kept = [number for number in choices if number in present]
+            if not kept:
+                self._sql.execute(delete(quick_answers).filter_by(**own))
+            elif len(kept) < len(choices):
+                self._sql.execute(update(quick_answers).filter_by(**own).values(choices=kept))
+
+    def note_addition(self, poll_id: int, option: int, member_id: int | None) -> None:
+        """Stores that somebody other than the author has added an option."""
+        self._sql.insert(quick_additions, poll_id=poll_id, option=option, member_id=member_id)
+
+    def list_additions(self, poll_id: int) -> Mapping[int, int | None]:
+        """The numbers of the options that others have added, each with its member if that is stored."""
+        return {row.option: row.member_id for row in self._sql.rows_by(quick_additions.c.poll_id, poll_id)}
 
     def withdraw(self, poll_id: int) -> None:
         """Erases its words and answers. The row stays, so that its messages can say what happened."""
         self.close(poll_id)
         self._sql.update(quick_polls, poll_id, withdrawn_at=self._sql.now, question="", options=[])
-        for table in (quick_answers, quick_counts):
+        for table in (quick_additions, quick_answers, quick_counts):
             self._sql.execute(delete(table).filter_by(poll_id=poll_id))
 
     def lock(self, poll_id: int) -> None:
@@ -108,10 +137,15 @@ class QuickPolls(Subject):
             _read_poll, select(quick_polls).where(is_near, _IS_SHOWN).order_by(polls.id.desc()).limit(limit)
         )
 
-    def close(self, poll_id: int) -> None:
+    def close(self, poll_id: int, *, is_by_secretary: bool = False) -> None:
         """Ends a poll now, unless it has ended."""
         still_open = update(quick_polls).where(quick_polls.c.id == poll_id, quick_polls.c.closed_at.is_(None))
-        self._sql.execute(still_open.values(closed_at=self._sql.now))
+        self._sql.execute(still_open.values(closed_at=self._sql.now, is_closed_by_secretary=is_by_secretary))
+
+    def reopen(self, poll: QuickPoll) -> None:
+        """Opens a closed poll again until its `closes_at`. `lock` it first."""
+        self._sql.update(quick_polls, poll.id, closed_at=None, is_closed_by_secretary=False)
+        self.change(poll)
 
     def answers(self, poll_id: int) -> Answers:
         query = select(quick_answers.c.member_id, quick_answers.c.choices)

@@ -84,6 +84,11 @@ class DatePollClosed(DatePollNotice):
     reason = gettext_noop("You asked this question.")
 
     def render(self, ctx: RenderContext) -> Card | None:
+        poll = ctx.tx.quick_polls.get(self.poll_id)
+        is_reopened = poll is not None and poll.is_open(ctx.tx.now)
+        return None if is_reopened else self._render_poll(ctx)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
         return self._render_poll(ctx)
 
 
@@ -100,6 +105,6 @@ def ask_for_date(tx: Transaction, poll: QuickPoll) -> None:
 def tell_date(tx: Transaction, poll: QuickPoll) -> None:
     """Sends the result to the person who asked, if the time has run out."""
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
-        key = Key.POLL.of(poll.id, "found")
+        key = Key.POLL.of(poll.id, "found", poll.closes_at.isoformat())
         deadline = min([tx.now + NEWS_FOR, *(at for at in poll.instants.values() if at > tx.now)])
         DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)

@@ -138,6 +138,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "lots": Holding(),
     "quick_polls": Holding(Kept.WORK, words="question options"),
     "quick_answers": _erased_with_member(Kept.WORK, codes="choices"),
+    "quick_additions": Holding(Kept.WORK),
     "quick_counts": Holding(),
     "subjects": Holding(codes="subject"),
     # other tools

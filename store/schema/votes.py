@@ -208,6 +208,8 @@ quick_polls = table(
     Column("most_choices", Integer),
     instant_if_any("withdrawn_at"),
     Column("rewordings", Integer, nullable=False, server_default="0"),
+    Column("allows_additions", Flag, nullable=False, server_default="0"),
+    Column("is_closed_by_secretary", Flag, nullable=False, server_default="0"),
     numbered=True,
 )
 
@@ -221,8 +223,18 @@ quick_answers = table(
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True, index=True),
     Column("choices", Json, nullable=False),
     instant("at"),
+    Index("ix_quick_answers_choices", "poll_id", "choices", "member_id"),
     keyed=True,
 )
+
+quick_additions = table(
+    "quick_additions",
+    Column("poll_id", Id, ForeignKey("quick_polls.id"), primary_key=True),
+    Column("option", Integer, primary_key=True),
+    Column("member_id", Id, ForeignKey("members.id"), index=True),
+    keyed=True,
+)
+"""The options that somebody other than the author has added. An anonymous poll does not store who."""
 
 quick_counts = table(
     "quick_counts",

@@ -72,6 +72,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             command: {"-": Row((str(world.poll),), EVERYONE)}
             for command in ("unanswer", "answers", "editpoll", "endpoll", "deletepoll", "repoll")
         },
+        "addoption": {"-": Row((str(world.poll), "White"), EVERYONE)},
+        "reopenpoll": {"-": Row((str(world.poll), "closes", "in 2d"), EVERYONE)},
         "language": {"-": Row(("fr",), EVERYONE)},
         "web": {"-": Row((), EVERYONE)},
         "link": {"-": Row((), EVERYONE)},

@@ -86,6 +86,7 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
         "Plan the call (A)",
         "Plan the call (C)",
         "Who answered",
+        "Reopen",
         "Delete the poll",
     ]
     assert "2026-09-19" in str(as_form(led.presses("ana", result, "Plan the call (C)")))

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import unicodedata
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from bot.domain.refusal import Refusal, phrase
@@ -16,6 +17,9 @@ SHORTEST, LONGEST = timedelta(minutes=1), timedelta(days=90)
 MOST_OPTIONS = 20
 NOTICE = timedelta(days=1)
 """How long before its first date a poll closes, if there is enough time."""
+
+REMOVED = ""
+"""Takes the place of a removed option, so that the others keep their numbers."""
 
 Answers = Mapping[int, tuple[int, ...]]
 """The options that each member chose, numbered from 1."""
@@ -46,11 +50,20 @@ class QuickPoll:
     """when it was deleted. It then has no question, options or answers"""
     rewordings: int = 0
     """how often an edit has changed what its buttons mean"""
+    allows_additions: bool = False
+    """whether anybody may add an option"""
+    is_closed_by_secretary: bool = False
+    """whether a secretary has closed somebody else's poll early"""
+
+    @property
+    def by_number(self) -> Mapping[int, str]:
+        """The options by their numbers, without the removed ones."""
+        return {number: text for number, text in enumerate(self.options, 1) if text != REMOVED}
 
     @property
     def limit(self) -> int | None:
         """`most_choices`, if there are more options than that."""
-        return self.most_choices if self.most_choices and self.most_choices < len(self.options) else None
+        return self.most_choices if self.most_choices and self.most_choices < len(self.by_number) else None
 
     def write_answer(self, option: int) -> tuple[str, ...]:
         """The arguments of an option's button. They say which wording its reader has seen."""
@@ -60,12 +73,11 @@ class QuickPoll:
     def repeats(self, other: QuickPoll) -> bool:
         """Whether it asks the same group the same, in the same way."""
         is_worded_alike = (self.question, self.options) == (other.question, other.options)
-        has_same_rules = (self.several, self.limit, self.anonymous) == (
-            other.several,
-            other.limit,
-            other.anonymous,
-        )
-        return is_worded_alike and has_same_rules and self.group_id == other.group_id
+        return is_worded_alike and self._settings == other._settings and self.group_id == other.group_id
+
+    @property
+    def _settings(self) -> tuple[object, ...]:
+        return self.several, self.limit, self.anonymous, self.allows_additions
 
     def is_open(self, now: datetime) -> bool:
         return self.closed_at is None and now < self.closes_at
@@ -73,13 +85,13 @@ class QuickPoll:
     @property
     def instants(self) -> Mapping[int, datetime]:
         """The options that are instants, by their numbers."""
-        options = enumerate(self.options if self.dates else (), 1)
+        options = self.by_number.items() if self.dates else ()
         return {number: datetime.fromisoformat(text) for number, text in options if text[0].isdecimal()}
 
     def list_possible(self, now: datetime) -> list[int]:
         """The numbers of the options, without dates that have passed while it was open."""
         past = {number for number, at in self.instants.items() if at <= (self.closed_at or now)}
-        return [number for number in range(1, len(self.options) + 1) if number not in past]
+        return [number for number in self.by_number if number not in past]
 
     def list_winners(self, counts: Sequence[int], now: datetime) -> list[int]:
         """The numbers of the possible options that most people chose."""
@@ -95,7 +107,7 @@ def choose_close(now: datetime, dates: Iterable[datetime]) -> datetime:
 
 def check_options(options: Sequence[str]) -> tuple[str, ...]:
     """The options without repeats; refuses too few, too many and too long ones."""
-    different = {" ".join(option.split()).casefold(): " ".join(option.split()) for option in options}
+    different = {_fold_option(option): " ".join(option.split()) for option in options}
     names = tuple(option for option in different.values() if option)
     if len(names) < 2:
         raise Refusal("A poll needs at least two options.")
@@ -110,10 +122,29 @@ def check_options(options: Sequence[str]) -> tuple[str, ...]:
     return names
 
 
+def _fold_option(option: str) -> str:
+    return unicodedata.normalize("NFKC", " ".join(option.split())).casefold()
+
+
+def add_options(poll: QuickPoll, options: Sequence[str]) -> QuickPoll:
+    """The poll with those of the options that it does not have yet."""
+    present = poll.by_number.values()
+    known = set(map(_fold_option, present))
+    new = [option for option in check_options((*present, *options)) if _fold_option(option) not in known]
+    return replace(poll, options=(*poll.options, *new))
+
+
+def remove_options(poll: QuickPoll, numbers: Collection[int]) -> QuickPoll:
+    options = (REMOVED if number in numbers else text for number, text in enumerate(poll.options, 1))
+    return replace(poll, options=tuple(options))
+
+
 def change_answer(poll: QuickPoll, before: Sequence[int], option: int, now: datetime) -> tuple[int, ...]:
     """The answer after a press. The same press again changes nothing, because people press twice."""
     if not 1 <= option <= len(poll.options):
         raise Refusal("This poll has no such option.")
+    if option not in poll.by_number:
+        raise Refusal("This option was removed.")
     if option not in poll.list_possible(now):
         raise Refusal("This date has passed.")
     if poll.dates and not {*before, option} <= poll.instants.keys():  # “none of these” excludes the dates

@@ -75,6 +75,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
             _build_box("several", l10n.words("Several answers allowed"), values),
             Line("limit", l10n.words("Most answers per person"), values.get("limit", ""), optional=True),
             _build_box("anonymous", l10n.words("Show no names"), values),
+            _build_box("additions", l10n.words("Anybody may add an option"), values),
         ),
         l10n.words("Ask"),
         l10n.language,
@@ -83,7 +84,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
                 "The group sees it at once. For a decision, ask the lead or the secretariat.", Style.MUTED
             ),
         ),
-        folded=tuple(name for name in ("several", "limit", "anonymous") if not values.get(name)),
+        folded=tuple(name for name in ("several", "limit", "anonymous", "additions") if not values.get(name)),
     )
 
 

@@ -8,24 +8,25 @@ from datetime import datetime
 from string import ascii_uppercase
 
 from bot import views
-from bot.commands.access import Asker, has_right
+from bot.commands.access import Asker
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.instants import read_instant
-from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.drafts import split_link
-from bot.domain.votes.quick_polls import QuickPoll
+from bot.domain.votes.quick_polls import MOST_OPTIONS, QuickPoll
 from bot.domain.votes.votes import Vote
 from bot.facts.people import mention
 from bot.facts.votes import find_shown_figures
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.votes.cards.poll_options import name_addition
 from bot.votes.cards.questions import render_link
 from bot.votes.new_votes import list_askable_groups
+from bot.votes.poll_rights import may_end_poll, may_reopen
 
 MOST_BUTTONS = 5
 
@@ -50,7 +51,13 @@ def render_poll(
     else:
         body.append(_render_result(poll, counts, people, tx.now, l10n))
     if people:
-        body.append(views.Chart("", tuple(zip(_list_labels(poll), counts, strict=True)), l10n.language))
+        body.append(
+            views.Chart(
+                "",
+                tuple(bar for bar in zip(_list_labels(poll), counts, strict=True) if bar[0]),
+                l10n.language,
+            )
+        )
     if poll.is_open(tx.now):
         body.append(_render_footer(tx, poll, people, l10n))
     else:
@@ -80,7 +87,7 @@ def render_wording(poll: QuickPoll, l10n: Localizer) -> views.Card:
 
 def render_options(poll: QuickPoll, l10n: Localizer) -> views.Text:
     dates = poll.instants
-    options = (views.Moment(dates[n]) if n in dates else text for n, text in enumerate(poll.options, 1))
+    options = (views.Moment(dates[n]) if n in dates else text for n, text in poll.by_number.items())
     return l10n.paragraph(*_join_spans(options, " · "))
 
 
@@ -141,7 +148,9 @@ def render_answers(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> views.C
     """Who chose what. An anonymous poll shows only the numbers."""
     answers = tx.quick_polls.answers(poll.id)
     pairs: list[tuple[str, views.Spans]] = []
-    for number, label in enumerate(_list_labels(poll), 1):
+    additions = tx.quick_polls.list_additions(poll.id)
+    for number in poll.by_number:
+        label = name_addition(tx, _list_labels(poll)[number - 1], additions.get(number), l10n)
         people = [
             tx.people.member(member_id).name for member_id, numbers in answers.items() if number in numbers
         ]
@@ -171,6 +180,8 @@ def _render_buttons(
         for number in poll.list_possible(tx.now)
     )
     more = _build_menu(tx, poll, reader, l10n)
+    if poll.allows_additions and len(poll.by_number) < MOST_OPTIONS:
+        more = (l10n.button("Add an option", "addoption", str(poll.id), form=True), *more)
     if len(options) <= MOST_BUTTONS:
         return (views.Actions((*options, *more)),)
     names = "" if is_charted or poll.dates else " · ".join(poll.options)
@@ -200,6 +211,8 @@ def _build_menu(
         buttons.append(l10n.button("Take back my answer", "unanswer", number))
     elif _can_repeat(tx, poll, reader):
         buttons.append(l10n.button("Ask again", "repoll", number))
+    if not is_open and may_reopen(tx, poll, None if reader is None else tx.people.member(reader)):
+        buttons.append(l10n.button("Reopen", "reopenpoll", number, form=True))
     if is_open and reader in (None, poll.asker_id):
         buttons.append(l10n.button("Edit", "editpoll", number, form=True))
     if is_open and may_end:
@@ -207,11 +220,6 @@ def _build_menu(
     if may_end:
         buttons.append(l10n.button("Delete the poll", "deletepoll", number))
     return tuple(replace(button, style=views.Style.MUTED) for button in buttons)
-
-
-def may_end_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
-    """Its author and the secretaries can close or delete a poll."""
-    return member.id == poll.asker_id or has_right(tx, member, Action.ADMINISTER)
 
 
 def _render_result(

@@ -10,7 +10,7 @@ from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.votes.quick_polls import QuickPoll, change_answer
+from bot.domain.votes.quick_polls import LONGEST, QuickPoll, change_answer
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
@@ -58,7 +58,11 @@ def may_see_poll(ctx: Context, poll: QuickPoll) -> bool:
     if poll.group_id is not None and ctx.is_allowed(Action.ADMINISTER):
         return True
     here = ctx.tx.conversations.get(ctx.request.conversation)
-    return (here is not None and poll.conversation_id == here.id) or is_in_poll(ctx.tx, poll, ctx.member)
+    if (here is not None and poll.conversation_id == here.id) or is_in_poll(ctx.tx, poll, ctx.member):
+        return True
+    if here is None or ctx.request.conversation.personal:
+        return False
+    return here.id in ctx.tx.slots.conversations_showing(Key.POLL.of(poll.id))
 
 
 def find_open_poll(ctx: Context) -> QuickPoll:
@@ -181,12 +185,13 @@ def repoll(ctx: Context) -> Reply:
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         before.question,
-        before.options,
-        ctx.now + (before.closes_at - before.opened_at),
+        [*before.by_number.values()],
+        ctx.now + min(before.closes_at - before.opened_at, LONGEST),
         conversation_id=here,
         several=before.several,
         most_choices=before.most_choices,
         anonymous=before.anonymous,
+        allows_additions=before.allows_additions,
         group_id=before.group_id,
     )
     return post_poll(ctx, poll)

@@ -61,14 +61,12 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     several = limit > 1 if limit else bool(ctx.text("several")) or are_dates(ctx, options)
     most_choices = limit if limit > 1 else None
     anonymous = bool(ctx.text("anonymous"))
+    allows_additions = bool(ctx.text("additions"))
     closes_at = read_close(ctx, options)
     for earlier in list_just_asked(ctx):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
-        has_flags = (earlier.several, earlier.most_choices, earlier.anonymous) == (
-            several,
-            most_choices,
-            anonymous,
-        )
+        flags = (earlier.several, earlier.most_choices, earlier.anonymous, earlier.allows_additions)
+        has_flags = flags == (several, most_choices, anonymous, allows_additions)
         is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
         if is_alike and content == (question, checked, group_id, here):
             return Reply(cards.render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
@@ -81,6 +79,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         several=several,
         most_choices=most_choices,
         anonymous=anonymous,
+        allows_additions=allows_additions,
         dates=bool(dates),
         group_id=group_id,
     )
@@ -94,6 +93,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         ctx.l10n.paragraph(" · ".join(options)),
         ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
         ctx.muted("Anonymous") if anonymous else ctx.muted("Names are shown"),
+        ctx.muted("Anybody may add an option") if allows_additions else None,
         ctx.muted("It closes {at}.", at=closes_at),
         yes=ctx.l10n.words("Start the poll"),
     )
@@ -129,7 +129,10 @@ def find_conversation(ctx: Context) -> int:
 
 
 def plan_close(ctx: Context, poll: QuickPoll) -> None:
-    ctx.tx.timers.set(join_key("quick-poll", poll.id), TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+    """Sets the poll's timer, also if that has fired before the poll was reopened."""
+    key = join_key("quick-poll", poll.id)
+    ctx.tx.timers.cancel(key)
+    ctx.tx.timers.hasten(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
 
 
 def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
@@ -162,16 +165,18 @@ def _is_led_by_reader(ctx: Context, group: Group) -> bool:
 SEVERAL = Param("several", Takes.FLAG, "Several answers allowed", optional=True, after="--several", rare=True)
 LIMIT = Param("limit", Takes.WORD, "Most answers per person", optional=True, after="--limit", rare=True)
 ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after="--anonymous", rare=True)
+ADDITIONS = Param(
+    "additions", Takes.FLAG, "Anybody may add an option", optional=True, after="--add-options", rare=True
+)
+SETTINGS = (SEVERAL, LIMIT, ANONYMOUS, ADDITIONS)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """The form for the people of this conversation, or for a straw poll if it has a group."""
     if not values.get("group"):
-        return build_form(
-            ctx, replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, SEVERAL, LIMIT, ANONYMOUS)), values
-        )
+        return build_form(ctx, replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, *SETTINGS)), values)
     options = replace(OPTIONS, optional=not values.get("question"))
-    flags = (flag for flag in (SEVERAL, LIMIT, ANONYMOUS) if values.get(flag.name))
+    flags = (flag for flag in SETTINGS if values.get(flag.name))
     command = replace(
         ctx.command, params=(GROUP, QUESTION, options, CLOSES, *flags), submit=gettext_noop("Preview")
     )
@@ -202,9 +207,7 @@ def _require_askable_group(ctx: Context) -> None:
         replace(QUESTION, optional=True),
         OPTIONS,
         CLOSES,
-        SEVERAL,
-        LIMIT,
-        ANONYMOUS,
+        *SETTINGS,
     ),
     title="Ask quickly",
     submit="Start the poll",
@@ -255,7 +258,7 @@ def _looks_for_date(ctx: Context) -> bool:
 
 def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequence[str]) -> list[Button]:
     """The button that asks the group's people in place of a draft, if a button can hold the words."""
-    settings = {p.name: ctx.text(p.name) for p in (CLOSES, SEVERAL, LIMIT, ANONYMOUS) if ctx.text(p.name)}
+    settings = {p.name: ctx.text(p.name) for p in (CLOSES, *SETTINGS) if ctx.text(p.name)}
     values = {"group": group.slug, "question": question, "options": "\n".join(options), **settings}
     if sum(map(len, values.values())) > LONGEST_ARGUMENT:
         return []
@@ -274,7 +277,7 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.SEE,
     summary="Ask the people of a group something quickly",
     example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
-    params=(GROUP, QUESTION, OPTIONS, CLOSES, SEVERAL, LIMIT, ANONYMOUS),
+    params=(GROUP, QUESTION, OPTIONS, CLOSES, *SETTINGS),
     title="Ask quickly",
     hidden=True,
     submit="Start the poll",
@@ -316,7 +319,9 @@ def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
 
 def _fits_flags(ctx: Context, straw: Profile) -> bool:
     """Whether a straw poll under these rules does what the flags ask for. A quick poll always does."""
-    if ctx.text("limit") or (ctx.text("anonymous") and straw.secrecy is Secrecy.OPEN):
+    if ctx.text("limit") or ctx.text("additions"):
+        return False
+    if ctx.text("anonymous") and straw.secrecy is Secrecy.OPEN:
         return False
     return not ctx.text("several") or straw.kind is Kind.APPROVAL
 

@@ -1,0 +1,37 @@
+"""Who may close, delete or reopen a quick poll."""
+
+from __future__ import annotations
+
+from bot.commands.access import has_right
+from bot.domain.groups.groups import require_active
+from bot.domain.people.people import Member
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.votes.quick_polls import QuickPoll
+from bot.ports import Transaction
+
+
+def may_end_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
+    """Its author and the secretaries can close or delete a poll."""
+    return member.id == poll.asker_id or has_right(tx, member, Action.ADMINISTER)
+
+
+def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, language: str) -> None:
+    """Refuses unless the member may reopen a closed poll. Without a member: unless somebody may."""
+    if member and not may_end_poll(tx, poll, member):
+        author = tx.people.member(poll.asker_id).name
+        raise Refusal("Only {person} or the secretariat can reopen this poll.", person=author)
+    if member and poll.is_closed_by_secretary and not has_right(tx, member, Action.ADMINISTER):
+        raise Refusal("The secretariat closed this poll, so only the secretariat can reopen it.")
+    if poll.group_id is not None:
+        require_active(tx.groups.get(poll.group_id), language)
+    if poll.dates and max(poll.instants.values()) <= tx.now:
+        raise Refusal("All dates of this poll have passed.", remedy="Ask for other dates.")
+
+
+def may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
+    try:
+        check_may_reopen(tx, poll, member, "")
+    except Refusal:
+        return False
+    return True
