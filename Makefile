@@ -19,7 +19,7 @@ IN_PARALLEL = -n $(WORKERS) --dist loadscope --no-loadscope-reorder
 # Tests also wait, for servers and browsers, so it takes more than two processes to keep two cores busy.
 WORKERS ?= 3
 
-# The quick suite, without browser and PostgreSQL. Any other tests: make test ARGS="tests/store -k backup"
+# The quick suite, without browser, PostgreSQL and npm. Any other tests: make test ARGS="tests/store -k backup"
 # It waits for little, so a third process would only repeat the imports.
 test: WORKERS = 2
 test: .venv/.development

@@ -30,8 +30,8 @@ QUICK = tuple(
 )
 """The folders and files of the quick suite. pytest does not even import the others, which saves seconds."""
 SLOW_MARKS = ("slow", "lab")
-LARGE_PROGRAMS = frozenset({"chromium", "postgres", "postgres_server"})
-"""The fixtures, and the values of parameters, that start a browser or PostgreSQL."""
+LARGE_PROGRAMS = frozenset({"chromium", "postgres", "postgres_server", "vendors"})
+"""The fixtures, and the values of parameters, that start a browser, PostgreSQL or npm."""
 
 LONG_FOLDERS = (
     "crowd",
@@ -43,6 +43,7 @@ LONG_FOLDERS = (
     "scenarios",
     "rights",
     "adapters",
+    "vendors",
 )
 """These run first, and the short tests of `domain` last, so that all workers end together."""
 

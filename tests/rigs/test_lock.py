@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import tomllib
 from importlib.metadata import distributions
@@ -77,6 +78,13 @@ def test_every_pin_has_a_hash(name: str) -> None:
 @pytest.mark.parametrize("name", LOCKS)
 def test_a_lock_names_no_host_and_no_path(name: str) -> None:
     assert re.findall(r"\S*(?:://|file:)\S*|^-\S+|(?:^|\s)/\S+", lock(name), re.MULTILINE) == []
+
+
+def test_every_npm_package_has_a_hash_and_names_no_registry() -> None:
+    packages = json.loads((ROOT / "tests" / "vendors" / "package-lock.json").read_text())["packages"]
+    del packages[""]  # the project itself
+
+    assert [name for name, entry in packages.items() if "integrity" not in entry or "resolved" in entry] == []
 
 
 @pytest.mark.parametrize("installer", ["Makefile", "manifest/deploy/Dockerfile", "requirements/venv"])
