@@ -114,6 +114,7 @@ def test_a_deadline_in_the_past_changes_nothing(club: ChatClub) -> None:
 
 def test_the_author_of_a_poll_for_a_date_gets_the_result_again(club: ChatClub) -> None:
     club.does("Jo", "askgroup woodwork When? 2026-09-17 15:00, 2026-09-18 10:00")
+    club.settle()
     club.chats("Lee", "answer 2 1")
     club.jump_to("09-04 10:00")
     assert count_results(club, "Jo") == 1
