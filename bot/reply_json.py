@@ -19,7 +19,7 @@ _SHAPES = {
         Reply, views.Strong, views.Link, views.Person, views.Moment, views.Code, views.Typed, views.Text,
         views.Fields, views.Table, views.Chart, views.Divider, views.Button, views.Actions, views.Card,
         views.Line, views.Paragraph, views.Choice, views.Several, views.Ranking, views.Form,
-        views.Prose, ProseLine, Run,
+        views.Prose, ProseLine, Run, views.OptionRows, views.OptionRow,
     )
 }  # fmt: skip
 _HOW_SHOWN = frozenset(
@@ -43,6 +43,7 @@ _HOW_SHOWN = frozenset(
         "opens",
         "own",
         "posted",
+        "pressed_card",
         "quotes",
         "replaces",
         "settles",

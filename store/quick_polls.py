@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Insert, Select, Update, bindparam, case, delete, func, or_, select, update
+from sqlalchemy import Insert, Select, Text, Update, bindparam, case, delete, func, or_, select, update
 
-from bot.domain.votes.quick_polls import Answers, QuickPoll, count_answers
+from bot.domain.votes.quick_polls import MOST_NAMES, Answers, QuickPoll, Tally, count_answers
 from store.schema.people import members
 from store.schema.votes import quick_additions, quick_answers, quick_counts, quick_polls
 from store.statements.queries import among, read_row, upsert
@@ -156,13 +156,20 @@ class QuickPolls(Subject):
         row = self._sql.row(_answer, poll=poll_id, member=member_id)
         return () if row is None else tuple(row.choices)
 
-    def count(self, poll: QuickPoll) -> tuple[int, Sequence[int]]:
-        """How many people have answered, and how many chose each option."""
+    def count(self, poll: QuickPoll) -> Tally:
         if rows := self._sql.rows(_counts, poll=poll.id) if poll.is_open(self._sql.now) else ():
             people, *counts = (max(row.people, 0) for row in rows)  # an older replica may not have counted
-            return people, counts
+            return Tally(people, counts)
         answers = self.answers(poll.id)
-        return len(answers), count_answers(poll, answers.values())
+        return Tally(len(answers), count_answers(poll, answers.values()))
+
+    def list_first_names(self, poll: QuickPoll, option: int) -> Sequence[str]:
+        """The names of at most `MOST_NAMES` people who chose an option."""
+        if poll.several:
+            rows = self._sql.rows(_first_among_several, poll=poll.id, pattern=f"%,{option},%")
+        else:
+            rows = self._sql.rows(_first_of_one, poll=poll.id, chosen=(option,))
+        return [row.name for row in rows]
 
     def answer(self, poll_id: int, member_id: int, choices: Sequence[int]) -> None:
         """Stores what somebody chose, in place of an earlier answer. Without choices it takes that back."""
@@ -202,6 +209,23 @@ def _store_answer() -> Insert:
 
 def _counts() -> Select[Any]:
     return select(quick_counts.c.people).filter_by(poll_id=bindparam("poll")).order_by(quick_counts.c.option)
+
+
+def _first_of_one() -> Select[Any]:
+    """An index finds these answers, however many people have answered."""
+    return _select_first_names().where(quick_answers.c.choices == bindparam("chosen"))
+
+
+def _first_among_several() -> Select[Any]:
+    """An answer is stored as “[2,5]”, and is searched as “,2,5,”."""
+    between_commas = func.replace(func.replace(quick_answers.c.choices, "[", ","), "]", ",", type_=Text)
+    return _select_first_names().where(between_commas.like(bindparam("pattern")))
+
+
+def _select_first_names() -> Select[Any]:
+    names = select(members.c.name).join_from(quick_answers, members)
+    of_poll = names.where(quick_answers.c.poll_id == bindparam("poll"))
+    return of_poll.order_by(quick_answers.c.member_id).limit(MOST_NAMES)
 
 
 def _change_counts() -> Update:

@@ -19,6 +19,7 @@ TEXT = st.text(max_size=6)
 SPANS = st.lists(
     st.one_of(TEXT, *(st.builds(span) for span in get_args(views.Span) if span is not str)), max_size=3
 ).map(tuple)
+ROWS = st.builds(views.OptionRow, TEXT, st.none() | st.integers(), TEXT, st.none() | st.builds(views.Button))
 ELEMENTS = st.one_of(
     st.builds(views.Text, SPANS, TEXT, st.sampled_from(views.Style)),
     st.builds(views.Fields, st.lists(st.tuples(TEXT, SPANS), max_size=2).map(tuple), TEXT),
@@ -27,6 +28,7 @@ ELEMENTS = st.one_of(
         st.lists(st.lists(SPANS, max_size=2).map(tuple), max_size=2).map(tuple), TEXT,
     ),
     st.builds(views.Chart, TEXT, st.lists(st.tuples(TEXT, st.integers()), max_size=2).map(tuple), TEXT),
+    st.builds(views.OptionRows, st.lists(ROWS, max_size=2).map(tuple), st.integers(), TEXT, TEXT),
     st.builds(views.Divider),
     st.builds(views.Actions, st.lists(st.builds(views.Button), max_size=2).map(tuple)),
 )  # fmt: skip

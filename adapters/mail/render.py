@@ -121,6 +121,9 @@ class Writer:
                 yield "\n".join(
                     (title, *(self._write_plain((label, f"{colon}{n}"), "") for label, n in bars))
                 )
+            case views.OptionRows():
+                for part in self._simplify(element):
+                    yield from self._write_text(part)
             case views.Divider():
                 yield "* * *"
             case views.Actions(buttons=buttons):
@@ -146,6 +149,8 @@ class Writer:
                 return str(macros.table(header, cells, language))
             case views.Chart(title=title, bars=bars, language=language):
                 return str(macros.chart(title, bars, language, self._get_colon(language)))
+            case views.OptionRows():
+                return "".join(map(self._write_html, self._simplify(element)))
             case views.Divider():
                 return str(macros.divider())
             case views.Actions(buttons=buttons):
@@ -153,6 +158,15 @@ class Writer:
                 return str(macros.actions(links))
             case _:
                 assert_never(element)
+
+    def _simplify(self, options: views.OptionRows) -> Iterator[views.Element]:
+        """A line for each option, and then the links. A link that names its option needs no line."""
+        colon = self._get_colon(options.language)
+        for row in options.rows:
+            if row.figures or not row.button:
+                yield views.Text(row.to_line(colon), options.language)
+        if options.buttons:
+            yield views.Actions(options.buttons)
 
     def _write_link(self, button: views.Button) -> str:
         """The page that a button opens, or the one that shows what it would do and asks for confirmation."""

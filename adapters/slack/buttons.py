@@ -7,7 +7,8 @@ from collections.abc import Iterable
 
 from adapters.slack.button_data import write_button
 from adapters.slack.shortening import BUTTONS_A_BLOCK, LONGEST_LABEL
-from adapters.slack.spans import Json, Place, render_lines, render_plain
+from adapters.slack.spans import NOTHING, Json, Place, render_lines, render_plain
+from adapters.text.card_text import cut_text
 from bot.views import Actions, Button, Style
 
 LONGEST_OPTION_VALUE = 150
@@ -78,6 +79,17 @@ def _count_visible(buttons: tuple[Button, ...]) -> int:
     question = (buttons[0].command, buttons[0].args[:-1])
     answers = sum((button.command, button.args[:-1]) == question for button in buttons) if question[1] else 0
     return min(max(AT_ONCE, answers + 1), len(buttons))
+
+
+def render_choice(button: Button, words: str, action: str) -> Json:
+    """The button next to an option. It shows `words`, and screen readers say its label."""
+    return {
+        "type": "button",
+        "action_id": action,
+        "text": render_plain(words, LONGEST_LABEL),
+        "value": write_button(button.command, button.args),
+        "accessibility_label": cut_text(button.label, LONGEST_LABEL) or NOTHING,
+    }
 
 
 def _render_button(button: Button, action: str) -> Json:

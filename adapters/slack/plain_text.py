@@ -17,6 +17,8 @@ from bot.views import (
     Element,
     Fields,
     Moment,
+    OptionRow,
+    OptionRows,
     Prose,
     Span,
     Spans,
@@ -54,10 +56,18 @@ def _summarise(element: Element, place: Place) -> list[str]:
         case Chart(title=title, bars=bars, language=language):
             colon = place.colon(language)
             return [title, *(_write_spans((label, f"{colon}{count}"), place) for label, count in bars)]
+        case OptionRows(rows=options, language=language):
+            colon = place.colon(language)
+            return [_write_spans(_write_count(row, colon), place) for row in options]
         case Divider():
             return []
         case _:
             assert_never(element)
+
+
+def _write_count(row: OptionRow, colon: str) -> Spans:
+    """Without names, because Slack notifies people whose keywords are in this text."""
+    return (row.label,) if row.count is None else (row.label, f"{colon}{row.count}")
 
 
 def _write_spans(spans: Spans, place: Place) -> str:

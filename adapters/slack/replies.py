@@ -110,6 +110,8 @@ class Replies:
             await self.update_modal(press.view, reply, request, carry_step(press.step, reply))
         elif press.view or isinstance(reply.view, Form):
             await self.open_modal(reply, request, press.trigger, press.response_url, press.step)
+        elif reply.pressed_card:
+            await self._answer_with_note(press.response_url, reply.pressed_card, reply, request)
         elif reply.posted:
             if reply.settles or (press.ephemeral and not reply.keeps):
                 hinted = await self.add_invite_hint(reply, request)
@@ -126,6 +128,13 @@ class Replies:
             else:
                 content = {**self.render_message(reply, request), "replace_original": False}
                 await self.respond(press.response_url, content)
+
+    async def _answer_with_note(self, url: str, pressed_card: Card, note: Reply, request: Request) -> None:
+        """Brings the pressed message up to date, and shows the note to the person who pressed."""
+        current = Reply(pressed_card, public=not request.conversation.personal)
+        content = self.render_message(note, request)
+        await self._replace_pressed(url, current, request)
+        await self.respond(url, {**content, "replace_original": False})
 
     async def _replace_pressed(self, url: str, reply: Reply, request: Request) -> None:
         """Puts the reply in a message's place, or removes the message if the conversation shows the reply."""

@@ -9,7 +9,21 @@ from typing import TypeVar, assert_never
 
 from adapters.slack.button_data import write_button
 from adapters.text.card_text import cut_text
-from bot.views import Actions, Button, Chart, Divider, Element, Fields, Prose, Spans, Table, Text, plain
+from bot.views import (
+    Actions,
+    Button,
+    Chart,
+    Divider,
+    Element,
+    Fields,
+    OptionRow,
+    OptionRows,
+    Prose,
+    Spans,
+    Table,
+    Text,
+    plain,
+)
 
 BUTTONS_A_BLOCK = 8
 """Slack accepts 25; these are three buttons and a menu with five more."""
@@ -19,6 +33,8 @@ MOST_LINES = 99  # a table has 100 rows, including its header
 MOST_SECTIONS = 100  # of a rich text or a list
 MOST_COLUMNS = 20
 MOST_PARTS = 1000  # of a rich text
+A_DATE = 80  # characters of a date in mrkdwn
+MOST_ROWS = 10  # options that get blocks of their own
 A_PART = 5  # characters that count for the braces around a span, cell or line
 
 Item = TypeVar("Item")
@@ -59,7 +75,7 @@ def fit_elements(body: tuple[Element, ...], room: Room) -> tuple[tuple[Element, 
     blocks = room.blocks
     characters = room.characters
     kept: dict[int, Element] = {}
-    for at in sorted(range(len(body)), key=lambda at: not isinstance(body[at], Actions)):
+    for at in sorted(range(len(body)), key=lambda at: not isinstance(body[at], Actions | OptionRows)):
         element = _shorten(body[at], Room(blocks, characters))
         if element is not None:
             kept[at] = element
@@ -85,8 +101,17 @@ def _is_whole(element: Element, weight: int) -> bool:
         return _count_parts(element) <= MOST_PARTS
     if isinstance(element, Table):
         return len(element.header) <= MOST_COLUMNS and len(element.rows) <= MOST_LINES
+    if isinstance(element, OptionRows) and len(element.rows) > MOST_LINES:
+        return False
+    if not isinstance(element, Actions | OptionRows):
+        return True
     # If all buttons together are this small, so is each of them.
-    return weight <= LONGEST_VALUE or not isinstance(element, Actions) or all(map(is_small, element.buttons))
+    return weight <= LONGEST_VALUE or all(map(is_small, element.buttons))
+
+
+def is_compact(options: OptionRows) -> bool:
+    """Whether the options are lines of one block, because there are many and they have no buttons."""
+    return len(options.rows) > MOST_ROWS and not options.buttons
 
 
 def is_small(button: Button) -> bool:
@@ -113,6 +138,8 @@ def _shorten(element: Element, room: Room) -> Element | None:
             return (
                 replace(element, bars=_take_leading(bars, _weigh_bar, left_over)) if left_over > 0 else None
             )
+        case OptionRows():
+            return _cut_options(element, room)
         case Divider():
             return element
         case Actions(buttons=buttons):
@@ -166,7 +193,15 @@ def _cut_table(table: Table, room: int) -> Table | None:
     return replace(table, rows=rows) if left_over >= 0 else None
 
 
+def _cut_options(options: OptionRows, room: Room) -> OptionRows:
+    rows = tuple(row for row in options.rows if not row.button or is_small(row.button))
+    kept = replace(options, rows=_take_leading(rows, _weigh_option, room.characters)[:MOST_LINES])
+    return kept if _count_blocks(kept) <= room.blocks else replace(kept, rows=kept.rows[: room.blocks // 2])
+
+
 def _count_blocks(element: Element) -> int:
+    if isinstance(element, OptionRows) and not is_compact(element):
+        return 2 * len(element.rows)
     if isinstance(element, Actions):
         return math.ceil(len(element.buttons) / BUTTONS_A_BLOCK) + bool(element.above)
     return 1
@@ -187,6 +222,8 @@ def _weigh_element(element: Element) -> int:
             return _weigh_row(tuple((name,) for name in header)) + sum(map(_weigh_row, rows))
         case Chart(title=title, bars=bars):
             return len(title) + A_PART + sum(map(_weigh_bar, bars))
+        case OptionRows(rows=options):
+            return sum(map(_weigh_option, options))
         case Divider():
             return 0
         case _:
@@ -209,6 +246,12 @@ def _weigh_row(row: tuple[Spans, ...]) -> int:
 def _weigh_bar(bar: tuple[str, int]) -> int:
     label, _ = bar
     return len(label) + 30 + A_PART
+
+
+def _weigh_option(row: OptionRow) -> int:
+    label = len(row.label) if isinstance(row.label, str) else A_DATE
+    button = _weigh_button(row.button) + LONGEST_LABEL if row.button else 0
+    return label + len(row.names) + 30 + 3 * A_PART + button
 
 
 def _weigh_button(button: Button) -> int:

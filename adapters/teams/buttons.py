@@ -118,6 +118,12 @@ def _describe_menu(buttons: Sequence[Button]) -> tuple[list[str], Block]:
     return list(whole), {"command": first.command, CHOICES: whole}
 
 
+def render_choice(button: Button, words: str, name: str, *, dialog: bool) -> Block:
+    """The button next to an option. It shows `words`, and screen readers also say `name`."""
+    action = _render_button(button, cut_text(words, LONGEST_LABEL) or "…", dialog=dialog)
+    return _render_row(action | {"tooltip": name})
+
+
 def render_submit(form: Form, l10n: Localizer, *, dialog: bool) -> Block:
     """The row with the button that sends a form, and the form's other buttons."""
     fields = {**list_carried(form), **list_defaults(form, l10n)}
@@ -139,7 +145,7 @@ def render_refresh(own: Own, reader: Reader) -> Block:
     """
     data = {"command": own.command, "args": list(own.args), OWN_VIEW: True, **_name_refreshed(reader)}
     action = {"type": "Action.Execute", "title": "Refresh", "verb": VERB, "data": data}
-    return {"action": action} if own.label else {"action": action, "userIds": list(reader.voters or ())}
+    return {"action": action} if own.is_for_all else {"action": action, "userIds": list(reader.voters or ())}
 
 
 def mark_refreshed(body: Iterable[Block], reader: Reader) -> list[Block]:

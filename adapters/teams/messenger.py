@@ -167,7 +167,7 @@ class TeamsMessenger:
         """Includes the voters in a conversation, if they have their own view of the card."""
         if card.own is None or target.kind == PERSONAL:
             return self.make_reader(address.zone, target)
-        if card.own.label:
+        if card.own.is_for_all:
             return self.make_reader(address.zone, target, ())
         roster = await self.people.get_roster(target)
         users = (user for platform, _, user in card.own.readers if platform == Platform.TEAMS)

@@ -19,6 +19,7 @@ from adapters.teams import buttons
 from adapters.teams.button_data import OWN_VIEW, STEP
 from adapters.teams.inputs import render_inputs
 from adapters.teams.lines import Block, render_heading
+from adapters.teams.option_rows import render_option_rows
 from adapters.teams.prose import write_prose
 from adapters.teams.shortening import shorten_view
 from adapters.teams.spans import Reader, SpanWriter, is_valid_link
@@ -35,6 +36,7 @@ from bot.views import (
     Fields,
     Form,
     Link,
+    OptionRows,
     Prose,
     Strong,
     Style,
@@ -172,7 +174,9 @@ class _CardRenderer:
             *rows,
         ]
 
-    def _render_element(self, element: Text | Prose | Fields | Table | Chart | Divider) -> list[Block]:
+    def _render_element(
+        self, element: Text | Prose | Fields | Table | Chart | OptionRows | Divider
+    ) -> list[Block]:
         match element:
             case Text():
                 return self._render_text(element)
@@ -184,6 +188,8 @@ class _CardRenderer:
                 return list(write_table(element, self._writer))
             case Chart():
                 return self._render_chart(element)
+            case OptionRows():
+                return render_option_rows(element, self._writer, dialog=self._dialog)
             case Divider():
                 return []  # becomes a line above the next element
             case _:
@@ -222,7 +228,13 @@ class _CardRenderer:
 
 def _write_fallback(title: str, elements: Sequence[Element]) -> str:
     """The text of a card, for clients that cannot show it."""
-    texts = (element for element in elements if isinstance(element, Text | Prose))
-    return "\n".join(
-        [title, *(plain(text.spans) if isinstance(text, Text) else text.words for text in texts)]
-    )
+    lines = [title]
+    for element in elements:
+        match element:
+            case Text(spans=spans):
+                lines.append(plain(spans))
+            case Prose(words=words):
+                lines.append(words)
+            case OptionRows(rows=rows):
+                lines += (plain(row.to_line(" ")) for row in rows)
+    return "\n".join(lines)

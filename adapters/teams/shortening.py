@@ -17,6 +17,7 @@ from bot.views import (
     Form,
     Input,
     Line,
+    OptionRows,
     Paragraph,
     Prose,
     Ranking,
@@ -92,6 +93,8 @@ def _halve(element: Element) -> Element | None:
             return replace(element, rows=_first_half(rows)) if len(rows) > 1 else None
         case Chart(bars=bars):
             return replace(element, bars=_first_half(bars)) if len(bars) > 1 else None
+        case OptionRows(rows=options):
+            return replace(element, rows=_first_half(options)) if len(options) > 1 else None
         case Actions(buttons=buttons):
             return replace(element, buttons=_first_half(buttons)) if len(buttons) > 1 else None
         case Divider():

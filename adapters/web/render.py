@@ -197,6 +197,8 @@ class Renderer:
                 measured = [(label, number, _measure_bar(number, most)) for label, number in bars]
                 long = any(len(label) > BESIDE for label, _ in bars)
                 return self._call("chart", title=title, bars=measured, lang=self._lang(language), long=long)
+            case views.OptionRows():
+                return self._render_options(element)
             case views.Divider():
                 return self._call("divider")
             case views.Actions(buttons=buttons):
@@ -280,6 +282,26 @@ class Renderer:
             self.unsent = ("", {})
         inputs = caller(fields if is_refused else {})
         return self._call("send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root)
+
+    def _render_options(self, options: views.OptionRows) -> str:
+        """Pages without a session get no buttons, because they could not send them."""
+        offered = [button for button in options.buttons if button not in self.refused] if self.keys else []
+        rows = [
+            {
+                "label": self.linking((row.label,)),
+                "figures": self.spans(row.figures),
+                "share": _measure_bar(row.count or 0, max(options.total, row.count or 0)),
+                "name": row.button.label if row.button else "",
+                "press": json.dumps((row.button.command, *row.button.args))
+                if row.button and row.button in offered
+                else "",
+            }
+            for row in options.rows
+        ]
+        return self._call(
+            "options", rows=rows, choose=options.choose, keys=self.keys if offered else None,
+            root=self._root, form_id=self._form_id, lang=self._lang(options.language),
+        )  # fmt: skip
 
     def _render_table(self, table: views.Table) -> str:
         rows = [[self.linking(cell) for cell in row] for row in table.rows]

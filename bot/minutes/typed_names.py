@@ -27,7 +27,21 @@ from bot.minutes.name_grammar import (
 )
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Chart, Divider, Element, Fields, Link, Prose, Span, Spans, Strong, Table, Text
+from bot.views import (
+    Actions,
+    Chart,
+    Divider,
+    Element,
+    Fields,
+    Link,
+    OptionRows,
+    Prose,
+    Span,
+    Spans,
+    Strong,
+    Table,
+    Text,
+)
 
 Change = Callable[[str], str]
 
@@ -228,7 +242,7 @@ def _change_element(element: Element, change: Change) -> Element:
             return replace(element, header=tuple(map(change, header)), rows=cells)
         case Chart(title=title, bars=bars):
             return replace(element, title=change(title), bars=tuple((change(bar), n) for bar, n in bars))
-        case Divider() | Actions():
+        case Divider() | Actions() | OptionRows():
             return element
         case _:
             assert_never(element)

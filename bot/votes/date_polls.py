@@ -14,7 +14,7 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Text
+from bot.views import Card, Text
 from bot.votes.cards.quick_polls import render_private
 
 
@@ -55,22 +55,6 @@ class DatePollOpened(DatePollNotice):
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(_get_group_id(ctx.tx, self.poll_id))
         return ctx.l10n.text("You are in {group}, which is looking for a date.", group=group)
-
-    def adapt_for_mail(self, ctx: RenderContext, card: Card) -> Card:
-        """Each link names its date, because a mail has one reader and enough room."""
-        poll = expect(ctx.tx.quick_polls.get(self.poll_id))
-
-        def name_date(button: Button) -> Button:
-            at = poll.instants.get(int(button.args[1])) if button.command == "answer" else None
-            if at is None:
-                return button
-            return replace(button, label=f"{button.label} · {ctx.l10n.day_and_hour(at, ctx.reader.zone)}")
-
-        body = (
-            replace(part, buttons=tuple(map(name_date, part.buttons))) if isinstance(part, Actions) else part
-            for part in card.body
-        )
-        return replace(card, body=tuple(body))
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:

@@ -172,7 +172,9 @@ class Browser:
         return self._world.read(find)
 
     def _read_control(self, person: Person, control: _Control) -> Offer | None:
-        given, form, label = control.attributes, control.form, " ".join(control.label.split())
+        given = control.attributes
+        form = control.form
+        label = given.get("aria-label") or " ".join(control.label.split())
         classes = given.get("class", "").split()
         style = next((Style(name) for name in classes if name in ("primary", "danger")), Style.NORMAL)
         if form is None:

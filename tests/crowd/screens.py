@@ -9,7 +9,20 @@ from typing import Literal, Protocol
 from bot.domain.spelling import fold_text
 from bot.ports import Messenger
 from bot.ports.messenger import Connection
-from bot.views import Actions, Card, Chart, Element, Fields, Prose, Style, Table, Text, View, plain
+from bot.views import (
+    Actions,
+    Card,
+    Chart,
+    Element,
+    Fields,
+    OptionRows,
+    Prose,
+    Style,
+    Table,
+    Text,
+    View,
+    plain,
+)
 
 Kind = Literal["line", "text", "person", "day", "hour", "moment", "hours", "period", "one", "several"]
 
@@ -150,5 +163,8 @@ def _read_element(part: Element) -> Iterator[str]:
             yield from (" | ".join(map(plain, row)) for row in part.rows)
         case Chart():
             yield from (f"{label}: {count}" for label, count in part.bars)
+        case OptionRows():
+            for row in part.rows:
+                yield plain(row.to_line(": ")) + (f" [{row.button.label}]" if row.button else "")
         case Actions():
             yield " ".join(f"[{button.label}]" for button in part.buttons)

@@ -28,9 +28,10 @@ from tests.rigs.office import WORDS
 from tests.rigs.request_limits import allow_all
 from tests.rigs.waiting import PATIENCE
 from tests.standins.slack import Client, Delivery, FakeSlack, Message, View, text_of
-from tests.standins.slack.blocks import interactive
+from tests.standins.slack.blocks import interactive, list_pressable
 from tests.standins.slack.client import BOTH_EVENTS
 from tests.standins.slack.filling import Impossible, state_of
+from tests.standins.slack.reading import name_of
 from tests.standins.slack.shapes import Json
 
 FILE = {"id": "F0PLAN", "name": "plan.pdf", "permalink": "https://files.example.org/F0PLAN/plan.pdf"}
@@ -213,9 +214,7 @@ class SlackChat:
         return Screen("\n".join((text, *shown.errors.values())), offers)
 
     def _list_offers(self, person: Person, shown: Message | View) -> Iterator[Offer | None]:
-        for element in (
-            one for block in shown.blocks if block["type"] == "actions" for one in block["elements"]
-        ):
+        for element in list_pressable(shown.blocks):
             style = _STYLES.get(element.get("style", element["type"]), Style.NORMAL)
             for one in element.get("options", [element]):
                 if "url" in one:
@@ -223,7 +222,7 @@ class SlackChat:
                 else:
                     command, *args = json.loads(one["value"])
                     take = partial(self._press, person, shown, one["value"])
-                    yield Offer(one["text"]["text"], take, command, tuple(args), style)
+                    yield Offer(name_of(one), take, command, tuple(args), style)
         for link in _list_links([block for block in shown.blocks if block["type"] != "input"]):
             yield self._browser.offer_link(person, link.get("text", link["url"]), link["url"])
 

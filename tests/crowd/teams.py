@@ -256,7 +256,7 @@ class TeamsChat:
         else:
             boxes = tuple(map(_read_box, button.inputs)) if "fields" in data else ()
             args = tuple(data.get("args", ()))
-            yield Offer(action["title"], partial(press, {}), data["command"], args, style, boxes)
+            yield Offer(button.name, partial(press, {}), data["command"], args, style, boxes)
 
 
 def _read_meaning(action: Json) -> list[object]:

@@ -30,7 +30,7 @@ def test_a_poll_of_a_group_is_for_its_people(office: Office) -> None:
         office.says(name, "join training")
     assert "Tea?" in office.says("ana", "askgroup training Tea? Green, Black")
 
-    assert "Your answer" in office.says("ben", "answer 1 2")
+    assert "You chose" in office.says("ben", "answer 1 2")
     assert "There is no such poll" in office.says("eve", "answer 1 2")
     assert "You are not in Training" in office.says("eve", "askgroup training Coffee? Yes, No")
 

@@ -68,6 +68,7 @@ class Page(HTMLParser):
         self._open: list[str] = []
         self._filling = ""
         self._submits = False
+        self._is_named = False
         self.feed(html)
 
     def answering(self) -> list[Form]:
@@ -94,7 +95,8 @@ class Page(HTMLParser):
         name, value = given.get("name", ""), given.get("value", "")
         self._submits = given.get("type") != "button"
         if tag == "button" and self._submits:
-            form.buttons.append(Button("", name, value))
+            form.buttons.append(Button(given.get("aria-label", ""), name, value))
+            self._is_named = "aria-label" in given
         elif tag == "option" and (self._filling not in form.fields or "selected" in given):
             form.fields[self._filling] = value
         elif tag in ("select", "textarea"):
@@ -126,7 +128,7 @@ class Page(HTMLParser):
         if "a" in self._open and self.links:
             part, words, address = self.links[-1]
             self.links[-1] = (part, words + data.strip(), address)
-        if self._form and within == "button" and self._submits:
+        if self._form and within == "button" and self._submits and not self._is_named:
             self._form.buttons[-1].label += data.strip()
         elif self._form and within == "textarea":
             self._form.fields[self._filling] = data.removeprefix("\n")

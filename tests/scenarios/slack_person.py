@@ -8,7 +8,9 @@ from typing import Any, Unpack
 from tests.rigs.waiting import until
 from tests.scenarios.people import is_note, is_yes, patiently, tidy
 from tests.standins.slack import Client, Delivery, FakeSlack, How, Message, Shown, View
+from tests.standins.slack.blocks import list_pressable
 from tests.standins.slack.filling import as_rich_text
+from tests.standins.slack.reading import name_of
 
 
 @dataclass
@@ -205,5 +207,5 @@ def given(name: str, kind: str | None, value: str) -> Any:
 
 def labels(blocks: list[dict[str, Any]]) -> list[str]:
     """The labels of buttons and menu entries."""
-    elements = (e for block in blocks if block["type"] == "actions" for e in block["elements"])
-    return [one["text"]["text"] for e in elements for one in (e.get("options") or [e]) if "text" in one]
+    entries = (one for element in list_pressable(blocks) for one in element.get("options") or [element])
+    return [name_of(one) for one in entries if "text" in one]

@@ -227,7 +227,7 @@ def titled(shown: dict[str, Any], label: str) -> str:
 
 def opens_dialog(shown: dict[str, Any], title: str) -> bool:
     """Whether the button with this title opens a dialog."""
-    found = next(one.action for one in pressable(shown) if one.action.get("title") == title)
+    found = next(one.action for one in pressable(shown) if one.name == title)
     return ((found.get("data") or {}).get("msteams") or {}).get("type") == "task/fetch"
 
 

@@ -21,12 +21,14 @@ def test_the_options_of_a_leads_poll_in_the_groups_channel_are_times(stage: Town
     lead.client.command(lead.user, "/wg", words, channel=CHANNEL)
 
     messages = until(lambda: [m for m in stage.slack.messages(TEAM, CHANNEL) if "Next call?" in m.text])
-    dates = repr(messages[0].blocks).count("'type': 'date'")
+    dates = repr(messages[0].blocks).count("<!date^")
     assert dates >= len(days), "the options are plain words, without a zone"
     stage.later(days=1)
     for person in (teams, web):
         told(person, "Next call?")
-        assert "Your answer: B" in person.presses("B", "Next call?")
+        person.says("poll show 1")
+        second = next(label for label in person.offered() if f" {days[1].day} " in label)
+        assert "You chose" in person.presses(second, "Next call?")
 
     stage.later(days=2, hours=1)
 

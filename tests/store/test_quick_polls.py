@@ -55,3 +55,19 @@ def test_somebody_who_is_erased_or_merged_no_longer_counts(database: Database, i
     database.run(lambda tx: tx.quick_polls.answer(poll.id, 4, [1]))
 
     assert count(database, poll) == (3, (2, 0, 1))
+
+
+@on_both
+@pytest.mark.parametrize("several", [False, True])
+def test_the_names_of_an_option_are_not_those_of_a_similar_number(database: Database, several: bool) -> None:
+    database.run(ask_poll)
+    options = [f"Table {number}" for number in range(1, 13)]
+    poll = database.run(
+        lambda tx: tx.quick_polls.add(1, "Where?", options, START + DAY, conversation_id=1, several=several)
+    )
+    answers = {1: [12], 2: [1, 2, 11] if several else [2], 3: [1], 4: [2]}
+    database.run(lambda tx: [tx.quick_polls.answer(poll.id, *answer) for answer in answers.items()])
+
+    names = database.read(lambda tx: [tx.quick_polls.list_first_names(poll, n) for n in (2, 3, 12)])
+
+    assert names == [["Voter 1", "Voter 3"], [], ["Voter 0"]]

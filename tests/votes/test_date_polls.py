@@ -83,13 +83,13 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
     result = led.chats("ana", "answers 1 own")
 
     assert list_labels(result) == [
-        "Plan the call (A)",
-        "Plan the call (C)",
+        "Plan the call: Thu, 17 Sept, 15:00 UTC",
+        "Plan the call: Sat, 19 Sept, 10:00 UTC",
         "Who answered",
         "Reopen",
         "Delete the poll",
     ]
-    assert "2026-09-19" in str(as_form(led.presses("ana", result, "Plan the call (C)")))
+    assert "2026-09-19" in str(as_form(led.presses("ana", result, "Plan the call: Sat, 19 Sept, 10:00 UTC")))
     led.later(days=3)
     assert "tie" not in led.told("ana")
 
@@ -125,7 +125,7 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
 
     assert "ana@example.org: Next call?" in post.sent()
     first, second, *others = list_labels(post.mailbox.taken[-1][1])
-    assert (first[0], first[-9:], second[0], second[-9:]) == ("A", "15:00 UTC", "B", "10:00 UTC")
+    assert (first, second) == ("Thu, 17 Sept, 15:00 UTC", "Fri, 18 Sept, 10:00 UTC")
     assert others == ["Who answered", "Take back my answer"]
 
 
@@ -148,7 +148,13 @@ def test_a_poll_closes_in_good_time_before_its_first_date(led: Timely, dates: st
     assert f"{expect(led.do(lambda tx: tx.quick_polls.get(1))).closes_at:%m-%d %R}" == close
 
 
-@pytest.mark.parametrize(("choice", "result"), [(1, "have passed"), (2, "most chose 2026-09-18")])
+@pytest.mark.parametrize(
+    ("choice", "result"),
+    [
+        (1, "The dates that people chose have passed"),
+        (2, "has passed: 2026-09-02 15:00 UTC. Of the remaining options, most chose 2026-09-18"),
+    ],
+)
 def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int, result: str) -> None:
     led.says("ana", "poll When? 2026-09-02 15:00, 2026-09-18 10:00 closes in 3d")
     led.says("ben", "answer 1 1")
@@ -165,10 +171,13 @@ def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int
 def test_people_choose_several_dates_or_none_of_them(led: Timely) -> None:
     proposal = led.chats("ana", "poll When? Tue 10:00, Wed 15:00, none of these")
     poll = led.presses("ana", proposal, "Start the poll")
-    assert list_labels(poll)[:3] == ["A", "B", "none of these"]
+    assert list_labels(poll)[:3] == ["Tue, 8 Sept, 10:00 UTC", "Wed, 2 Sept, 15:00 UTC", "none of these"]
+    first = "2026-09-08 10:00 UTC"
+    second = "2026-09-02 15:00 UTC"
+    none = "none of these"
 
-    for option, answer in ((1, "A"), (2, "A, B"), (3, "none of these"), (2, "B"), (3, "none of these")):
-        assert f"Your answer: {answer} " in led.reads("ben", f"answer 1 {option}")
+    for option, answer in ((1, first), (2, f"{first} and {second}"), (3, none), (2, second), (3, none)):
+        assert f"You chose {answer}." in led.reads("ben", f"answer 1 {option}")
 
     result = led.reads("ana", "endpoll 1")
     assert "most chose none of these" in result

@@ -94,7 +94,7 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
                 _fill(_add_paragraph(word, "List Bullet"), (f"{label}: {number}",), document)
         case views.Divider():
             _add_line(_add_paragraph(word))
-        case views.Actions():
+        case views.Actions() | views.OptionRows():  # only in messages and on pages
             pass
         case _:
             assert_never(element)

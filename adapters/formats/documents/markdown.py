@@ -51,7 +51,7 @@ def _write_element(element: views.Element, document: Document) -> str:
             return "\n".join([f"{_write_line((title,), document)}:", "", *counts])
         case views.Divider():
             return "---"
-        case views.Actions():
+        case views.Actions() | views.OptionRows():  # only in messages and on pages
             return ""
         case _:
             assert_never(element)

@@ -80,7 +80,7 @@ def _write_element(element: views.Element, document: Document) -> str:
             return f"chart({_quote(title)}, {_write_list(f'({_quote(label)}, {n})' for label, n in bars)})"
         case views.Divider():
             return "rule"
-        case views.Actions():
+        case views.Actions() | views.OptionRows():  # only in messages and on pages
             return "[]"
         case _:
             assert_never(element)

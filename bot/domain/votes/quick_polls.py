@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.drafts import LONGEST_OPTION
@@ -15,6 +16,8 @@ OPEN_FOR = timedelta(days=3)
 """How long a poll is open if nobody chooses its close."""
 SHORTEST, LONGEST = timedelta(minutes=1), timedelta(days=90)
 MOST_OPTIONS = 20
+MOST_NAMES = 5
+"""How many people a poll's message names for each option."""
 NOTICE = timedelta(days=1)
 """How long before its first date a poll closes, if there is enough time."""
 
@@ -23,6 +26,13 @@ REMOVED = ""
 
 Answers = Mapping[int, tuple[int, ...]]
 """The options that each member chose, numbered from 1."""
+
+
+class Tally(NamedTuple):
+    people: int
+    """how many have answered"""
+    counts: Sequence[int]
+    """how many chose each option, in the order of the options"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +75,11 @@ class QuickPoll:
         """`most_choices`, if there are more options than that."""
         return self.most_choices if self.most_choices and self.most_choices < len(self.by_number) else None
 
+    @property
+    def confirms_answers(self) -> bool:
+        """Whether voters get a private line about their answer, because the poll does not show it plainly."""
+        return self.anonymous or self.several
+
     def write_answer(self, option: int) -> tuple[str, ...]:
         """The arguments of an option's button. They say which wording its reader has seen."""
         args = (str(self.id), str(option))
@@ -97,6 +112,11 @@ class QuickPoll:
         """The numbers of the possible options that most people chose."""
         possible = {number: counts[number - 1] for number in self.list_possible(now)}
         return [number for number, count in possible.items() if 0 < count == max(possible.values())]
+
+    def list_passed_favourites(self, counts: Sequence[int], now: datetime) -> list[int]:
+        """The numbers of the dates that have passed, although no option has more answers."""
+        passed = self.instants.keys() - self.list_possible(now)
+        return [number for number in sorted(passed) if 0 < counts[number - 1] == max(counts)]
 
 
 def choose_close(now: datetime, dates: Iterable[datetime]) -> datetime:

@@ -18,6 +18,7 @@ from bot.views import (
     Divider,
     Element,
     Fields,
+    OptionRows,
     Person,
     Prose,
     Span,
@@ -155,7 +156,7 @@ def _change_spans(element: Element, change: Change) -> Element:
             return replace(element, pairs=tuple((label, change_all(spans)) for label, spans in pairs))
         case Table(rows=rows):
             return replace(element, rows=tuple(tuple(map(change_all, row)) for row in rows))
-        case Prose() | Chart() | Divider() | Actions():
+        case Prose() | Chart() | Divider() | Actions() | OptionRows():
             return element
         case _:
             assert_never(element)

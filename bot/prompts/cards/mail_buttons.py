@@ -39,7 +39,7 @@ def describe_press(ctx: Context) -> Card:
                 replace(chosen, style=Style.PRIMARY),
                 *(replace(b, style=Style.NORMAL) for b in others),
             )
-            texts = (part for part in card.body if not isinstance(part, Actions))
+            texts = card.drop_buttons(card.buttons).body
             return l10n.card(card.title, *texts, note, *buttons)
     return l10n.card(l10n.words(ctx.command.summary), *describe_values(ctx, ctx.values), note, pressed)
 

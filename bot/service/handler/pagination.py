@@ -20,6 +20,8 @@ from bot.views import (
     Element,
     Fields,
     Link,
+    OptionRow,
+    OptionRows,
     Prose,
     Span,
     Spans,
@@ -129,6 +131,8 @@ def _split_element(element: Element) -> Iterable[Element]:
             return _split_rows(element, rows, header)
         case Chart(bars=bars):
             return (replace(element, bars=some) for some in _pack(bars, _weigh_bar))
+        case OptionRows(rows=options):
+            return (replace(element, rows=some) for some in _pack(options, _weigh_option))
         case Actions() | Divider():
             return (element,)
         case _:
@@ -199,6 +203,8 @@ def _weigh_element(element: Element) -> int:
             return _weigh_row(tuple((name,) for name in header)) + sum(map(_weigh_row, rows))
         case Chart(title=title, bars=bars):
             return len(title) + sum(map(_weigh_bar, bars))
+        case OptionRows(rows=options):
+            return sum(map(_weigh_option, options))
         case Actions(buttons=buttons):
             words = (word for button in buttons for word in (button.label, button.command, *button.args))
             rows_of_buttons = math.ceil(len(buttons) / BUTTONS_A_ROW) + bool(element.above)
@@ -219,6 +225,11 @@ def _weigh_row(row: tuple[Spans, ...]) -> int:
 
 def _weigh_bar(bar: tuple[str, int]) -> int:
     return len(bar[0]) + LIGHTEST_ROW
+
+
+def _weigh_option(row: OptionRow) -> int:
+    """Its label and its bar each take as much room as an element."""
+    return sum(map(_weigh_span, row.to_line(""))) + 2 * LIGHTEST_ELEMENT
 
 
 def _weigh_line(line: ProseLine) -> int:

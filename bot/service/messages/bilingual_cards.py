@@ -14,6 +14,8 @@ from bot.views import (
     Element,
     Fields,
     Link,
+    OptionRow,
+    OptionRows,
     Prose,
     Spans,
     Table,
@@ -54,6 +56,9 @@ def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
         case Chart(), Chart() if [n for _, n in left.bars] == [n for _, n in right.bars]:
             bars = tuple((_join_words(a, b), n) for (a, n), (b, _) in zip(left.bars, right.bars, strict=True))
             return (replace(left, title=_join_words(left.title, right.title), bars=bars),)
+        case OptionRows(), OptionRows() if len(left.rows) == len(right.rows):
+            rows = tuple(map(_join_rows, left.rows, right.rows))
+            return (replace(left, rows=rows, choose=_join_words(left.choose, right.choose)),)
         case Actions(), Actions() if list(map(_get_action, left.buttons)) == list(
             map(_get_action, right.buttons)
         ):
@@ -75,6 +80,12 @@ def _find_addition(left: Text, right: Text) -> tuple[Text, ...]:
         return ()
     addition = plain(rest).strip()
     return (replace(right, spans=(addition,)),) if same and addition.startswith("(") else (right,)
+
+
+def _join_rows(left: OptionRow, right: OptionRow) -> OptionRow:
+    if isinstance(left.label, str) and isinstance(right.label, str):
+        return replace(left, label=_join_words(left.label, right.label))
+    return left
 
 
 def _join_pair(left: tuple[str, Spans], right: tuple[str, Spans]) -> tuple[str, Spans]:

@@ -21,6 +21,7 @@ from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards.proposals import propose_ballot, remind_to_press
 from bot.votes.choices import build_motion_reader
 from bot.votes.reading.ballots import find_asked_vote, list_lone_choices, read_asked_ballot
+from bot.votes.reading.replies import find_lettered_dates
 
 _SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 """A word or a picture, not only signs."""
@@ -225,7 +226,7 @@ def _find_labelled(line: Line, question: Question) -> list[Button]:
     named = [button for button in question.buttons if not spellings.isdisjoint(_list_names(button, line.ctx))]
     if not named and question.text and line.vocabulary.is_phrase("nothing", words):
         return [button for button in question.buttons if _says_nothing(button, line)]
-    return named
+    return named or find_lettered_dates(line.text, question.buttons, line.ctx)
 
 
 def _find_no_news(line: Line) -> Button | None:

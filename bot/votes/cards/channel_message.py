@@ -15,7 +15,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_facts, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions, votes
 from bot.votes.cards.ballots import build_ballot_buttons, build_object_button, render_option_line
-from bot.votes.cards.quick_polls import offer_call_after_vote
+from bot.votes.cards.poll_results import offer_call_after_vote
 from bot.votes.cards.results import (
     render_outage,
     render_outcome_with_seats,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
@@ -13,12 +14,15 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import LONGEST, QuickPoll, change_answer
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
+from bot.views import Card
+from bot.votes.cards.poll_options import render_note
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
 from bot.votes.commands.quick_polls import check_may_ask, find_conversation, list_just_asked, post_poll
 
 router = Router()
 
 POLL = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
+OPTION = Param("option", Takes.NUMBER, "Option")
 WORDING = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
 MOST_OFFERED = 20
 
@@ -67,9 +71,13 @@ def may_see_poll(ctx: Context, poll: QuickPoll) -> bool:
 
 def find_open_poll(ctx: Context) -> QuickPoll:
     poll = find_poll(ctx)
+    _refuse_closed(ctx, poll)
+    return poll
+
+
+def _refuse_closed(ctx: Context, poll: QuickPoll) -> None:
     if not poll.is_open(ctx.now):
         raise Refusal("This poll is closed.")
-    return poll
 
 
 def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
@@ -80,10 +88,55 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
         return Reply(render_private(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True, quotes=quotes)
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True)
+    return Reply(_render_shared(ctx, poll), public=True, replaces=True)
+
+
+def _render_shared(ctx: Context, poll: QuickPoll) -> Card:
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
-    l10n = ctx.localizers(languages[0]) if languages else ctx.l10n
-    return Reply(render_poll(ctx.tx, poll, l10n), public=True, replaces=True)
+    return render_poll(ctx.tx, poll, ctx.localizers(languages[0]) if languages else ctx.l10n)
+
+
+def _is_pressed_in_chat(ctx: Context) -> bool:
+    return ctx.in_chat and ctx.request.args.pressed and not ctx.request.message
+
+
+def _confirm_answer(ctx: Context, poll: QuickPoll) -> Reply:
+    """The poll after an answer. A shared card cannot show the voter's choice, so a note does."""
+    is_shared = _is_pressed_in_chat(ctx) and not ctx.request.conversation.personal
+    if is_shared and poll.confirms_answers:
+        return _write_note(ctx, poll)
+    return show_poll_again(ctx, poll)
+
+
+def _write_note(ctx: Context, poll: QuickPoll, refusal: Refusal | None = None) -> Reply:
+    """A private note next to the pressed poll: why the press did not count, and what the voter has chosen."""
+    is_private = ctx.request.conversation.personal
+    shows_choice = poll.is_open(ctx.now) and not is_private
+    numbers = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id) if shows_choice else ()
+    note = Reply(render_note(poll, numbers, refusal, ctx.member, ctx.l10n), refused=refusal is not None)
+    if ctx.request.from_step:  # an earlier note, which this one replaces
+        return note
+    card = render_private(ctx.tx, poll, ctx.l10n, ctx.member.id) if is_private else _render_shared(ctx, poll)
+    return replace(note, pressed_card=card)
+
+
+def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], tuple[int, ...]]) -> Reply:
+    """Changes the sender's answer. If a press is refused, the poll stays, because Teams would cover it."""
+    ctx.tx.quick_polls.hold(ctx.number("poll"))
+    poll = find_poll(ctx)
+    before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
+    try:
+        _refuse_closed(ctx, poll)
+        _refuse_old_wording(ctx, poll)
+        after = change(poll, before)
+    except Refusal as refusal:
+        if not _is_pressed_in_chat(ctx):
+            raise
+        return _write_note(ctx, poll, refusal)
+    if after != before:
+        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, after)
+    return _confirm_answer(ctx, poll)
 
 
 @router.command(
@@ -91,7 +144,7 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     Action.BASICS,
     summary="Answer a quick poll",
     example="answer 3 1",
-    params=(POLL, Param("option", Takes.NUMBER, "Option"), WORDING),
+    params=(POLL, OPTION, WORDING),
     title="Poll",
     effect=Effect.CASTS,
     hidden=True,
@@ -99,21 +152,14 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     never_asks=True,
 )
 def answer(ctx: Context) -> Reply:
-    ctx.tx.quick_polls.hold(ctx.number("poll"))
-    poll = find_open_poll(ctx)
-    _refuse_old_wording(ctx, poll)
-    before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
-    after = change_answer(poll, before, ctx.number("option"), ctx.now)
-    if after != before:
-        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, after)
-    return show_poll_again(ctx, poll)
+    return _store_answer(ctx, lambda poll, before: change_answer(poll, before, ctx.number("option"), ctx.now))
 
 
 def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
     """A page or a slow phone can still show the options from before an edit."""
     if not ctx.request.args.pressed and WORDING.name in ctx.values:
         raise Refusal("I do not understand “{word}” here.", word=ctx.text(WORDING.name))
-    if ctx.request.args.pressed and ctx.number(WORDING.name) != poll.rewordings:
+    if ctx.request.args.pressed and OPTION.name in ctx.values and ctx.number(WORDING.name) != poll.rewordings:
         raise Refusal("This poll has been edited.", remedy="Read it again, and then answer.").offer(
             "Show the poll", "answers", str(poll.id), "own"
         )
@@ -124,7 +170,7 @@ def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
     Action.BASICS,
     summary="Take your answer to a quick poll back",
     example="unanswer 3",
-    params=(POLL,),
+    params=(POLL, replace(OPTION, optional=True, key=True), WORDING),
     title="Poll",
     effect=Effect.REPEATS,
     hidden=True,
@@ -133,10 +179,10 @@ def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
     is_part_of_ballot=True,
 )
 def unanswer(ctx: Context) -> Reply:
-    ctx.tx.quick_polls.hold(ctx.number("poll"))
-    poll = find_open_poll(ctx)
-    ctx.tx.quick_polls.answer(poll.id, ctx.member.id, ())
-    return show_poll_again(ctx, poll)
+    """Removes one option from the sender's answer, or the whole answer."""
+    if OPTION.name not in ctx.values:
+        return _store_answer(ctx, lambda _poll, _before: ())
+    return _store_answer(ctx, lambda _poll, before: tuple(n for n in before if n != ctx.number("option")))
 
 
 @router.command(
@@ -157,7 +203,7 @@ def answers(ctx: Context) -> Reply:
     if "own" in ctx.values:
         card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
     else:
-        card = render_answers(ctx.tx, poll, ctx.l10n)
+        card = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
     return Reply(card, quotes=Key.POLL.of(poll.id))
 
 

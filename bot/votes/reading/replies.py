@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from string import ascii_lowercase
 
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
@@ -14,6 +15,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.reading.intents import Intent, Understood
 from bot.requests import Args
+from bot.views import Button
 from bot.votes.cards.proposals import propose_ballots
 from bot.votes.choices import build_ballot_reader
 from bot.votes.remarks import find_answered, find_discussed_vote
@@ -101,7 +103,7 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Intent | None:
     if marked := _MARKED.fullmatch(words):
         words = marked[2]
     numbers = [str(number) for number in range(1, len(poll.options) + 1)]
-    by_name = {fold_text(option): number for option, number in zip(poll.options, numbers, strict=True)}
+    by_name = {fold_text(option): str(number) for number, option in poll.by_number.items()}
     number = by_name.get(fold_text(words)) or _pick(words, numbers)
     for key in ("yes", "no"):  # 👍 is a yes
         if not number and fold_text(words) in (spoken := ctx.list_spellings("choice", key)):
@@ -109,6 +111,17 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Intent | None:
     if not number:
         return None
     return Intent("answer", Args.from_button(*poll.write_answer(int(number))), is_certain=True)
+
+
+def find_lettered_dates(typed: str, buttons: Iterable[Button], ctx: Context) -> list[Button]:
+    """The button of the date that a letter stands for. Messages of 0.3.0 call the dates A, B and C."""
+    letter = typed.strip(" .").casefold()
+    if len(letter) != 1 or letter not in ascii_lowercase:
+        return []
+    number = ascii_lowercase.index(letter) + 1
+    answers = (b for b in buttons if b.command == "answer" and b.args[1:2] == (str(number),))
+    polls = ((button, ctx.tx.quick_polls.get(int(button.args[0]))) for button in answers)
+    return [button for button, poll in polls if poll and number in poll.instants]
 
 
 def _pick(words: str, keys: Sequence[str]) -> str:

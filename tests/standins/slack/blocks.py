@@ -7,7 +7,7 @@ from typing import Any
 from slack_sdk.errors import SlackObjectFormationError
 from slack_sdk.models.blocks import Block
 
-from .elements import ACTIONS, ID, INPUTS, plain
+from .elements import ACTIONS, ELEMENTS, ID, INPUTS, plain, text
 from .rich import RICH_TEXT, TABLE, text_length
 from .shapes import Check, Json, anything, boolean, items, shape, string, together, typed, wrong
 
@@ -29,7 +29,8 @@ def _begins_with_rich_text(element: Json, at: str) -> Iterator[str]:
 _EVERYWHERE: dict[str, Check] = {
     "divider": _block({}),
     "header": _block({"text": plain(150)}),
-    "context": _block({"elements": items(plain(3000), 10)}),
+    "context": _block({"elements": items(text(3000), 10)}),
+    "section": _block({"text": text(3000)}, {"accessory": typed(ELEMENTS, ("button",))}),
     "actions": _block({"elements": items(ACTIONS, 25)}),
     "input": _block(
         {"label": plain(2000), "element": together(INPUTS, _begins_with_rich_text)},
@@ -47,6 +48,13 @@ def interactive(blocks: list[Json]) -> Iterator[tuple[Json, Json]]:
             yield from ((block, element) for element in block["elements"])
         elif block["type"] == "input":
             yield block, block["element"]
+        elif "accessory" in block:
+            yield block, block["accessory"]
+
+
+def list_pressable(blocks: list[Json]) -> list[Json]:
+    """The buttons and menus, without the inputs of a form."""
+    return [element for block, element in interactive(blocks) if block["type"] != "input"]
 
 
 def _twice(names: list[str]) -> list[str]:

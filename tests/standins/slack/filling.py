@@ -4,6 +4,7 @@ from typing import Any
 
 from .blocks import interactive
 from .elements import matching_number
+from .reading import name_of
 from .shapes import Json
 
 _ONE = {"static_select", "radio_buttons", "overflow"}
@@ -23,14 +24,14 @@ class Impossible(AssertionError):
 
 
 def find(blocks: list[Json], what: str) -> tuple[Json, Json]:
-    """Finds a block and element by action id, label or button value.
+    """Finds a block and element by action id, accessible name or button value.
 
     Otherwise finds the "⋯" menu with an entry of this name.
     """
     on_screen = list(interactive(blocks))
     for matches in (
         [pair for pair in on_screen if pair[1].get("action_id") == what],
-        [pair for pair in on_screen if pair[1].get("text", {}).get("text") == what],
+        [pair for pair in on_screen if name_of(pair[1]) == what],
         [pair for pair in on_screen if pair[1].get("value") == what],
         [pair for pair in on_screen if what in menu(pair[1])],
     ):
@@ -38,7 +39,7 @@ def find(blocks: list[Json], what: str) -> tuple[Json, Json]:
             return matches[0]
         if matches:
             raise Impossible(f"{len(matches)} elements are called {what!r}: say the action_id")
-    there = [element.get("text", {}).get("text") or element.get("action_id") for _, element in on_screen]
+    there = [name_of(element) or element.get("action_id") for _, element in on_screen]
     raise Impossible(f"nothing here is called {what!r}, only {there}")
 
 

@@ -96,6 +96,8 @@ def _rich(value: Any) -> Iterator[tuple[str, str]]:
     ids = {"user": "user_id", "usergroup": "usergroup_id", "channel": "channel_id", "broadcast": "range"}
     if isinstance(value, dict):
         kind = value.get("type")
+        if kind == "mrkdwn":
+            yield from ((mention.kind, mention.target) for mention in _mentions_in(value["text"]))
         if kind in ids and ids[kind] in value:
             yield kind, value[ids[kind]]
     for inside in value.values() if isinstance(value, dict) else value if isinstance(value, list) else ():
@@ -106,7 +108,10 @@ def _lines(blocks: list[Json], names: Mapping[str, str]) -> Iterator[str]:
     for block in blocks:
         match block["type"]:
             case "context":
-                yield "  ".join(each["text"] for each in block["elements"])
+                yield " ".join(_read_text(each, names) for each in block["elements"])
+            case "section":
+                buttons = _controls([block["accessory"]]) if "accessory" in block else ()
+                yield "  ".join((_read_text(block["text"], names), *buttons))
             case "actions":
                 yield "  ".join(_controls(block["elements"]))
             case "table":
@@ -119,6 +124,15 @@ def _lines(blocks: list[Json], names: Mapping[str, str]) -> Iterator[str]:
                 yield block["label"]["text"]
                 yield from _controls([block["element"]])
                 yield from [block["hint"]["text"]] if "hint" in block else []
+
+
+def _read_text(text: Json, names: Mapping[str, str]) -> str:
+    return plain_of(text["text"], names) if text["type"] == "mrkdwn" else str(text["text"])
+
+
+def name_of(element: Json) -> str:
+    """The accessible name of a button or of an entry of a menu; empty for other elements."""
+    return str(element.get("accessibility_label") or element.get("text", {}).get("text", ""))
 
 
 def _controls(elements: list[Json]) -> Iterator[str]:

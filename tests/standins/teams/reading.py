@@ -21,8 +21,8 @@ def text_of(shown: Message | Json) -> str:
 
 
 def buttons(shown: Message | Json) -> list[str]:
-    """The titles of the buttons."""
-    return [str(button.action.get("title")) for button in pressable(shown)]
+    """The names of the buttons."""
+    return [button.name for button in pressable(shown)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +31,11 @@ class Button:
 
     action: Json
     inputs: tuple[Json, ...]
+
+    @property
+    def name(self) -> str:
+        """Its title. If it has a tooltip, screen readers tell it from others by that."""
+        return str(self.action.get("tooltip") or self.action.get("title"))
 
 
 def pressable(shown: Message | Json) -> list[Button]:
@@ -42,11 +47,11 @@ def pressable(shown: Message | Json) -> list[Button]:
 
 
 def button(shown: Message | Json, which: str | int) -> Button:
-    """The only button with this title, or the one at this position."""
+    """The only button with this name, or the one at this position."""
     found = pressable(shown)
     if isinstance(which, int):
         return found[which]
-    named = [one for one in found if one.action.get("title") == which]
+    named = [one for one in found if one.name == which]
     if len(named) != 1:
         raise LookupError(f"{len(named)} buttons {which!r} among {buttons(shown)}")
     return named[0]

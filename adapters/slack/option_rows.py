@@ -1,0 +1,58 @@
+"""Renders the options of a poll or a vote, each with its bar and its button."""
+
+from __future__ import annotations
+
+from adapters.slack.buttons import render_choice
+from adapters.slack.shortening import is_compact
+from adapters.slack.spans import (
+    LAST_TIMESTAMP,
+    LONGEST_CONTEXT,
+    LONGEST_PART,
+    Json,
+    Place,
+    format_instant,
+    render_lines,
+    render_plain,
+)
+from adapters.text.bars import draw_bar
+from bot.views import Moment, OptionRow, OptionRows, Spans
+
+DATE = "{date_long}, {time}"
+"""With the day of the week."""
+
+
+def render_option_rows(options: OptionRows, place: Place, name: str) -> list[Json]:
+    """A section and a line in small type for each option. Only a section can have a button next to it."""
+    if is_compact(options):
+        return render_lines([_write_lines(row, options.total) for row in options.rows], place)
+    blocks = []
+    for at, row in enumerate(options.rows):
+        section: Json = {"type": "section", "text": _render_label(row.label, place)}
+        if row.button:
+            section["accessory"] = render_choice(row.button, options.choose, f"{name}:{at}")
+        blocks.append(section)
+        if row.count is not None:
+            blocks.append(_render_figures(row.count, options.total, row.names))
+    return blocks
+
+
+def _write_lines(row: OptionRow, total: int) -> Spans:
+    return row.to_line(f"\n{draw_bar(row.count or 0, total)} ")
+
+
+def _render_label(label: str | Moment, place: Place) -> Json:
+    """Members' words are plain text. Only mrkdwn can show a date in each reader's zone."""
+    if isinstance(label, str):
+        return render_plain(label, LONGEST_PART)
+    timestamp = int(label.at.timestamp())
+    words = format_instant(label.at, place.zone)
+    if not 0 <= timestamp < LAST_TIMESTAMP:
+        return render_plain(words, LONGEST_PART)
+    return {"type": "mrkdwn", "text": f"<!date^{timestamp}^{DATE}|{words}>"}
+
+
+def _render_figures(count: int, total: int, names: str) -> Json:
+    elements = [{"type": "mrkdwn", "text": f"{draw_bar(count, total)} *{count}*"}]
+    if names:
+        elements.append(render_plain(f"· {names}", LONGEST_CONTEXT))
+    return {"type": "context", "elements": elements}
