@@ -35,6 +35,7 @@ from bot.votes.cards.questions import (
     say_until_when_changeable,
     say_who_decides,
 )
+from bot.votes.cards.result_bars import render_final_bars
 from bot.votes.cards.results import say_outcome
 from bot.votes.cards.rule_words import say_short_secrecy
 from bot.votes.cards.withdrawals import say_withdrawn
@@ -214,4 +215,5 @@ def _render_counted(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) ->
     outcome = endorsements.say_endorsed(tx, vote, l10n) or say_outcome(tx, vote, l10n)
     words = join_sentences(outcome, own)
     details = build_details_button(vote, l10n)
-    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), details)
+    bars = render_final_bars(tx, vote, l10n)
+    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), *bars, details)

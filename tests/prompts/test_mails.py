@@ -40,7 +40,7 @@ def test_two_equal_results_are_complete_and_come_before_the_news_in_the_subject(
     mail = write_mail(bot, ana, ("news", bot.do(find_group).id), ("result", 1), ("result", 2))
 
     assert mail.subject == "Passed: Print it? · Passed: Buy tents? · and 1 more"
-    assert [mail.text.count(words) for words in ("1 for, 0 against", "You voted Yes", "Buy tents?")] == [
+    assert [mail.text.count(words) for words in ("Yes: 1\n\nNo: 0", "You voted Yes", "Buy tents?")] == [
         2,
         2,
         1,

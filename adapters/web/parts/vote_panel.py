@@ -34,7 +34,8 @@ from bot.votes.cards.own_ballots import render_own_ballot
 from bot.votes.cards.questions import name_vote, render_room_end, say_end, say_question, say_voters
 from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
-from bot.votes.cards.results import render_outage, render_running_tally
+from bot.votes.cards.result_bars import render_running_tally
+from bot.votes.cards.results import render_outage
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy
 from bot.votes.cards.votes import say_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn

@@ -7,21 +7,17 @@ from collections.abc import Iterator
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.endorsements import is_under_way
+from bot.domain.votes.history import is_final
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Card, Chart, Element, Link, Own, Style, join_facts, join_sentences, plain
-from bot.votes.cards import consensus, endorsements, questions, votes
+from bot.views import Actions, Card, Element, Link, Own, Spans, Style, join_facts, join_sentences, plain
+from bot.votes.cards import consensus, endorsements, questions, result_bars, votes
 from bot.votes.cards.ballots import build_ballot_buttons, build_object_button, render_option_line
 from bot.votes.cards.poll_results import offer_call_after_vote
-from bot.votes.cards.results import (
-    render_outage,
-    render_outcome_with_seats,
-    render_running_tally,
-    say_outcome,
-)
+from bot.votes.cards.results import render_outage, say_outcome
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
 
 
@@ -31,12 +27,11 @@ def render_notice(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Car
         return _render_call(tx, vote, l10n, url)
     if vote.state not in (VoteState.OPEN, *COUNTED_STATES):
         return votes.render_vote(tx, vote, l10n, url)
-    title = questions.name_question(vote.rule, l10n)
     if vote.state is not VoteState.OPEN:
-        return l10n.card(title, *_render_counted(tx, vote, l10n, url))
+        return l10n.card(result_bars.name_result(vote, l10n), *_render_counted(tx, vote, l10n, url))
     readers = tuple((key.platform.value, key.tenant, key.user) for key in tx.voters.list_accounts(vote))
     return Card(
-        title,
+        questions.name_question(vote.rule, l10n),
         tuple(_render_open(tx, vote, l10n, url)),
         l10n.language,
         Own("own", (stamp_number(vote),), readers),
@@ -69,7 +64,7 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
     )
     yield l10n.paragraph(*join_facts(who, turnout, until))
     yield Actions((*build_ballot_buttons(tx, vote, l10n).buttons, questions.build_details_button(vote, l10n)))
-    yield from render_running_tally(tx, vote, l10n)
+    yield from result_bars.render_running_tally(tx, vote, l10n)
     if not vote.rule.people or vote.rule.secrecy is Secrecy.OPEN:
         small = join_sentences(say_one_vote(vote.rule, l10n), say_short_secrecy(vote.rule, l10n))
         yield l10n.paragraph(*small, style=Style.MUTED)
@@ -77,14 +72,20 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
 
 def _render_counted(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iterator[Element]:
     yield from questions.render_link(choose_name(vote.rule.question, l10n.language), l10n)
-    yield from render_outcome_with_seats(tx, vote, l10n)
+    yield from result_bars.render_below_title(tx, vote, l10n)
     yield from offer_call_after_vote(tx, vote, l10n)
     yield from endorsements.render_subject(tx, vote, l10n, url)
-    yield Actions((questions.build_details_button(vote, l10n),))
+    group = (tx.groups.get(vote.group_id).title_in(l10n.language),)
+    turnout = result_bars.say_final_turnout(tx, vote, l10n)
     worth = [text.spans for text in endorsements.render_worth(tx, vote, l10n)]
-    yield l10n.paragraph(
-        *join_facts((tx.groups.get(vote.group_id).title_in(l10n.language),), *worth), style=Style.MUTED
-    )
+    yield l10n.paragraph(*join_facts(group, turnout, _say_pending(vote, l10n), *worth), style=Style.MUTED)
+    yield Actions((questions.build_details_button(vote, l10n),))
+
+
+def _say_pending(vote: Vote, l10n: Localizer) -> Spans:
+    """An endorsement has words of its own for this."""
+    is_said = vote.rule.endorses and is_under_way(vote)
+    return () if is_final(vote) or vote.rule.straw or is_said else l10n.say("Not final yet")
 
 
 def render_announcement(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card:
@@ -92,7 +93,9 @@ def render_announcement(tx: Transaction, vote: Vote, l10n: Localizer, url: str) 
     if vote.rule.kind is Kind.CONSENSUS or vote.state not in COUNTED_STATES:
         return render_result(tx, vote, l10n, url)
     question = l10n.paragraph(questions.name_question(vote.rule, l10n), style=Style.MUTED)
-    return l10n.card(plain(say_outcome(tx, vote, l10n)), question)
+    return l10n.card(
+        plain(say_outcome(tx, vote, l10n)), question, *result_bars.render_final_bars(tx, vote, l10n)
+    )
 
 
 _ENDED = {
@@ -111,10 +114,7 @@ def render_result(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Car
     short = not secret and not vote.rule.straw and vote.result in _ENDED
     title = _name_news(tx, vote, vote.result, l10n) if vote.result and short else _name_result(vote, l10n)
     link = (l10n.paragraph(Link(l10n.words("Details"), f"{url}/votes/{vote.id}")),) if url else ()
-    # In chats, the text already contains the three numbers of a motion; only web pages also show the chart.
-    hides_chart = bool(url) and vote.rule.kind is Kind.MOTION
-    body = (element for element in card.body if not (hides_chart and isinstance(element, Chart)))
-    return l10n.card(title, *body, *link)
+    return l10n.card(title, *card.body, *link)
 
 
 def _name_news(tx: Transaction, vote: Vote, ended: Result, l10n: Localizer) -> str:

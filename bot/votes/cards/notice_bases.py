@@ -14,6 +14,7 @@ from bot.views import Card, Element
 from bot.votes.cards import history, votes
 from bot.votes.cards.consensus import render_stopped_clock
 from bot.votes.cards.questions import build_details_button, name_question
+from bot.votes.cards.result_bars import render_final_bars
 from bot.votes.cards.results import say_outcome
 
 _ASKED = "asked"
@@ -68,7 +69,7 @@ def render_vote_state(ctx: RenderContext, vote_id: int) -> Card | None:
 def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """It has no turnout, so that a ballot does not change everybody's message."""
     if vote.state in COUNTED_STATES:
-        return [l10n.paragraph(*say_outcome(tx, vote, l10n))]
+        return [l10n.paragraph(*say_outcome(tx, vote, l10n)), *render_final_bars(tx, vote, l10n)]
     if vote.state is VoteState.VOID:
         return [l10n.text("Cancelled.")]
     if vote.state is VoteState.SUSPENDED:

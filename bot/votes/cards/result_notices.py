@@ -13,7 +13,7 @@ from bot.ports import Transaction
 from bot.views import Card, Text, plain
 from bot.votes.cards import endorsements, own_ballots, questions
 from bot.votes.cards.notice_bases import VoteNotice
-from bot.votes.cards.results import name_outcome, render_outcome_with_seats
+from bot.votes.cards.result_bars import name_result, render_below_title
 from bot.votes.cards.winners import render_winners
 
 
@@ -30,12 +30,10 @@ class ResultNotice(VoteNotice):
         if endorsed := endorsements.say_endorsed(tx, vote, l10n):
             title = plain(endorsed).removesuffix(".")
             return l10n.card(title, *own_ballots.render_own_vote(tx, vote, ctx.reader, l10n), details)
-        question = questions.name_question(vote.rule, l10n)
-        outcome = plain(name_outcome(vote.result, l10n)).rstrip(".").partition(":")[0].strip()
         is_counted = vote.state in COUNTED_STATES
         return l10n.card(
-            l10n.words("{outcome}: {question}", outcome=outcome, question=question),
-            *(render_outcome_with_seats(tx, vote, l10n) if is_counted else render_winners(tx, vote, l10n)),
+            name_result(vote, l10n),
+            *(render_below_title(tx, vote, l10n) if is_counted else render_winners(tx, vote, l10n)),
             # The person who cancels a vote sees this message first, while the ballots are still hidden.
             *(own_ballots.render_own_vote(tx, vote, ctx.reader, l10n) if is_counted else ()),
             *endorsements.render_worth(tx, vote, l10n),

@@ -1,0 +1,86 @@
+"""The figures of a vote as bars, which look like those of a poll."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.domain.counting.figures import Contest, Figures
+from bot.domain.expecting import expect
+from bot.domain.profiles import Body
+from bot.domain.votes.rule import Rule
+from bot.domain.votes.votes import Result, Vote
+from bot.facts.votes import calculate_figures, find_shown_figures
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Element, OptionRow, OptionRows, Spans, Style, join_sentences, plain
+from bot.votes.cards import results
+from bot.votes.cards.questions import name_question
+from bot.votes.cards.winners import render_winners
+
+
+def render_bars(rule: Rule, figures: Figures, l10n: Localizer) -> list[Element]:
+    """A row for each option. If people chose among options, a caption says what the bars count."""
+    chart = results.render_chart(rule, figures, l10n)
+    rows = tuple(OptionRow(label, count) for label, count in chart.bars)
+    if not isinstance(figures, Contest):
+        return [OptionRows(rows, figures.yes + figures.no + figures.abstain, l10n.language)]
+    total = len(rows) - 1 if figures.count.pairs else figures.cast
+    return [l10n.paragraph(chart.title, style=Style.MUTED), OptionRows(rows, total, l10n.language)]
+
+
+def render_running_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
+    return tuple(render_bars(vote.rule, calculate_figures(tx, vote), l10n)) if vote.rule.shows_tally else ()
+
+
+def _find_figures(tx: Transaction, vote: Vote) -> Figures | None:
+    """Without the people at the meeting, because reading them for each voter's message takes long."""
+    return find_shown_figures(tx, replace(vote, meeting_id=None))
+
+
+def render_final_bars(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """The bars of a counted vote, if its secrecy allows figures."""
+    figures = _find_figures(tx, vote)
+    return [] if figures is None else render_bars(vote.rule, figures, l10n)
+
+
+def name_result(vote: Vote, l10n: Localizer) -> str:
+    """The title of a result: “Passed: Buy the lathe?”."""
+    outcome = plain(results.name_outcome(expect(vote.result), l10n)).rstrip(".").partition(":")[0].strip()
+    return l10n.words("{outcome}: {question}", outcome=outcome, question=name_question(vote.rule, l10n))
+
+
+def render_below_title(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """The result of a counted vote, as far as `name_result` has not said it."""
+    figures = _find_figures(tx, vote)
+    if figures is None or isinstance(figures, Contest):
+        outcome = results.say_count(tx, vote, l10n)
+    elif vote.result in (Result.PASSED, Result.NOT_PASSED):
+        outcome = results.say_two_thirds(tx, vote, l10n)
+    else:
+        outcome = results.name_outcome(expect(vote.result), l10n)
+    words = join_sentences(outcome, results.say_challenge(tx, vote, l10n))
+    return [
+        *([l10n.paragraph(*words)] if words else []),
+        *results.render_outage(tx, vote, l10n),
+        *render_winners(tx, vote, l10n),
+        *([] if figures is None else render_bars(vote.rule, figures, l10n)),
+    ]
+
+
+def say_final_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    figures = _find_figures(tx, vote)
+    if figures is None:
+        return ()
+    if vote.rule.personal or vote.rule.body == Body.SEATS:
+        return l10n.count(
+            "{count} of {eligible} voted",
+            "{count} of {eligible} voted",
+            figures.cast,
+            eligible=figures.eligible,
+        )
+    return l10n.count(
+        "{count} of {eligible} organisations voted",
+        "{count} of {eligible} organisations voted",
+        figures.cast,
+        eligible=figures.eligible,
+    )
