@@ -228,7 +228,7 @@ async def prepare_hall(url: str, folder: Path, people: int) -> OpenVote:
     try:
         await store.run(plan)
         asker = IdentityKey(Platform.SLACK, TEAM, name_voter(0))
-        await say(build_core(store, folder / "keys"), f"poll {QUESTION} Yes, No, Later", HALL, asker)
+        await say(build_core(store, folder / "keys"), f"poll {QUESTION} Yes, No, Maybe", HALL, asker)
     finally:
         await store.close()
     return seeded.votes[0]

@@ -76,6 +76,11 @@ class Circle:
         shown = self.town.teams.channel(self.channel)
         return next((m for m in shown if words in tidy(teams.text_of(m))), None)
 
+    def find_public_in_teams(self, words: str) -> teams.Message | None:
+        """The same without messages that only one person sees, such as a preview."""
+        shown = (m for m in self.town.teams.channel(self.channel) if not m.only_for)
+        return next((m for m in shown if words in tidy(teams.text_of(m))), None)
+
     def says_in_thread(self, platform: str, question: str, words: str) -> Said:
         """Replies to the message of a vote."""
         if platform == "slack":

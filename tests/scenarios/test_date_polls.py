@@ -19,6 +19,7 @@ def test_the_options_of_a_leads_poll_in_the_groups_channel_are_times(stage: Town
 
     words = f"poll Next call? {days[0]} 15:00, {days[1]} 15:00"
     lead.client.command(lead.user, "/wg", words, channel=CHANNEL)
+    lead.presses("Post it", "Next call?")
 
     messages = until(lambda: [m for m in stage.slack.messages(TEAM, CHANNEL) if "Next call?" in m.text])
     dates = repr(messages[0].blocks).count("<!date^")

@@ -17,7 +17,8 @@ def test_a_stranger_gets_the_public_card_and_is_not_stored(town: Town, circle: C
     client.joins(nora, circle.channel.team)
     first, second = ((town.now + timedelta(days=ahead)).date() for ahead in (10, 17))
     circle.teams.says_in(circle.channel, f"poll Which day? {first} 15:00, {second} 15:00")
-    poll = until(lambda: circle.in_teams("Which day?"))
+    circle.teams.presses("Post it", "Which day?")
+    poll = until(lambda: circle.find_public_in_teams("Which day?"))
     town.rests()
 
     with town.unchanged():

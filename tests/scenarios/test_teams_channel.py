@@ -159,6 +159,8 @@ def test_a_lead_finds_a_date_and_plans_the_call_from_the_channel(
 ) -> None:
     lead, member = teams_voters
     lead.says_in(teams_channel, "poll Next call? tomorrow 11:00 UTC, tomorrow 16:00 UTC")
+    lead.presses("Post it", "Next call?")
+    until(lambda: [m for m in stage.teams.channel(teams_channel) if "Next call?" in text_of(m)][1:])
     shown = notice(stage, teams_channel, "Next call?")
     assert "12:00 (Rome)" in text_of(shown)
     assert "In my time zone" in buttons(shown.card)

@@ -43,7 +43,7 @@ def list_labels(card: Card) -> list[str]:
 )
 def test_a_leads_dates_go_once_to_the_people_of_the_group(led: Timely, line: str) -> None:
     for _ in range(2):
-        led.says("ana", line)
+        led.does("ana", line)
 
     poll = expect(led.do(lambda tx: tx.quick_polls.get(1)))
     assert poll.group_id == led.do(find_group).id
@@ -53,7 +53,7 @@ def test_a_leads_dates_go_once_to_the_people_of_the_group(led: Timely, line: str
 
 
 def test_somebody_who_has_left_the_group_is_no_longer_offered_its_dates(led: Timely) -> None:
-    led.says("ana", POLL)
+    led.does("ana", POLL)
     assert led.shows("ben", "date-asked", 1, led.now)
 
     led.does("ben", "leave training")
@@ -63,7 +63,7 @@ def test_somebody_who_has_left_the_group_is_no_longer_offered_its_dates(led: Tim
 
 
 def test_the_lead_hears_the_result_and_only_a_lead_is_offered_the_call(led: Timely) -> None:
-    led.says("ana", POLL)
+    led.does("ana", POLL)
     led.says("ben", "answer 1 2")
 
     led.later(days=3)
@@ -75,7 +75,7 @@ def test_the_lead_hears_the_result_and_only_a_lead_is_offered_the_call(led: Time
 
 
 def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
-    led.says("ana", f"{POLL}, 2026-09-19 10:00")
+    led.does("ana", f"{POLL}, 2026-09-19 10:00")
     led.says("ben", "answer 1 1")
     led.says("cleo", "answer 1 3")
 
@@ -120,7 +120,7 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
     post.prove("ana@example.org")
     led.joins("ben", Role.COLEAD)
 
-    led.says("ben", POLL)
+    led.does("ben", POLL)
     led.later(days=1)
 
     assert "ana@example.org: Next call?" in post.sent()
@@ -143,7 +143,7 @@ def test_the_poll_in_place_of_a_draft_keeps_its_settings(led: Timely) -> None:
     [("Thursday 09:00, Friday 15:00", "09-02 21:00"), ("3 September, 4 September", "09-02 14:15")],
 )
 def test_a_poll_closes_in_good_time_before_its_first_date(led: Timely, dates: str, close: str) -> None:
-    led.says("ana", f"poll When? {dates}")
+    led.does("ana", f"poll When? {dates}")
 
     assert f"{expect(led.do(lambda tx: tx.quick_polls.get(1))).closes_at:%m-%d %R}" == close
 
@@ -156,7 +156,7 @@ def test_a_poll_closes_in_good_time_before_its_first_date(led: Timely, dates: st
     ],
 )
 def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int, result: str) -> None:
-    led.says("ana", "poll When? 2026-09-02 15:00, 2026-09-18 10:00 closes in 3d")
+    led.does("ana", "poll When? 2026-09-02 15:00, 2026-09-18 10:00 closes in 3d")
     led.says("ben", "answer 1 1")
     led.says("cleo", "answer 1 1")
     led.says("ana", f"answer 1 {choice}")
@@ -170,7 +170,7 @@ def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int
 
 def test_people_choose_several_dates_or_none_of_them(led: Timely) -> None:
     proposal = led.chats("ana", "poll When? Tue 10:00, Wed 15:00, none of these")
-    poll = led.presses("ana", proposal, "Start the poll")
+    poll = led.presses("ana", proposal, "Post it")
     assert list_labels(poll)[:3] == ["Tue, 8 Sept, 10:00 UTC", "Wed, 2 Sept, 15:00 UTC", "none of these"]
     first = "2026-09-08 10:00 UTC"
     second = "2026-09-02 15:00 UTC"

@@ -13,6 +13,8 @@ _NUMBER = re.compile(r"(?:^|\s)\(?(\d{1,2}|[a-z])[).]\s+", re.IGNORECASE)
 """“1) pizza 2) salad”, “a. pizza b. salad”"""
 _POINT = re.compile(r"([-–—*•·▪])\s+")
 """“• pizza • salad”"""
+_BAR = re.compile(r"\|(?![^<>|]*>)")
+"""“pizza | salad”, but not the bar in a mention or a link: “<@U1|Ana>”"""
 _ENDS = " .,;:!?¡¿\u00a0\u202f"
 
 
@@ -27,16 +29,28 @@ def split_poll(line: str, ors: Iterable[str]) -> tuple[str, tuple[str, ...]]:
     if marked:
         choices = _split_choices(text[marked.end() :], between)
         return (marked.group().rstrip(": "), choices) if len(choices) > 1 else (text, ())
+    first, *others = _split_at_bars(text) or (text,)
+    if len(others) > 1:  # “Lunch | pizza | salad”
+        return _BAR.split(text.lstrip("| "))[0].strip(), tuple(others)
+    if others:
+        return text, (first, *others)
     choices = _split_choices(text, between)
     if len(choices) < 2:
         return text, ()
     # In “shall we meet in May or June” the first choice is as long as the last.
-    first, length = choices[0].split(), len(choices[-1].split())
-    return text, (" ".join(first[-length:]), *choices[1:])
+    length = len(choices[-1].split())
+    return text, (" ".join(choices[0].split()[-length:]), *choices[1:])
+
+
+def _split_at_bars(text: str) -> tuple[str, ...]:
+    parts = (part.strip().strip(_ENDS) for part in _BAR.split(text))
+    return tuple(filter(None, parts))
 
 
 def _split_choices(text: str, between: str) -> tuple[str, ...]:
-    """Splits choices at their numbers or letters, otherwise at marks. A day keeps its number: “1. Mai”."""
+    """Splits choices at bars, numbers or letters, otherwise at marks. A day keeps its number: “1. Mai”."""
+    if _BAR.search(text):
+        return _split_at_bars(text)
     numbers = [number.casefold() for number in _NUMBER.findall(text)]
     counting_up = ([*"123456789"][: len(numbers)], [*ascii_lowercase][: len(numbers)])
     if len(numbers) < 2 or numbers not in counting_up:

@@ -28,7 +28,7 @@ from bot.service.parser.message import Message, prepare_message
 from bot.service.parser.nouns_and_verbs import read_noun_and_verb
 from bot.service.parser.sentences import read_sentence
 from bot.service.parser.short_answers import read_courtesy, read_short_answer, read_text_answer
-from bot.votes.reading.polls import read_poll_line
+from bot.votes.reading.polls import preview_doubtful_poll, read_poll_line
 from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_reply
 
@@ -42,7 +42,11 @@ _CODES = {
 
 def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
     message = prepare_message(text, ctx, registry)
-    as_reply = read_under_notice(text, ctx)  # it quotes “Ana replied to your update”
+    return preview_doubtful_poll(_read_message(message), message.line)
+
+
+def _read_message(message: Message) -> Understood:
+    as_reply = read_under_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
     if as_reply is None and (slash_command := _read_slash_command(message)):
         return slash_command
     meaning = as_reply or _read_special_line(message) or _read_ordinary_line(message)

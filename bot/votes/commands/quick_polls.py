@@ -21,8 +21,6 @@ from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
 from bot.domain.text_limits import LONGEST_ARGUMENT
-from bot.domain.typed_words import split_texts
-from bot.domain.vocabulary import Vocabulary
 from bot.domain.votes.quick_polls import LONGEST, SHORTEST, QuickPoll, check_options, choose_close
 from bot.domain.votes.rule import draft_rule
 from bot.phrases import gettext_noop
@@ -31,6 +29,7 @@ from bot.requests import Args, Reply
 from bot.views import Button, Form, Strong
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.draft_forms import build_poll_form
+from bot.votes.cards.poll_options import name_options
 from bot.votes.closing import void_vote
 from bot.votes.commands.motions import (
     CLOSES,
@@ -45,6 +44,7 @@ from bot.votes.date_polls import ask_for_date
 from bot.votes.drafting import accept_as_draft, create_draft, list_drafts, preview_draft
 from bot.votes.new_votes import list_askable_groups, list_profiles
 from bot.votes.options import build_options, limit_to_one_answer
+from bot.votes.poll_wording import is_yes_no_question
 
 router = Router()
 
@@ -83,21 +83,35 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         dates=bool(dates),
         group_id=group_id,
     )
-    if group and _is_led_by_reader(ctx, group) and are_days(ctx, options):
+    sends_messages = group is not None and _is_led_by_reader(ctx, group) and are_days(ctx, options)
+    if sends_messages:
         ask_for_date(ctx.tx, poll)
-    ctx.propose(
+    _preview_poll(ctx, poll, options, group, must_ask=sends_messages and not ctx.request.args.fields)
+    return post_poll(ctx, poll)
+
+
+def _preview_poll(
+    ctx: Context, poll: QuickPoll, options: Sequence[str], group: Group | None, *, must_ask: bool
+) -> None:
+    """Words the question before a poll is posted. `options` are as they were typed."""
+    if is_group_asked_about(ctx, ctx.text("question")):
+        ctx.exact["group"] = ctx.words["group"]  # it is also the first word of the question
+    else:
+        ctx.exact |= {"question": poll.question, "options": "\n".join(options)}
+    ask = ctx.confirm if must_ask else ctx.propose
+    ask(
         ctx.l10n.words("Ask {group} in a quick poll?", group=group)
         if group
         else ctx.l10n.words("Ask this as a quick poll?"),
-        ctx.l10n.paragraph(Strong(question)),
-        ctx.l10n.paragraph(" · ".join(options)),
+        ctx.l10n.paragraph(Strong(poll.question)),
+        ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
         ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
-        ctx.muted("Anonymous") if anonymous else ctx.muted("Names are shown"),
-        ctx.muted("Anybody may add an option") if allows_additions else None,
-        ctx.muted("It closes {at}.", at=closes_at),
-        yes=ctx.l10n.words("Start the poll"),
+        ctx.muted("Several answers allowed") if poll.several and not poll.limit else None,
+        ctx.muted("Anonymous") if poll.anonymous else ctx.muted("Names are shown"),
+        ctx.muted("Anybody may add an option") if poll.allows_additions else None,
+        ctx.muted("It closes {at}.", at=poll.closes_at),
+        yes=ctx.l10n.words("Post it"),
     )
-    return post_poll(ctx, poll)
 
 
 def list_just_asked(ctx: Context) -> list[QuickPoll]:
@@ -232,7 +246,7 @@ def poll(ctx: Context) -> Reply:
     if group is None or profile is None:
         return ask_people(ctx, question, options or name_yes_no(ctx))
     refuse_unable(ctx, group, profile)
-    if not options and _is_yes_no_question(question, ctx.l10n.vocabulary):
+    if not options and is_yes_no_question(question, ctx.l10n.vocabulary):
         options = name_yes_no(ctx)
     if not options:
         return Reply(open_form(ctx, {**typed, "question": question}))
@@ -350,10 +364,3 @@ def build_alone_refusal() -> Refusal:
         "Nobody else reads this conversation.",
         remedy=phrase("Ask in a channel where I am: {command}", command=to_type("poll")),
     )
-
-
-def _is_yes_no_question(question: str, vocabulary: Vocabulary) -> bool:
-    """Whether yes or no can answer the question: « on se voit lundi ? », but not « on se voit quand ? »."""
-    words = split_texts(question)
-    begins = not vocabulary.words("yes or no").isdisjoint(words[:1])
-    return begins and vocabulary.words("asking").isdisjoint(words[-1:])

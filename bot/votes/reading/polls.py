@@ -1,26 +1,53 @@
-"""Reads the settings in a line such as `poll "Happy?" "Yes" "No" anonymous`."""
+"""Reads a line such as `poll "Happy?" "Yes" "No" anonymous`: its settings, and whether it needs a preview."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 
 from bot.commands.context import Context
+from bot.commands.proposals import EDIT
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import LONGEST_OPTIONS
-from bot.domain.votes.poll_lines import split_poll
 from bot.reading.commands import read_command
 from bot.reading.forms import FLAG, list_unknown_flags, read_as_form
-from bot.reading.intents import Intent
+from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
 from bot.reading.wishes import read_text
 from bot.requests import Args
+from bot.votes.poll_wording import is_unmistakable, split_question
 
 SETTINGS = ("anonymous", "several", "limit")
 """Parameters of `poll`. The catalogues have their words, under “poll setting”."""
 _SET_OFF = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
 """A word in brackets, after a dash or before a colon."""
 _AROUND_SETTING = "()[]{}*_,;.:!?¿"
+
+
+def preview_doubtful_poll(meaning: Understood, line: Line) -> Understood:
+    """Turns a new poll into a proposal, unless its line can mean nothing else."""
+    if not isinstance(meaning, Intent) or meaning.command not in ("poll", "askgroup"):
+        return meaning
+    if not meaning.is_certain or meaning.ends_proposal or meaning.args.pressed:
+        return meaning
+    if meaning.args.fields or EDIT in meaning.args.named:
+        return meaning
+    values, _ = line.fitter.place(line.ctx.commands[meaning.command], meaning.args)
+    if "question" not in values:
+        return meaning
+    if options := values.get("options"):
+        is_clear = _list_quoted(line).issuperset([values["question"], *options.splitlines()])
+    else:
+        is_clear = is_unmistakable(line.ctx, values["question"])
+    return replace(meaning, is_certain=is_clear)
+
+
+def _list_quoted(line: Line) -> set[str]:
+    """The passages in matched quotation marks. A word keeps a mark that is not matched."""
+    args = Args.from_text(line.text)
+    marked = (at for at in range(len(args.tokens)) if args.is_quoted(at))
+    return {args.tokens[at] for at in marked if args.tokens[at] != args.typed(at).strip()}
 
 
 def read_poll_line(line: Line) -> Intent | None:
@@ -125,7 +152,7 @@ def _is_in_question(args: Args, places: set[int], values: Mapping[str, str], quo
 
 def _open_form(values: dict[str, str], line: Line) -> Intent:
     if not values.get("options"):
-        question, options = split_poll(values.get("question", ""), line.vocabulary.words("or"))
+        question, options = split_question(line.ctx, values.get("question", ""))
         values = values | {"question": question, "options": "\n".join(options)}
     needs_group = line.ctx.request.conversation.personal  # nobody else could answer here
     return read_as_form("askgroup" if needs_group else "poll", values, line.ctx.request.args.line)

@@ -12,6 +12,11 @@ from bot.domain.votes.poll_lines import split_poll
     [
         ("Lunch? pizza, salad", "Lunch?", ("pizza", "salad")),
         ("Lunch? soup, rice, or bread", "Lunch?", ("soup", "rice", "bread")),
+        ("Lunch? pizza | fish, chips|soup or rice", "Lunch?", ("pizza", "fish, chips", "soup or rice")),
+        ("Lunch | pizza | salad", "Lunch", ("pizza", "salad")),
+        ("Lunch?|pizza|salad|", "Lunch?", ("pizza", "salad")),
+        ("pizza | salad", "pizza | salad", ("pizza", "salad")),
+        ("Who? <@U1|Ana>, <@U2|Ben>", "Who?", ("<@U1|Ana>", "<@U2|Ben>")),
         ("Snacks: fruit / nuts", "Snacks", ("fruit", "nuts")),
         ("Budget? 1,5 M, 2 M", "Budget?", ("1,5 M", "2 M")),
         ("Where? Dakar, Senegal; Lima, Peru", "Where?", ("Dakar, Senegal", "Lima, Peru")),

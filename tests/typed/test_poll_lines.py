@@ -1,0 +1,155 @@
+"""A typed poll is posted at once only if it can mean nothing else."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from bot.domain.expecting import expect
+from bot.domain.votes.quick_polls import QuickPoll
+from tests.crowd.screens import read_view
+from tests.rigs.office import Office, as_card, as_form, read_untouched
+from tests.typed.slash import CHANNEL, prepare_team, slash
+
+YES_NO = ("Yes", "No")
+
+
+@pytest.fixture(scope="module")
+def prepared(tmp_path_factory: pytest.TempPathFactory) -> Office:
+    with prepare_team(tmp_path_factory.mktemp("team")) as office:
+        return office
+
+
+@pytest.fixture
+def team(prepared: Office, tmp_path: Path) -> Iterator[Office]:
+    with prepared.copy_to(tmp_path) as office:
+        yield office
+
+
+def find_new_poll(team: Office) -> QuickPoll | None:
+    return team.do(lambda tx: tx.quick_polls.get(2))
+
+
+@pytest.mark.parametrize(
+    ("line", "question", "options"),
+    [
+        (
+            'poll "Lunch" "Soup, then a long nap." "Rice" anonymous',
+            "Lunch",
+            ("Soup, then a long nap.", "Rice"),
+        ),
+        ("sondage « Tu viens ? » « Bien sûr ! » « Non »", "Tu viens ?", ("Bien sûr !", "Non")),
+        ("encuesta “¿Vamos?” “Hoy” “Otro día”", "¿Vamos?", ("Hoy", "Otro día")),
+        ("poll Is anybody there?", "Is anybody there?", YES_NO),
+        ("poll Are you coming, Kim?", "Are you coming, Kim?", YES_NO),
+        ('poll "Are you in?" closes in 2h', "Are you in?", YES_NO),
+        ("sondage Est-ce que tu viens ?", "Est-ce que tu viens ?", YES_NO),
+        ("sondage Venez-vous demain ?", "Venez-vous demain ?", YES_NO),
+        ("encuesta ¿Vamos al cine?", "¿Vamos al cine?", YES_NO),
+        ("poll Tea or coffee?", "Tea or coffee?", ("Tea", "coffee")),
+        ("poll May or June?", "May or June?", ("May", "June")),
+        ("sondage Thé ou café ?", "Thé ou café ?", ("Thé", "café")),
+        ("encuesta ¿Té o café?", "¿Té o café?", ("Té", "café")),
+        ("poll Lunch? pizza | tacos | salad", "Lunch?", ("pizza", "tacos", "salad")),
+        ("poll Lunch? soup or rice|fish, chips", "Lunch?", ("soup or rice", "fish, chips")),
+        ("poll Lunch? soup, fish and chips, or rice", "Lunch?", ("soup", "fish and chips", "rice")),
+        ("poll Where? Dakar, Senegal; Lima, Peru", "Where?", ("Dakar, Senegal", "Lima, Peru")),
+        ("poll Budget? 1.5 M, 2 M", "Budget?", ("1.5 M", "2 M")),
+        ("poll On which day? Mon, Tue", "On which day?", ("Mon", "Tue")),
+        ("poll When? Friday the 4th of September, never", "When?", ("Friday the 4th of September", "never")),
+        ("sondage On se voit quand ? lundi, mardi", "On se voit quand ?", ("lundi", "mardi")),
+        ("sondage On mange où ce soir ? ici ou là", "On mange où ce soir ?", ("ici", "là")),
+        ("encuesta ¿Dónde comemos? aquí | allí", "¿Dónde comemos?", ("aquí", "allí")),
+        ("poll Are you coming? Yes, No", "Are you coming?", YES_NO),
+        ("poll Are you coming? yes, no, maybe", "Are you coming?", ("yes", "no", "maybe")),
+        ("sondage Tu viens ? Oui, Non, Peut-être", "Tu viens ?", ("Oui", "Non", "Peut-être")),
+        ("encuesta ¿Vamos? Sí, No, Tal vez", "¿Vamos?", ("Sí", "No", "Tal vez")),
+    ],
+)
+def test_a_clear_line_is_posted(team: Office, line: str, question: str, options: tuple[str, ...]) -> None:
+    slash(team, "Mia", line)
+
+    poll = expect(find_new_poll(team))
+    assert (poll.question, poll.options) == (question, options)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Are you coming to the fair? It starts at 10, bring a coat",
+        "Shall we buy the lathe? It costs 1,200 euros, delivery included",
+        "Are you coming? Sorry, short notice!",
+        "Are you coming? Please answer",
+        "Tu viens ? Ça commence à 10 h, prends un manteau",
+        "¿Vamos a la feria? Empieza a las 10, trae un abrigo",
+        "Who cooks?",
+        "Do not forget the keys",
+        "On se voit quand demain ?",
+    ],
+)
+def test_a_text_without_options_is_previewed_whole(team: Office, text: str) -> None:
+    preview = as_card(slash(team, "Mia", f"poll {text}").reply.view)
+
+    assert find_new_poll(team) is None
+    assert f"{text}\nYes · No\n" in read_view(preview)
+    assert [button.label for button in preview.buttons] == ["Post it", "Edit"]
+
+    team.presses("Mia", preview, "Post it", CHANNEL)
+
+    poll = expect(find_new_poll(team))
+    assert (poll.question, poll.options) == (text, YES_NO)
+
+
+@pytest.mark.parametrize(
+    ("line", "question", "options"),
+    [
+        ('poll Who brings what? "Drinks" "Snacks" "Plates', "Who brings what?", 'Drinks · Snacks · "Plates'),
+        ('poll "Who brings what?" "Drinks" "Plates', "Who brings what?", 'Drinks · "Plates'),
+        ('poll Lunch? "Soup" "Rice" anonymous', "Lunch?", "Soup · Rice"),
+        ("poll Shall we meet in May or June?", "Shall we meet in May or June?", "May · June"),
+        ("poll Meet Monday or Tuesday?", "Meet Monday or Tuesday?", "Monday · Tuesday"),
+        ("poll Can you come? Monday, Tuesday", "Can you come?", "Monday · Tuesday"),
+        ("poll Are you in? Yes, No, Only if it is dry", "Are you in?", "Yes · No · Only if it is dry"),
+        ("poll Can we go? by the early train | by bus", "Can we go?", "by the early train · by bus"),
+        ("poll Lunch? Soup, whatever is left over", "Lunch?", "Soup · whatever is left over"),
+        ("poll Lunch? Soup, Rice. Thanks", "Lunch?", "Soup · Rice. Thanks"),
+        ("poll Lunch? Sorry, running late!", "Lunch?", "Sorry · running late"),
+        ("poll Lunch: soup, rice", "Lunch", "soup · rice"),
+        ("poll Lunch | soup | rice", "Lunch", "soup · rice"),
+        ("poll Lunch? 1) soup 2) rice", "Lunch?", "soup · rice"),
+        ("quick poll: Lunch? soup / rice", "Lunch?", "soup · rice"),
+        ("askgroup training Can you come? Monday, Tuesday", "Can you come?", "Monday · Tuesday"),
+        ("sondage Tu viens ? lundi, mardi", "Tu viens ?", "lundi · mardi"),
+        ("encuesta ¿Vamos hoy o mañana?", "¿Vamos hoy o mañana?", "hoy · mañana"),
+    ],
+)
+def test_doubtful_options_are_previewed(team: Office, line: str, question: str, options: str) -> None:
+    typed = slash(team, "Mia", line)
+
+    assert not typed.has_acted
+    assert f"\n{question}\n{options}\n" in read_view(typed.reply.view)
+
+
+def test_the_preview_shows_the_settings_and_its_form_has_what_was_understood(team: Office) -> None:
+    preview = as_card(slash(team, "Mia", "poll Can you come? Monday, Tuesday --several").reply.view)
+
+    form = as_form(team.chats_form("Mia", preview.buttons[1], CHANNEL))
+
+    assert "Several answers allowed" in read_view(preview)
+    assert read_untouched(form).items() >= {"question": "Can you come?", "options": "Monday\nTuesday"}.items()
+
+
+@pytest.mark.parametrize("question", ["When do we meet?", "Training call?"])
+def test_a_poll_that_sends_private_messages_asks_first(team: Office, question: str) -> None:
+    preview = as_card(slash(team, "Lea", f"poll {question} Thursday 10:00, Friday 15:00").reply.view)
+
+    assert find_new_poll(team) is None
+    assert "3 Sep" in read_view(preview)
+
+    team.presses("Lea", preview, "Post it", CHANNEL)
+
+    poll = expect(find_new_poll(team))
+    assert poll.question == question
+    assert poll.group_id is not None
