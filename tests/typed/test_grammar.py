@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from itertools import product
-from pathlib import Path
 
 import pytest
 
@@ -13,19 +11,7 @@ from bot.home.grammar import NOUNS, Route, Verb, write_line
 from bot.views import Text, Typed
 from tests import command_reference
 from tests.rigs.office import WORDS, Office, as_card
-from tests.typed.slash import CHANNEL, prepare_team, slash
-
-
-@pytest.fixture(scope="module")
-def prepared(tmp_path_factory: pytest.TempPathFactory) -> Office:
-    with prepare_team(tmp_path_factory.mktemp("team")) as office:
-        return office
-
-
-@pytest.fixture
-def team(prepared: Office, tmp_path: Path) -> Iterator[Office]:
-    with prepared.copy_to(tmp_path) as office:
-        yield office
+from tests.typed.slash import CHANNEL, slash
 
 
 def list_commands(route: Route | None) -> set[str]:

@@ -2,30 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.votes.quick_polls import QuickPoll
 from tests.crowd.screens import read_view
 from tests.rigs.office import Office, as_card, as_form, read_untouched
-from tests.typed.slash import CHANNEL, prepare_team, slash
+from tests.typed.slash import CHANNEL, slash
 
 YES_NO = ("Yes", "No")
-
-
-@pytest.fixture(scope="module")
-def prepared(tmp_path_factory: pytest.TempPathFactory) -> Office:
-    with prepare_team(tmp_path_factory.mktemp("team")) as office:
-        return office
-
-
-@pytest.fixture
-def team(prepared: Office, tmp_path: Path) -> Iterator[Office]:
-    with prepared.copy_to(tmp_path) as office:
-        yield office
 
 
 def find_new_poll(team: Office) -> QuickPoll | None:
