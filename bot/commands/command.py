@@ -80,6 +80,8 @@ class Param:
     """whether a date without a time is enough"""
     moves: bool = False
     """whether it is the new time of a planned event or deadline. The handler reads it with `read_move`"""
+    is_deadline: bool = False
+    """whether it ends a vote or a poll, so that “10m” means minutes and never months"""
     several: bool = False
     """whether several of its options may be chosen"""
     key: bool = False

@@ -20,7 +20,7 @@ from bot.commands.unused_words import split_leftovers
 from bot.commands.values import measure_names
 from bot.domain.dates import find_dates, read_hours
 from bot.domain.groups.groups import find_group
-from bot.domain.instants import is_exact
+from bot.domain.instants import is_exact, spell_minutes
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import LONGEST_PHRASE
 from bot.domain.titled_links import keep_titles
@@ -187,6 +187,8 @@ class Fitter:
                 is_close = len(words.split()) <= _LONGEST_WRONG_DATE
             case _ if not param.after and self.is_first_day(words):
                 return False
+            case _ if param.is_deadline and self.is_date(spell_minutes(words)):
+                return True
             case _:
                 is_close = self.ctx.means("choice", "back", words)
         return is_close or self.is_date(words, moves=param.moves)

@@ -94,6 +94,11 @@ def is_exact(words: str) -> bool:
     return bool(is_clear or _SPAN.fullmatch(words.strip()))
 
 
+def spell_minutes(words: str) -> str:
+    """Writes “in 10m” as “in 10min”."""
+    return re.sub(r"(?<=\d) ?m$", "min", words)
+
+
 def is_by(words: str) -> bool:
     """Whether `words` move something by a length of time: “by 2 days”, or “by -2 days” to an earlier time."""
     return bool(_SPAN.fullmatch(words.strip())) and words.split(maxsplit=1)[0].casefold() == "by"

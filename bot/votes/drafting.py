@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Actor
 from bot.domain.profiles import Body, Profile
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import name_parameter
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
@@ -31,6 +31,7 @@ from bot.views import Asks, Button, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.votes.cards.questions import is_for_whole_club, name_question
+from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
@@ -45,10 +46,10 @@ class DraftPlan:
     chose_close: bool
 
 
-def plan_draft(ctx: Context, profile: Profile, rule: Rule) -> DraftPlan:
+def plan_draft(ctx: Context, group: Group, profile: Profile, rule: Rule) -> DraftPlan:
     meeting = find_voting_meeting(ctx.tx, profile) if profile.body is Body.PLENARY else None
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
-    chosen_close = _read_close(ctx, profile, opens_at, meeting)
+    chosen_close = _read_close(ctx, group, profile, rule, opens_at, meeting)
     closes_at = chosen_close or (opens_at or ctx.now) + profile.window
     return DraftPlan(
         add_endorsement(ctx, profile, rule, closes_at),
@@ -63,7 +64,7 @@ def create_draft(
     ctx: Context, group: Group, profile: Profile, rule: Rule, mover_id: int | None = None
 ) -> Vote:
     """Creates a draft of the reader, or for another mover. A second press finds the draft of the first."""
-    plan = plan_draft(ctx, profile, rule)
+    plan = plan_draft(ctx, group, profile, rule)
     for draft in ctx.tx.votes.drafts_of(mover_id or ctx.member.id):
         if (draft.group_id, draft.rule) == (group.id, plan.rule) and abs(
             plan.closes_at - draft.closes_at
@@ -87,7 +88,12 @@ def create_draft(
 
 @name_parameter("closes")
 def _read_close(
-    ctx: Context, profile: Profile, opens_at: datetime | None, meeting: Meeting | None
+    ctx: Context,
+    group: Group,
+    profile: Profile,
+    rule: Rule,
+    opens_at: datetime | None,
+    meeting: Meeting | None,
 ) -> datetime | None:
     """The close that the mover typed, or the one set for the meeting. None means that the rules decide."""
     words = ctx.text("closes")
@@ -101,12 +107,7 @@ def _read_close(
     if closes_at - opening < profile.shortest <= _read_clock(closes_at, ctx) - _read_clock(opening, ctx):
         return opening + profile.shortest  # clocks go forward in between: “2 days” are 47 hours
     if closes_at - opening < profile.shortest:
-        raise Refusal(
-            "This close is too soon. The vote must be open for at least {time}, and I read {at}.",
-            at=closes_at,
-            time=profile.shortest,
-            remedy=phrase("It cannot open before {at}. Choose a later close.", at=opening),
-        )
+        raise build_too_soon_refusal(ctx, group, profile, rule, opening, closes_at)
     return closes_at
 
 

@@ -129,10 +129,10 @@ def test_the_names_of_several_leads_follow_a_title_that_says_why(led_group: Offi
     assert "Eva (Procurement)" in read(refusal)
 
 
-def test_a_close_that_is_too_soon_is_refused_with_the_opening(led_group: Office) -> None:
+def test_a_close_that_is_too_soon_is_refused_with_the_earliest_one(led_group: Office) -> None:
     refusal = led_group.chats("Ana", "motion training “Adopt the list?” closes in 1h")
 
-    assert "It cannot open before 2026-09-21 09:00" in lines(refusal)
+    assert "The earliest deadline is 2026-09-23 09:00" in lines(refusal)
 
 
 def test_an_option_that_is_a_keyword_reaches_the_lead_as_an_option(led_group: Office) -> None:

@@ -195,7 +195,7 @@ def ask_room(ctx: Context) -> Reply:
     plenary = ctx.tx.groups.plenary
     profile = find_room_profile(ctx, possible)
     rule = read_rule(ctx, plenary, profile)
-    plan_draft(ctx, profile, rule)  # refuses a wrong close while the form is still open
+    plan_draft(ctx, plenary, profile, rule)  # refuses a wrong close while the form is still open
     question = RoomQuestion(read_meeting(ctx.tx, item.meeting_id), profile, _list_values(ctx, item, rule))
     preview = preview_question(ctx, question)
     if isinstance(preview, Reply):

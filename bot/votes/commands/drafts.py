@@ -199,7 +199,7 @@ def redraft(ctx: Context) -> Reply:
     profile = motions.find_profile(changed, group)
     ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
     rule = keep_translations(vote.rule, motions.read_rule(changed, group, profile))
-    plan = plan_draft(changed, profile, rule)
+    plan = plan_draft(changed, group, profile, rule)
     ctx.tx.votes.rewrite(
         vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )

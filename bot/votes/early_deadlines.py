@@ -1,0 +1,62 @@
+"""Refuses a deadline that is too soon for a vote, and offers a poll instead."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from bot.commands.context import Context
+from bot.commands.proposals import EDIT
+from bot.domain.community import choose_name
+from bot.domain.counting.motion import ABSTAIN
+from bot.domain.groups.groups import Group
+from bot.domain.profiles import Profile
+from bot.domain.refusal import Refusal, phrase
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.votes.drafts import is_secret
+from bot.domain.votes.rule import Rule
+from bot.requests import Args
+from bot.votes.new_votes import list_askable_groups
+
+
+def build_too_soon_refusal(
+    ctx: Context, group: Group, profile: Profile, rule: Rule, opens_at: datetime, closes_at: datetime
+) -> Refusal:
+    earliest = _round_up(opens_at + profile.shortest)
+    remedy = phrase("The earliest deadline is {at}.", at=earliest)
+    if opens_at > ctx.now:
+        remedy = phrase(
+            "It cannot open before {opening}. The earliest deadline is {at}.", opening=opens_at, at=earliest
+        )
+    refusal = Refusal(
+        "This close is too soon. The vote must be open for at least {time}, and I read {at}.",
+        at=closes_at,
+        time=profile.shortest,
+        remedy=remedy,
+    )
+    if values := _carry_to_poll(ctx, group, profile, rule):
+        refusal.offer("Ask as a poll", "askgroup", *Args.from_names({**values, EDIT: "yes"}).to_button())
+    return refusal
+
+
+def _round_up(at: datetime) -> datetime:
+    """The next whole minute, because people read and type no seconds."""
+    whole = at.replace(second=0, microsecond=0)
+    return whole if whole == at else whole + timedelta(minutes=1)
+
+
+def _carry_to_poll(ctx: Context, group: Group, profile: Profile, rule: Rule) -> dict[str, str]:
+    """The values for the form of a poll; empty if the reader cannot ask it, or if no button can hold them."""
+    if group not in list_askable_groups(ctx.tx, ctx.actor):
+        return {}
+    options = (choose_name(one.names, ctx.language) for one in rule.options if one.key != ABSTAIN)
+    values = {
+        "group": group.slug,
+        "question": choose_name(rule.question, ctx.language),
+        "options": "\n".join(options),
+        "closes": ctx.text("closes"),
+        "several": ctx.text("several"),
+        "anonymous": "--anonymous" if is_secret(profile) else "",
+    }
+    if sum(map(len, values.values())) > LONGEST_ARGUMENT:
+        return {}
+    return {name: words for name, words in values.items() if words}
