@@ -80,7 +80,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
         Verb.DELETE: Route("withdraw", "7"),
     },
     "poll": {
-        Verb.LIST: Route("answers", suffix="own"),
+        Verb.LIST: Route("polls"),
         Verb.SHOW: Route("answers", "3", suffix="own"),
         Verb.NEW: Route("poll", gettext_noop("“Lunch?” “Pizza” “Curry”")),
         Verb.EDIT: Route("editpoll", "3"),

@@ -74,6 +74,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "addoption": {"-": Row((str(world.poll), "White"), EVERYONE)},
         "reopenpoll": {"-": Row((str(world.poll), "closes", "in 2d"), EVERYONE)},
+        "polls": {"-": Row((), EVERYONE)},
         "language": {"-": Row(("fr",), EVERYONE)},
         "web": {"-": Row((), EVERYONE)},
         "link": {"-": Row((), EVERYONE)},
