@@ -58,7 +58,7 @@ def find_verb(word: str, registry: Registry) -> Verb | None:
     """A verb may also be written as a flag: `--help`, `--list`."""
     if word == "?":
         return Verb.HELP
-    verb = _collect_words("noun verb", tuple(Verb), registry).get(fold_text(FLAG.sub("", word)))
+    verb = collect_words("noun verb", tuple(Verb), registry).get(fold_text(FLAG.sub("", word)))
     return Verb(verb) if verb else None
 
 
@@ -87,7 +87,7 @@ def count_naming_words(rest: Args, line: Line) -> int:
 
 def _find_other_verb(noun: str, word: str, rest: Args, line: Line) -> Verb | None:
     """The verbs of other bots count in “poll start Lunch?”, but not in “poll start at nine?”."""
-    key = _collect_words("other verb", OTHER_VERBS, line.fitter.registry).get(fold_text(word))
+    key = collect_words("other verb", OTHER_VERBS, line.fitter.registry).get(fold_text(word))
     runs_on = rest.source[:1].islower() and not count_naming_words(rest, line)
     may_be_text = noun in _TAKE_TEXT and (runs_on or word.endswith("?"))
     return Verb(key) if key and key in NOUNS[noun] and not may_be_text else None
@@ -114,7 +114,7 @@ def _find_change_of_poll(words: Args, registry: Registry) -> Pair | None:
 
 def _find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:
     """The noun at `start` and the place after it; an empty noun if there is none."""
-    nouns = _collect_words("noun", tuple(NOUNS), registry)
+    nouns = collect_words("noun", tuple(NOUNS), registry)
     for end in range(start + 1, min(start + _LONGEST_NOUN, len(words.tokens)) + 1):
         if noun := nouns.get(fold_text(words.join(range(start, end)))):
             return noun, end
@@ -127,7 +127,7 @@ def _cut(words: Args, start: int) -> Args:
 
 
 @cache
-def _collect_words(context: str, keys: Iterable[str], registry: Registry) -> Mapping[str, str]:
+def collect_words(context: str, keys: Iterable[str], registry: Registry) -> Mapping[str, str]:
     """The key for each of its words in any language."""
     localizers = registry.localizers
     return {fold_text(word): key for key in keys for l10n in localizers for word in l10n.names(context, key)}

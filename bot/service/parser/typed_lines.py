@@ -26,6 +26,7 @@ from bot.service.parser.alternatives import offer_to_post_or_search
 from bot.service.parser.command_lines import read_command_line
 from bot.service.parser.message import Message, prepare_message
 from bot.service.parser.nouns_and_verbs import read_noun_and_verb
+from bot.service.parser.numbered_polls import read_numbered_poll
 from bot.service.parser.sentences import read_sentence
 from bot.service.parser.short_answers import read_courtesy, read_short_answer, read_text_answer
 from bot.votes.reading.polls import preview_doubtful_poll, read_poll_line
@@ -61,7 +62,8 @@ def _read_slash_command(message: Message) -> Understood | None:
     """The grammar of docs/commands.md, where it goes beyond a command's own name and parameters."""
     line = message.line
     return (
-        read_noun_and_verb(line)  # “poll close 3”
+        read_numbered_poll(line)  # “poll extend 3 by 2 days”
+        or read_noun_and_verb(line)  # “poll close 3”
         or read_poll_line(line)  # “poll "Lunch?" "Pizza" "Curry" anonymous”
         or read_schedule_line(line)  # “ask for news every Friday 10:00”
         or read_unknown_flag(line)  # “update --group training …”
