@@ -127,15 +127,14 @@ class QuickPolls(Subject):
         self, member_id: int, conversation_id: int, group_ids: Collection[int], limit: int
     ) -> Sequence[QuickPoll]:
         """The latest polls by a member, in a conversation, or to these groups."""
-        polls = quick_polls.c
-        is_near = or_(
-            polls.member_id == member_id,
-            polls.conversation_id == conversation_id,
-            polls.group_id.in_(group_ids),
-        )
-        return self._list(
-            _read_poll, select(quick_polls).where(is_near, _IS_SHOWN).order_by(polls.id.desc()).limit(limit)
-        )
+        return self._list(_read_poll, _select_near(member_id, conversation_id, group_ids).limit(limit))
+
+    def list_open(
+        self, member_id: int, conversation_id: int, group_ids: Collection[int]
+    ) -> Sequence[QuickPoll]:
+        """The open polls by a member, in a conversation, or to these groups, the latest first."""
+        is_open = (quick_polls.c.closed_at.is_(None), quick_polls.c.closes_at > self._sql.now)
+        return self._list(_read_poll, _select_near(member_id, conversation_id, group_ids).where(*is_open))
 
     def close(self, poll_id: int, *, is_by_secretary: bool = False) -> None:
         """Ends a poll now, unless it has ended."""
@@ -188,6 +187,16 @@ def drop_counts(sql: Sql, member_id: int) -> None:
     """Deletes the running counts of the polls that a member answered. Call this before deleting answers."""
     answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == member_id)
     sql.execute(delete(quick_counts).where(quick_counts.c.poll_id.in_(answered)))
+
+
+def _select_near(member_id: int, conversation_id: int, group_ids: Collection[int]) -> Select[Any]:
+    polls = quick_polls.c
+    is_near = or_(
+        polls.member_id == member_id,
+        polls.conversation_id == conversation_id,
+        polls.group_id.in_(group_ids),
+    )
+    return select(quick_polls).where(is_near, _IS_SHOWN).order_by(polls.id.desc())
 
 
 def _hold_poll() -> Select[Any]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
@@ -27,13 +27,21 @@ WORDING = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
 MOST_OFFERED = 20
 
 
-def list_latest_polls(ctx: Context) -> list[QuickPoll]:
+def _find_surroundings(ctx: Context) -> tuple[int, int, list[int]]:
+    """The ids of the reader, of this conversation and of their groups. A secretary sees all groups."""
     here = ctx.tx.conversations.get(ctx.request.conversation)
     groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
     if ctx.is_allowed(Action.ADMINISTER):
         groups = [*ctx.tx.groups.all()]
-    group_ids = [group.id for group in groups]
-    return [*ctx.tx.quick_polls.list_latest(ctx.member.id, here.id if here else 0, group_ids, MOST_OFFERED)]
+    return ctx.member.id, here.id if here else 0, [group.id for group in groups]
+
+
+def list_latest_polls(ctx: Context) -> Sequence[QuickPoll]:
+    return ctx.tx.quick_polls.list_latest(*_find_surroundings(ctx), MOST_OFFERED)
+
+
+def list_open_polls(ctx: Context) -> Sequence[QuickPoll]:
+    return ctx.tx.quick_polls.list_open(*_find_surroundings(ctx))
 
 
 def describe_poll(poll: QuickPoll) -> tuple[str, str]:

@@ -8,17 +8,15 @@ from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import Vote
-from bot.facts.groups import list_groups_of
 from bot.facts.votes import list_open_votes
 from bot.requests import Reply
 from bot.views import Actions, Element, Style
 from bot.votes.cards.questions import render_vote_line
 from bot.votes.cards.votes import say_closing
+from bot.votes.commands.poll_answers import list_open_polls
 
 router = Router()
 
-MOST_SEARCHED = 500
-"""How many of the latest polls are searched for open ones."""
 MOST_LISTED = 20
 
 
@@ -27,7 +25,9 @@ def polls(ctx: Context) -> Reply:
     """Open votes follow, because many people call those polls too."""
     sees_votes = ctx.is_allowed(Action.SEE)
     votes = list_open_votes(ctx.tx) if sees_votes else ()
-    body = [part for poll in _list_open_polls(ctx) for part in _render_poll(ctx, poll)]
+    open_polls = list_open_polls(ctx)
+    body = [part for poll in open_polls[:MOST_LISTED] for part in _render_poll(ctx, poll)]
+    body += ctx.l10n.count_more(len(open_polls) - MOST_LISTED)
     body += [part for vote in votes if vote.rule.straw for part in _render_vote(ctx, vote)]
     title = ctx.l10n.words("Open polls") if body else ctx.l10n.words("No poll is open.")
     if formal := [vote for vote in votes if not vote.rule.straw]:
@@ -35,17 +35,6 @@ def polls(ctx: Context) -> Reply:
         body += [render_vote_line(vote, say_closing(ctx.tx, vote, ctx.l10n), ctx.l10n) for vote in formal]
     new = ctx.button("New poll", "poll", form=True)
     return ctx.show(title, *body, new, ctx.button("See votes", "votes") if sees_votes else None)
-
-
-def _list_open_polls(ctx: Context) -> list[QuickPoll]:
-    """The polls of the reader, of this conversation and of their groups. A secretary sees all groups."""
-    here = ctx.tx.conversations.get(ctx.request.conversation)
-    groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
-    if ctx.is_allowed(Action.ADMINISTER):
-        groups = [*ctx.tx.groups.all()]
-    group_ids = [group.id for group in groups]
-    latest = ctx.tx.quick_polls.list_latest(ctx.member.id, here.id if here else 0, group_ids, MOST_SEARCHED)
-    return [poll for poll in latest if poll.is_open(ctx.now)][:MOST_LISTED]
 
 
 def _render_poll(ctx: Context, poll: QuickPoll) -> tuple[Element, ...]:
