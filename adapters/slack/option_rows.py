@@ -5,12 +5,11 @@ from __future__ import annotations
 from adapters.slack.buttons import render_choice
 from adapters.slack.shortening import is_compact
 from adapters.slack.spans import (
-    LAST_TIMESTAMP,
     LONGEST_CONTEXT,
     LONGEST_PART,
     Json,
     Place,
-    format_instant,
+    render_date_text,
     render_lines,
     render_plain,
 )
@@ -41,14 +40,12 @@ def _write_lines(row: OptionRow, total: int) -> Spans:
 
 
 def _render_label(label: str | Moment, place: Place) -> Json:
-    """Members' words are plain text. Only mrkdwn can show a date in each reader's zone."""
-    if isinstance(label, str):
-        return render_plain(label, LONGEST_PART)
-    timestamp = int(label.at.timestamp())
-    words = format_instant(label.at, place.zone)
-    if not 0 <= timestamp < LAST_TIMESTAMP:
-        return render_plain(words, LONGEST_PART)
-    return {"type": "mrkdwn", "text": f"<!date^{timestamp}^{DATE}|{words}>"}
+    """Members' words are never mrkdwn."""
+    return (
+        render_plain(label, LONGEST_PART)
+        if isinstance(label, str)
+        else render_date_text(label.at, place, DATE)
+    )
 
 
 def _render_figures(count: int, total: int, names: str) -> Json:

@@ -166,6 +166,14 @@ def _render_literal(text: str, style: Json | None = None) -> list[Json]:
     return [part | {"text": words} for words in _PART.findall(text)]
 
 
+def render_date_text(at: datetime, place: Place, pattern: str = DATE) -> Json:
+    """The same as `_render_date` for a section or a context, where only mrkdwn can show it."""
+    date = _render_date(at, place)
+    if date["type"] != "date":
+        return render_plain(date["text"], LONGEST_CONTEXT)
+    return {"type": "mrkdwn", "text": f"<!date^{date['timestamp']}^{pattern}|{date['fallback']}>"}
+
+
 def _render_date(at: datetime, place: Place) -> Json:
     """A time that Slack shows in each reader's zone, unless its year is out of Slack's range."""
     timestamp, words = int(at.timestamp()), format_instant(at, place.zone)
