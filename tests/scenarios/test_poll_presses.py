@@ -89,6 +89,19 @@ def test_teams_answers_a_press_with_the_poll_and_a_line(
     assert "You chose" not in text_of(poll.seen_by(author.user))
 
 
+def test_a_preview_in_teams_does_not_become_a_second_poll(
+    town: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
+) -> None:
+    author, _ = teams_voters
+    channel = town.teams.add_channel(teams_channel.team, "Fair")
+    author.says_in(channel, "poll Are you coming? It starts at 10, bring a coat")
+    town.rests()
+
+    assert author.presses("Post it", "bring a coat") == "See my new message."
+
+    until(lambda: [one for one in town.teams.channel(channel) if "Yes" in buttons(one)])
+
+
 @pytest.mark.parametrize("is_closed", [False, True])
 def test_an_anonymous_poll_in_teams_lists_nobody(
     town: Town, teams_voters: list[TeamsPerson], teams_channel: Channel, is_closed: bool

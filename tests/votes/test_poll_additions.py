@@ -71,8 +71,11 @@ def test_the_author_switches_additions_off_and_on(club: ChatClub) -> None:
 
 def test_a_typed_edit_keeps_additions_allowed(club: ChatClub) -> None:
     club.chats("Kim", "editpoll 1 closes in 5d", "C1")
+    club.presses("Kim", club.chats("Kim", "poll extend 1 by 2 days", "C1"), "Save the poll", "C1")
 
-    assert read_poll(club).allows_additions
+    poll = read_poll(club)
+    assert (poll.closes_at - poll.opened_at).days == 7
+    assert poll.allows_additions
 
 
 def test_a_closed_or_full_poll_takes_no_option(club: ChatClub) -> None:
