@@ -83,9 +83,9 @@ class TeamsPerson(ChatPerson):
         return note, [response["task"]["value"]["card"]["content"]] if response else []
 
     async def refresh(self, dispatch: Dispatch, card: Payload) -> Payload | None:
-        """The person's own view of a card, for which Teams asks by itself."""
+        """The person's own view of a card, for which Teams asks by itself. Without ids, it asks for all."""
         user = self.persona.session.identity.user
-        if user not in card.get("refresh", {}).get("userIds", ()):
+        if "refresh" not in card or user not in card["refresh"].get("userIds", [user]):
             return None
         return await self._execute(dispatch, card["refresh"]["action"], trigger="automatic")
 

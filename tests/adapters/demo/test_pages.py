@@ -328,3 +328,18 @@ def test_nobody_can_be_who_was_forgotten(demo: Website) -> None:
     assert "This person is forgotten already." in page.text
     assert "Go on" in page.text
     assert demo.visitor().get("/").status == 200
+
+
+@pytest.mark.parametrize("program", ["slack", "teams"])
+def test_a_voter_still_sees_their_choice_after_a_poll_is_redrawn(demo: Website, program: str) -> None:
+    browser, _ = become(demo, 1)
+    form = browser.get(CHANNEL + program).form("text")
+    browser.post(form.action, form.fields | {"text": 'poll "Lunch?" "Soup" "Rice" anonymous'})
+    demo.sends_what_is_due()
+
+    browser.press(browser.get(CHANNEL + program), "Rice")
+
+    other, _ = become(demo, 12)
+    assert "1 answer" in other.get(CHANNEL + program).text
+    assert "You chose" not in other.get(CHANNEL + program).text
+    assert "You chose Rice" in browser.get(CHANNEL + program).text
