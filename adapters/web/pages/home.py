@@ -103,7 +103,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "sign_up": sign_up,
         "tasks": tasks,
         "now": tx.now,
-        "polls": render_part(lambda: _render_polls(tx, member, l10n), []) if visit.sees else (),
+        "polls": render_part(lambda: _render_polls(tx, member, visit), []) if visit.sees else (),
         "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])
         if visit.sees
         else (),
@@ -152,11 +152,17 @@ def _list_calls(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> li
     ]
 
 
-def _render_polls(tx: Transaction, member: Member, l10n: Localizer) -> list[Card]:
-    return [
-        quick_polls.render_poll(tx, poll, l10n, member.id)
-        for poll in list_group_polls(tx, member)[:MOST_POLLS]
-    ]
+def _render_polls(tx: Transaction, member: Member, visit: Visit) -> list[Card]:
+    """After a press, its poll is at the top of the page, and is not repeated here."""
+    pressed = visit.answer.news if visit.answer else None
+    polls = list_group_polls(tx, member)[:MOST_POLLS]
+    cards = (quick_polls.render_poll(tx, poll, visit.l10n, member.id) for poll in polls)
+    return [card for card in cards if pressed is None or _identify_poll(card) != _identify_poll(pressed)]
+
+
+def _identify_poll(card: Card) -> tuple[object, ...]:
+    """Two polls may ask the same question, but their buttons have other numbers."""
+    return card.title, *((button.command, button.args) for button in card.buttons[:1])
 
 
 def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[int, str, str, Spans]]:

@@ -129,7 +129,8 @@ def test_a_member_asks_a_group_at_once_and_everybody_answers_once(prepared_site:
     for day in ("Mon", "Fri", "Fri"):
         lead.press(lead.get("/chat"), day)
     answered = asker.press(asker.get("/chat"), "Mon")
-    assert "Your answer: Mon" in answered.text
+    assert "You chose Mon" in answered.text
+    assert answered.text.count("Which day?") == 1
     assert "Mon 1" in answered.text
     assert "Fri 1" in answered.text
     assert "Aïssa Moussa" in asker.press(answered, "Who answered").text
@@ -148,7 +149,7 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Websi
     answered = asker.press(asker.fills(form, "question", group="training"), "Ibis")
     answered = asker.press(answered, "Novotel")
 
-    assert re.search(r"Ibis\W+1\W+Novotel\W+1", answered.text)
+    assert "Ibis 1 Choose Novotel 1 Choose" in answered.text
     assert "Who answered" not in answered.text
     asker.press(asker.get("/chat"), "Close the poll")
 
