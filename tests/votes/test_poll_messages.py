@@ -79,6 +79,14 @@ def test_an_anonymous_poll_names_nobody_open_or_closed(club: ChatClub) -> None:
         assert "Lee" not in repr(card)
 
 
+def test_show_my_answer_says_what_the_reader_chose_or_that_they_have_not(club: ChatClub) -> None:
+    poll = club.chats("Kim", 'poll "Happy?" "Yes" "No" anonymous', "C1")
+    club.presses("Lee", poll, "No", "C1")
+
+    assert "You chose No." in read_view(club.presses("Lee", poll, "Show my answer", "C1"))
+    assert "You have not chosen any option." in read_view(club.presses("Jo", poll, "Show my answer", "C1"))
+
+
 def test_a_closed_poll_keeps_its_rows_without_buttons(club: ChatClub) -> None:
     club.presses("Lee", club.chats("Kim", "poll Lunch? Pizza, Curry", "C1"), "Curry", "C1")
 
@@ -88,7 +96,7 @@ def test_a_closed_poll_keeps_its_rows_without_buttons(club: ChatClub) -> None:
         "Curry, with 1 of 1 answer.",
         "Pizza: 0",
         "Curry: 1 · Lee",
-        "Names are shown · 1 answer",
+        "Names are shown · 1 answer · poll closed",
     ]
 
 

@@ -57,7 +57,8 @@ def _render_closed(
     zone = (reader or tx.people.member(poll.asker_id)).zone
     yield render_result(poll, tally, tx.now, l10n)
     yield from render_rows(tx, poll, tally, zone, l10n)
-    facts = views.join_facts((_name_secrecy(poll, l10n),), _say_answers(tally.people, l10n))
+    secrecy = (_name_secrecy(poll, l10n),)
+    facts = views.join_facts(secrecy, _say_answers(tally.people, l10n), l10n.say("poll closed"))
     yield l10n.paragraph(*facts, style=views.Style.MUTED)
     plans = poll.dates and may_plan(tx, poll, reader.id if reader else None)
     calls = offer_call_after_poll(tx, poll, tally, zone, l10n) if plans else ()

@@ -55,7 +55,7 @@ def _list_visible(ctx: Context) -> list[tuple[str, str]]:
 def find_poll(ctx: Context) -> QuickPoll:
     poll = ctx.tx.quick_polls.get(ctx.number("poll"))
     if poll is None or not may_see_poll(ctx, poll):
-        raise Refusal("There is no such poll.")
+        raise Refusal("There is no such poll.", remedy="If it was asked in a channel, try again there.")
     if poll.withdrawn_at:
         raise Refusal("This poll was deleted")
     return poll
@@ -193,6 +193,15 @@ def unanswer(ctx: Context) -> Reply:
     return _store_answer(ctx, lambda _poll, before: tuple(n for n in before if n != ctx.number("option")))
 
 
+def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
+    """After *Show my answer*, it also says that there is none."""
+    card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
+    asks_for_answer = poll.anonymous and poll.is_open(ctx.now) and not ctx.request.unasked
+    if asks_for_answer and not ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id):
+        return card.add_notes(ctx.l10n.text("You have not chosen any option."))
+    return card
+
+
 @router.command(
     "answers",
     Action.BASICS,
@@ -209,7 +218,7 @@ def unanswer(ctx: Context) -> Reply:
 def answers(ctx: Context) -> Reply:
     poll = find_poll(ctx)
     if "own" in ctx.values:
-        card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
+        card = _render_own_view(ctx, poll)
     else:
         card = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
     return Reply(card, quotes=Key.POLL.of(poll.id))

@@ -76,9 +76,7 @@ def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
     """Why the question and the options can no longer be rewritten; None if they can."""
     remedy = phrase("You can add options, or delete the poll and ask again.")
     if ctx.tx.quick_polls.answers(poll.id).keys() - {poll.asker_id}:
-        return Refusal(
-            "Others have answered, so the question and its options stay as they are.", remedy=remedy
-        )
+        return Refusal("Others have answered, so you can no longer rewrite the poll.", remedy=remedy)
     if ctx.tx.quick_polls.list_additions(poll.id):
         return Refusal("Others have added options, so you can no longer rewrite the poll.", remedy=remedy)
     return None

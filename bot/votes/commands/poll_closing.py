@@ -105,7 +105,7 @@ def _find_reopenable(ctx: Context) -> QuickPoll:
         raise Refusal("This poll was deleted")
     if poll.is_open(ctx.now):
         refusal = Refusal("This poll is still open.", remedy=phrase("It closes {at}.", at=poll.closes_at))
-        raise refusal.offer("Edit", "editpoll", str(poll.id))
+        raise refusal.offer("Edit", "editpoll", str(poll.id)) if poll.asker_id == ctx.member.id else refusal
     check_may_reopen(ctx.tx, poll, ctx.member, ctx.language)
     return poll
 
