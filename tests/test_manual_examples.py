@@ -111,6 +111,8 @@ def test_an_example_is_understood_and_accepted(
         prepare(office)
         if page == "club":
             elect_treasurer(office)
+        if page == "members":
+            types(office, "poll Lunch? Pizza, Curry")
         if page == "club-evening":
             hold_meeting(office, is_over=line == "minutes")
 

@@ -71,6 +71,9 @@ _FIGURES = (
     r"(?P<yes>\d+) for, (?P<no>\d+) against(?:,| and) (?P<abstained>\d+) abstained",
     r"is endorsed, (?P<yes>\d+) to (?P<no>\d+)",
 )
+_BARS = r"^Yes: (?P<yes>\d+)\s+No: (?P<no>\d+)(?:\s+Abstain: (?P<abstained>\d+))?$"
+_TITLES = {"passed": "Passed: ", "not-passed": "Rejected: "}
+"""Above bars, only the title says these outcomes."""
 _OUTCOMES = {
     "passed": r"(Passed|Endorsed)(\.|, with)|.* is endorsed, \d+ to \d+",
     "not-passed": r"Rejected(\.|, with)|Nothing is chosen:",
@@ -268,13 +271,17 @@ def _squeeze(text: str) -> str:
 
 
 def _parse_result(text: str, options: list[str]) -> Parts:
-    """Reads the first line that begins with an outcome."""
+    """Reads the first line that begins with an outcome, and the bars. They must agree."""
     lines = ((name, line) for line in text.splitlines() for name in _OUTCOMES)
     outcome, line = next(((name, line) for name, line in lines if re.match(_OUTCOMES[name], line)), ("", ""))
-    parts: Parts = {"outcome": outcome}
+    titled = (name for name, title in _TITLES.items() if re.search(f"^{title}", text, re.MULTILINE))
+    parts: Parts = {"outcome": outcome or next(titled, "")}
     for pattern in _FIGURES:
         if figures := re.search(pattern, line):
             parts |= {name: int(count) for name, count in figures.groupdict().items()}
+    if bars := re.search(_BARS, text, re.MULTILINE):
+        drawn = {name: int(count) for name, count in bars.groupdict().items() if count}
+        parts |= {name: n if parts.get(name, n) == n else UNREADABLE for name, n in drawn.items()}
     if turnout := re.search(r"(\d+) of (\d+) voted", text):
         parts["turnout"] = tuple(map(int, turnout.groups()))
     option = "|".join(map(re.escape, sorted(options, key=len, reverse=True)))

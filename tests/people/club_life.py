@@ -18,7 +18,21 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, split_command
-from bot.views import Actions, Card, Chart, Divider, Element, Fields, Form, Prose, Table, Text, View, plain
+from bot.views import (
+    Actions,
+    Card,
+    Chart,
+    Divider,
+    Element,
+    Fields,
+    Form,
+    OptionRows,
+    Prose,
+    Table,
+    Text,
+    View,
+    plain,
+)
 from store.engine.inline import InlineStore
 from tests.rights.web_world import Credentials
 from tests.rigs.club import CLUB, Club
@@ -216,6 +230,8 @@ def _list_element_lines(element: Element) -> list[str]:
             return [" | ".join(element.header), *(" | ".join(map(plain, row)) for row in element.rows)]
         case Chart():
             return [element.title, *(label for label, _ in element.bars)]
+        case OptionRows():
+            return [element.choose, *(plain(row.to_line(": ")) for row in element.rows)]
         case Actions():
             return [element.menu, *(button.label for button in element.buttons)]
         case Divider():

@@ -57,7 +57,7 @@ def test_an_answer_to_a_poll_for_a_date_edits_no_other_request(with_ana: Prompte
 
     with_ana.does("ben", "answer 1 2")
 
-    assert "Your answer: B" in with_ana.list_current("ben", "Next call?")[0].text
+    assert "You chose 2026-09-18 10:00" in with_ana.list_current("ben", "Next call?")[0].text
     assert "ana" not in {edit.user for edit in with_ana.platform.edited.values()}
     with_ana.later(days=3)
     assert "most chose" in with_ana.list_current("ana", "Next call?")[0].text

@@ -108,5 +108,5 @@ def test_a_sealed_vote_is_counted_at_its_close_with_its_key(upgraded: Opened, ve
 
     upgraded.stage.plays(
         f"Luc: voter {vote} b\nTomas: vote {vote} a\n2027-03-07 10:00\n"
-        f"Ines: result {vote} ⇢ The cook: 3 | The cat: 2"
+        f"Ines: result {vote} ⇢ The cook ██████░░░░ 3 | The cat ████░░░░░░ 2"
     )

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from tests.adapters.web.rig import Browser
 from tests.scenarios.people import told
-from tests.scenarios.slack_person import SlackPerson
+from tests.scenarios.slack_person import SlackPerson, labels
 from tests.scenarios.town import CHANNEL, Town
 
 DATABASES = ("sqlite", "postgres")
@@ -19,7 +19,7 @@ def _ask_for_date(stage: Town, lead: SlackPerson) -> None:
         lead.user, "/wg", f"poll When? {begins:%F %R} UTC, {begins:%F} 23:00 UTC", channel=CHANNEL
     )
     stage.await_in_channel("When?")
-    lead.presses("A", "When?")
+    lead.presses(labels(lead.sees("Close the poll", "When?").blocks)[0], "When?")
     lead.client.command(lead.user, "/wg", "endpoll 1", channel=CHANNEL)
     stage.rests()
 

@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from typing import Any
 
 from tests.rigs.waiting import until
 from tests.scenarios.circle import GROUP, Circle
 from tests.scenarios.people import sure, told
 from tests.scenarios.town import Town
-from tests.standins.teams import buttons, text_of
+from tests.standins.teams import pressable, text_of
+
+
+def list_sent_data(card: dict[str, Any]) -> list[object]:
+    return [button.action["data"] for button in pressable(card)]
 
 
 def test_a_stranger_gets_the_public_card_and_is_not_stored(town: Town, circle: Circle) -> None:
@@ -26,7 +31,7 @@ def test_a_stranger_gets_the_public_card_and_is_not_stored(town: Town, circle: C
 
     assert card
     assert "Which day?" in text_of(card)
-    assert buttons(card) == buttons(poll)
+    assert list_sent_data(card) == list_sent_data(poll.card)  # the dates are in her own zone
     assert client.refresh(nora, poll, activity={"replyToId": "1"}).card is None
 
 

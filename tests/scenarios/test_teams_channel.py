@@ -138,7 +138,7 @@ def test_a_typed_answer_to_a_poll_is_confirmed_to_its_writer_alone(
         message for message in stage.teams.channel(teams_channel) if "What do we eat?" in text_of(message)
     ]
     assert [message.only_for for message in copies] == [None, second.user]
-    assert "Your answer: Rice" in text_of(copies[1])
+    assert "You chose Rice." in text_of(copies[1])
 
 
 def test_a_poll_for_a_date_is_in_the_zone_of_each_reader(
@@ -160,12 +160,11 @@ def test_a_lead_finds_a_date_and_plans_the_call_from_the_channel(
     lead, member = teams_voters
     lead.says_in(teams_channel, "poll Next call? tomorrow 11:00 UTC, tomorrow 16:00 UTC")
     lead.presses("Post it", "Next call?")
-    until(lambda: [m for m in stage.teams.channel(teams_channel) if "Next call?" in text_of(m)][1:])
-    shown = notice(stage, teams_channel, "Next call?")
+    shown = notice(stage, teams_channel, "Choose all that suit you")
     assert "12:00 (Rome)" in text_of(shown)
     assert "In my time zone" in buttons(shown.card)
 
-    member.presses("B", "Next call?")
+    member.presses(buttons(shown.card)[1], "Next call?")
     lead.presses("Close the poll", "Next call?")
 
     notice(stage, teams_channel, "Next call: most chose")

@@ -31,6 +31,8 @@ from bot.views import (
     Line,
     Link,
     Moment,
+    OptionRow,
+    OptionRows,
     Paragraph,
     Person,
     Ranking,
@@ -91,7 +93,13 @@ def tables(draw: st.DrawFn) -> Table:
     return Table(header, tuple(draw(st.lists(row, max_size=4))) * draw(st.sampled_from([1, 60])), "en")
 
 
+counts = st.integers(0, 10**9)
+option = st.builds(OptionRow, said | moments, st.none() | counts, said, st.none() | buttons)
+option_rows = st.tuples(st.lists(option, max_size=4), st.sampled_from([1, 4, 40])).map(
+    lambda drawn: tuple(drawn[0]) * drawn[1]
+)
 elements: st.SearchStrategy[Element] = st.one_of(
+    st.builds(OptionRows, option_rows, counts, st.just("en"), said),
     st.builds(Text, spans, st.just("en"), styles),
     st.builds(Fields, st.lists(st.tuples(said, spans), max_size=8).map(tuple), st.just("en")),
     tables(),

@@ -34,6 +34,8 @@ from bot.views import (
     Line,
     Link,
     Moment,
+    OptionRow,
+    OptionRows,
     Person,
     Ranking,
     Several,
@@ -93,6 +95,7 @@ LONG = [
     lambda length: Table(("a", "b"), ((("one",), ("two", Strong("three"))),) * length, "en"),
     lambda length: Fields((("label", ("value",)),) * length, "en"),
     lambda length: Chart("votes", (("yes", 3), ("no", 1)) * length, "en"),
+    lambda length: OptionRows((OptionRow("Rome", 1, "Ana", Button("Rome", "answer")),) * length, 1, "en"),
     lambda length: Actions((Button("Yes", "vote", ("12", "yes")),) * length),
 ]
 

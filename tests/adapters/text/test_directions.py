@@ -13,7 +13,7 @@ from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_localizers
 from adapters.text.directions import isolate_names, isolate_spans
-from bot.views import Card, Chart, Element, Fields, Person, Strong, Table, Text
+from bot.views import Card, Chart, Element, Fields, OptionRow, OptionRows, Person, Strong, Table, Text
 from tests.adapters.web.rendered import of
 
 CRESCENT, MAGEN = "الهلال الأحمر", "מגן דוד אדום"
@@ -24,6 +24,7 @@ RESULT: tuple[Element, ...] = (
     Fields(((CRESCENT, ("Yes",)),), "en"),
     Table(("Organisation", "Vote"), (((MAGEN,), ("No",)),), "en"),
     Chart("Votes", ((MAGEN, 3),), "en"),
+    OptionRows((OptionRow("Rome", 2, f"{CRESCENT}, {MAGEN}"),), 2, "en"),
     Text((ARABIC,), "en"),
 )
 

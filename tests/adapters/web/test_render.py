@@ -25,6 +25,7 @@ from bot.views import (
     Line,
     Link,
     Moment,
+    OptionRows,
     Person,
     Ranking,
     Several,
@@ -101,9 +102,7 @@ def test_every_word_of_a_card_is_shown_as_it_is(card: Card) -> None:
     for words in (word for part in card.body for word in said(part)):
         assert words in shown
     pressed = [json.loads(given["value"]) for given in page.of("button")]
-    assert pressed == [
-        [b.command, *b.args] for part in card.body if isinstance(part, Actions) for b in part.buttons
-    ]
+    assert pressed == [[button.command, *button.args] for button in card.buttons]
 
 
 def said(element: Element) -> list[str]:
@@ -117,6 +116,8 @@ def said(element: Element) -> list[str]:
             return [*header, *(word(span) for row in rows for cell in row for span in cell)]
         case Chart(title=title, bars=bars):
             return [title, *(w for label, number in bars for w in (label, str(number)))]
+        case OptionRows(rows=options):
+            return [word(span) for row in options for span in (row.label, *row.figures)]
         case Actions(buttons=buttons):
             return [button.label for button in buttons]
         case Divider():

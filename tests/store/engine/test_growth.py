@@ -37,7 +37,7 @@ OWN_ROWS = {
     "members": "rowid|organisation_id",
     "memberships": "member_id|organisation_id|role",
     "organisations": "rowid|parent_id",
-    "quick_answers": "member_id",
+    "quick_answers": "member_id|choices",  # the first five who chose an option
     "registrations": "organisation_id",
     "requests": "id",
     "rolls": "unit",
