@@ -43,6 +43,11 @@ def list_choices(form: Offer) -> Iterator[dict[str, str]]:
         yield from ({box.name: option} for option in others[:MOST_OPTIONS])
 
 
+def still_offers(form: Offer, choice: dict[str, str]) -> bool:
+    """An earlier choice may have taken this one out of the form, and nobody can send it then."""
+    return all(choice[box.name] in box.options for box in form.boxes if box.name in choice)
+
+
 def write_texts(sitting: Sitting, form: Offer) -> dict[str, str]:
     filled = sitting.writer.fill(form, eagerness=1)
     return {name: value for name, value in filled.items() if find_places(value)}
@@ -57,7 +62,8 @@ def send_with_each_choice(lead: Sitting, open_form: Opener, commands: list[str])
             continue
         for choice in list_choices(first):
             shown = open_form(secretary, command)
-            if form := find_form(shown, command):
+            form = find_form(shown, command)
+            if form and still_offers(form, choice):
                 values = secretary.writer.fill(form, eagerness=0) | write_texts(secretary, form) | choice
                 secretary.agree(secretary.take(shown, form, values))
                 sent.add(command)
