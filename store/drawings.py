@@ -57,18 +57,7 @@ SOONEST = timedelta(seconds=1)
 FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
 
 TAKING_BACK = frozenset(
-    {
-        "edited",
-        "ended",
-        "final",
-        "forgotten",
-        "hidden",
-        "left",
-        "reopened",
-        "restored",
-        "unlinked",
-        "withdrawn",
-    }
+    {"edited", "ended", "final", "forgotten", "hidden", "left", "restored", "unlinked", "withdrawn"}
 )
 """An event with one of these words in its kind reaches messages of any age."""
 ANY_AGE = "any-age"
