@@ -167,7 +167,8 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
     wrong = member.fills(member.get("/start/ask"), "question", **whole | {field: value})
 
     assert said in wrong.error_at(field)
-    assert "Nairobi" in member.fills(wrong, "question", **whole).form("press").buttons[1][0]
+    _, second = member.fills(wrong, "question", **whole).form("press").buttons[1]
+    assert second["aria-label"] == "Nairobi"
 
 
 def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(prepared_site: Website) -> None:
