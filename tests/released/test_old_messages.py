@@ -16,6 +16,7 @@ from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened
 from tests.released.redesigned import find_redesign
 from tests.released.reworded import shows
+from tests.rigs.waiting import until
 from tests.scenarios.people import Person, sure
 from tests.scenarios.slack_person import SlackPerson
 
@@ -24,6 +25,8 @@ def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:
     """The examples in a file."""
     yield from map(json.loads, (version / f"{name}.jsonl").read_text("utf-8").splitlines())
 
+
+_POLL_CLOSED = "This poll is closed"
 
 _CONFIRMED = re.compile(r"""["'](?:vote|admit)["']""")
 """The commands of buttons whose answer is a short confirmation."""
@@ -133,11 +136,19 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
             continue
         if isinstance(person, SlackPerson) and "[More] [" in answer:
             answer = person.unfolds()
+        if isinstance(person, SlackPerson) and row["says"][0] == _POLL_CLOSED:
+            answer = wait_for_refusal(person)
         if not is_same_card(person, row, answer, reader):
             answer = agree(person, row["act"], answer)
         if not is_same_card(person, row, answer, reader):
             wrong.append(f"{reader}: {row}\n{heading(person)}\n{answer}")
     assert not wrong, "\n\n".join(wrong)
+
+
+def wait_for_refusal(person: SlackPerson) -> str:
+    """Slack first gets the current poll, and then the note that says why the press did not count."""
+    until(lambda: _POLL_CLOSED in person.slack.text_of(person.private()[-1]))
+    return person.slack.text_of(person.private()[-1])
 
 
 def is_same_card(person: Person, row: Json, answer: str, reader: str) -> bool:
