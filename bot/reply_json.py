@@ -19,7 +19,7 @@ _SHAPES = {
         Reply, views.Strong, views.Link, views.Person, views.Moment, views.Code, views.Typed, views.Text,
         views.Fields, views.Table, views.Chart, views.Divider, views.Button, views.Actions, views.Card,
         views.Line, views.Paragraph, views.Choice, views.Several, views.Ranking, views.Form,
-        views.Prose, ProseLine, Run, views.OptionRows, views.OptionRow,
+        views.Prose, ProseLine, Run, views.OptionRows, views.OptionRow, views.Picture,
     )
 }  # fmt: skip
 _HOW_SHOWN = frozenset(
@@ -54,7 +54,7 @@ _HOW_SHOWN = frozenset(
 )
 """Fields without content. Leaving them out keeps the hashes of minutes, and older versions can read each
 answer."""
-_IF_SET = frozenset({"folded", "is_heading", "is_question", "is_row", "others"})
+_IF_SET = frozenset({"file_ids", "folded", "is_heading", "is_question", "is_row", "others", "picture"})
 """Fields that are only written if they are set, for the same reasons."""
 _PLAIN = frozenset({str, int, bool, NoneType})
 

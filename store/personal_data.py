@@ -72,6 +72,7 @@ _OTHERWISE: Mapping[str, Whose] = {
 _IN_OWN_WORDS = frozenset(
     {
         "updates",
+        "files",
         "proposals",
         "group_steps",
         "standing_steps",

@@ -23,6 +23,8 @@ NEVER_READ = frozenset(
     {
         "archive",
         "codes",
+        "file_chunks",
+        "file_downloads",
         "looks",
         "minute_texts",
         "quick_answers",

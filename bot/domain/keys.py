@@ -30,6 +30,7 @@ class Key(StrEnum):
     DECISION = "decision"
     ELECTION = "election"
     ENQUIRY = "enquiry"
+    FILE = "file"
     GROUP = "group"
     ITEM = "item"
     LISTED = "listed"

@@ -191,6 +191,8 @@ update_drafts = table(
     instant("at"),
     Column("origin", Text, index=True),
     Column("update_id", Id, ForeignKey("updates.id")),
+    Column("objective", Integer),
+    Column("file_ids", Text),
     numbered=True,
 )
 """Texts that wait for their author's “Post it”. A button is too small to hold them."""
@@ -206,6 +208,7 @@ report_drafts = table(
     words("links"),
     instant("at"),
     Column("left_out", Text),
+    Column("file_ids", Text),
 )
 
 update_versions = table(

@@ -82,8 +82,8 @@ HOLDINGS: Mapping[str, Holding] = {
     "updates": Holding(
         Kept.WORK, own="origin", words="text request links hidden", codes="kind state left_out"
     ),
-    "update_drafts": _erased_with_member(Kept.MESSAGES, words="text", codes="origin"),
-    "report_drafts": Holding(Kept.WORDINGS, words="text request links", codes="state left_out"),
+    "update_drafts": _erased_with_member(Kept.MESSAGES, words="text", codes="origin file_ids"),
+    "report_drafts": Holding(Kept.WORDINGS, words="text request links", codes="state left_out file_ids"),
     "update_versions": Holding(Kept.WORDINGS, words="text"),
     "outputs": Holding(words="title"),
     "output_versions": Holding(Kept.WORK, words="url"),
@@ -94,6 +94,16 @@ HOLDINGS: Mapping[str, Holding] = {
     "news_schedules": Holding(Kept.WORK, words="question", codes="rhythm begins"),
     "muted_news": _erased_with_member(Kept.PEOPLE),
     "muted_calls": _erased_with_member(Kept.PEOPLE),
+    # files
+    "files": Holding(
+        Kept.WORK,
+        own="origin external",
+        words="name link removal_reason",
+        codes="state media_type sha256 secret problem",
+    ),
+    "file_chunks": Holding(),
+    "file_downloads": Holding(words="source", codes="platform tenant"),
+    "attachments": Holding(codes="subject"),
     # meetings
     "meetings": Holding(words="title link place chair", codes="key zone"),
     "meeting_changes": Holding(words="heard"),

@@ -1,0 +1,1 @@
+"""Members' files: attaching them, showing them and deleting them."""

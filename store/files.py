@@ -1,0 +1,117 @@
+"""Members' files, and what they are attached to."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import delete, exists, select
+
+from bot.domain.files import FileProblem, FileState, StoredFile
+from store.schema.files import attachments, file_chunks, file_downloads, files
+from store.statements.queries import read_row
+from store.statements.subject import Subject
+
+_IS_UNATTACHED = ~exists().where(attachments.c.file_id == files.c.id)
+
+
+class Files(Subject):
+    def add(
+        self,
+        member_id: int,
+        name: str,
+        size: int = 0,
+        *,
+        link: str = "",
+        conversation_id: int | None = None,
+        origin: str | None = None,
+        external: str | None = None,
+    ) -> StoredFile:
+        """Adds a file that waits for its content."""
+        row = self._sql.add(
+            files,
+            member_id=member_id,
+            name=name,
+            state=FileState.WAITING,
+            created_at=self._sql.now,
+            size=size,
+            media_type="",
+            sha256="",
+            link=link,
+            conversation_id=conversation_id,
+            origin=origin,
+            external=external,
+            removal_reason="",
+        )
+        return read_file(row)
+
+    def get(self, file_id: int) -> StoredFile | None:
+        return self._sql.find(files, file_id, read_file)
+
+    def lock(self, file_id: int) -> StoredFile | None:
+        """The file as it is after waiting for others who change it."""
+        row = self._sql.lock_rows(select(files).where(files.c.id == file_id)).first()
+        return None if row is None else read_file(row)
+
+    def list_by_ids(self, file_ids: Iterable[int]) -> list[StoredFile]:
+        return [file for file in map(self.get, file_ids) if file]
+
+    def list_by_origin(self, member_id: int, origin: str) -> dict[str, StoredFile]:
+        """The files that came with a member's chat message, by their id in that message."""
+        shared = select(files).where(files.c.origin == origin, files.c.member_id == member_id)
+        return {row.external: read_file(row) for row in self._sql.execute(shared.order_by(files.c.id))}
+
+    def list_attached(self, subject: str) -> list[StoredFile]:
+        """The files of a subject such as "update:12", oldest first, also those that are not kept."""
+        with self._sql.within(attachments, subject):
+            rows = self._sql.rows_by(attachments.c.subject, subject)
+        return self.list_by_ids(row.file_id for row in rows)
+
+    def list_subjects(self, file_id: int) -> list[str]:
+        """What a file is attached to; nothing until it is posted."""
+        return [row.subject for row in self._sql.rows_by(attachments.c.file_id, file_id)]
+
+    def list_unposted(self, before: datetime, states: Sequence[FileState]) -> list[StoredFile]:
+        old = select(files).where(files.c.created_at < before, files.c.state.in_(states), _IS_UNATTACHED)
+        return self._list(read_file, old)
+
+    def attach(self, subject: str, file_id: int) -> None:
+        """Repeating this is harmless."""
+        with self._sql.within(attachments, subject):
+            self._sql.insert_if_new(attachments, subject=subject, file_id=file_id)
+
+    def delete_attached(self, subject: str) -> None:
+        """Deletes the files of a subject, except those that another subject has too."""
+        for file in self.list_attached(subject):
+            self.lock(file.id)
+            with self._sql.within(attachments, subject):
+                self._sql.execute(delete(attachments).filter_by(subject=subject, file_id=file.id))
+            if not self.list_subjects(file.id):
+                self.delete(file.id)
+
+    def delete(self, file_id: int) -> None:
+        """Deletes a file that is attached to nothing."""
+        self.lock(file_id)
+        self._delete_content(file_id)
+        self._sql.execute(delete(files).where(files.c.id == file_id))
+
+    def refuse(self, file_id: int, problem: FileProblem) -> None:
+        """Notes why a file is not kept. Its name and its link stay."""
+        self._sql.update(files, file_id, state=FileState.NOT_KEPT, problem=problem, secret=None)
+        self._delete_content(file_id)
+
+    def remove(self, file_id: int, reason: str) -> None:
+        """Erases the content, the name and the link of a file. Its hash stays."""
+        erased = {"name": "", "link": "", "secret": None, "problem": None}
+        removal = {"state": FileState.REMOVED, "removed_at": self._sql.now, "removal_reason": reason}
+        self._sql.update(files, file_id, **erased, **removal)
+        self._delete_content(file_id)
+
+    def _delete_content(self, file_id: int) -> None:
+        for table in (file_downloads, file_chunks):
+            self._sql.execute(delete(table).where(table.c.file_id == file_id))
+
+
+def read_file(row: Any) -> StoredFile:  # noqa: ANN401 - a row
+    return read_row(StoredFile, row, secret=row.secret or "")
