@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
+from bot.domain.files import FileState, StoredFile
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
+from bot.domain.keys import Key, split_key
 from bot.domain.profiles import Profile
 from bot.domain.votes.endorsements import Endorsement, Subject, determine_endorsement
 from bot.domain.votes.votes import Vote
@@ -54,6 +56,18 @@ def keep_endorsed(tx: Transaction, output: Output) -> Output | None:
     numbers = {subject.version for subject, endorsement in endorsements if endorsement.is_endorsed}
     versions = tuple(version for version in output.versions if version.number in numbers)
     return replace(output, versions=versions) if versions else None
+
+
+def find_version_file(tx: Transaction, output_id: int, version: int) -> StoredFile | None:
+    """The file of a version, which may be waiting or removed. A file that was not kept does not count."""
+    attached = tx.files.list_attached(Key.OUTPUT.of(output_id, version))
+    return next((file for file in attached if file.state is not FileState.NOT_KEPT), None)
+
+
+def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:
+    """Whether it is the file of a version that is endorsed now."""
+    keys = [key for key in tx.files.list_subjects(file.id) if split_key(key)[0] == Key.OUTPUT]
+    return file.is_kept and any(find_endorsement(tx, Subject.parse(key)).is_endorsed for key in keys)
 
 
 def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, Subject]:
