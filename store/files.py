@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import delete, exists, select
 
 from bot.domain.files import FileProblem, FileState, StoredFile
-from store.schema.files import attachments, file_chunks, file_downloads, files
+from store.schema.files import attachments, file_chunks, file_downloads, file_reservations, files
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
@@ -109,7 +109,7 @@ class Files(Subject):
         self._delete_content(file_id)
 
     def _delete_content(self, file_id: int) -> None:
-        for table in (file_downloads, file_chunks):
+        for table in (file_downloads, file_reservations, file_chunks):
             self._sql.execute(delete(table).where(table.c.file_id == file_id))
 
 

@@ -25,6 +25,7 @@ NEVER_READ = frozenset(
         "codes",
         "file_chunks",
         "file_downloads",
+        "file_reservations",
         "looks",
         "minute_texts",
         "quick_answers",

@@ -70,6 +70,8 @@ class Settings(BaseModel):
     metrics: str = "127.0.0.1:9464"
     """an address, or empty without metrics"""
     keys: Path | None = None
+    file_quota: int = 0
+    """megabytes for members' files; with 0, new files stay links"""
     secret_key: SecretStr = SecretStr("")
     webhook_hosts: tuple[str, ...] = ()
     smtp_url: SecretStr = SecretStr("")
@@ -84,6 +86,14 @@ class Settings(BaseModel):
             if not _SECRETARY.fullmatch(key):
                 raise ValueError(f"{key!r} is not an email address, slack:TEAM/USER or teams:TENANT/OBJECTID")
         return keys
+
+    @field_validator("file_quota", mode="before")
+    @classmethod
+    def _read_quota(cls, value: object) -> int:
+        megabytes = re.fullmatch(r"([0-9]{1,9})\s*(MB)?", str(value), re.IGNORECASE)
+        if not megabytes:
+            raise ValueError("write a number of megabytes, such as 500, or 0 to store no files")
+        return int(megabytes[1])
 
     @field_validator("metrics")
     @classmethod
@@ -157,6 +167,11 @@ class Settings(BaseModel):
     def sqlite_file(self) -> Path | None:
         """The file of the database; None for PostgreSQL."""
         return Path(self.database.removeprefix("sqlite:///")) if self.database.startswith("sqlite:") else None
+
+    @property
+    def database_folder(self) -> Path | None:
+        """The folder of the database's file; None for PostgreSQL."""
+        return self.sqlite_file.parent if self.sqlite_file else None
 
     @property
     def keys_folder(self) -> Path:

@@ -49,5 +49,6 @@ class FileStorage(Protocol):
     async def save(self, file: StoredFile, content: Content) -> None:
         """Stores the content of a waiting file, and marks it as kept. It closes `content`.
 
-        Raises `FileNotKept`, or the error of `content`. The file is then still waiting.
+        Raises `FileNotKept`, or the error of `content`. The file is then still waiting. If the file
+        has stopped waiting in the meantime, this changes nothing.
         """

@@ -40,6 +40,15 @@ file_chunks = table(
 )
 """The content in pieces, so that neither memory nor a transaction has to hold a whole file."""
 
+file_reservations = table(
+    "file_reservations",
+    Column("file_id", Id, ForeignKey("files.id"), primary_key=True, autoincrement=False),
+    words("attempt"),
+    Column("size", Id, nullable=False),
+    instant("expires_at"),
+)
+"""The part of the quota that a waiting file takes while one `attempt` writes its chunks."""
+
 file_downloads = table(
     "file_downloads",
     Column("file_id", Id, ForeignKey("files.id"), primary_key=True, autoincrement=False),

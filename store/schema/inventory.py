@@ -102,6 +102,7 @@ HOLDINGS: Mapping[str, Holding] = {
         codes="state media_type sha256 secret problem",
     ),
     "file_chunks": Holding(),
+    "file_reservations": Holding(codes="attempt"),
     "file_downloads": Holding(words="source", codes="platform tenant"),
     "attachments": Holding(codes="subject"),
     # meetings

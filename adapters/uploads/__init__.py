@@ -1,0 +1,1 @@
+"""Members' files: recognising their type, shrinking pictures, and storing their content."""

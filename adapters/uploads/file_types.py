@@ -1,0 +1,75 @@
+"""The types of files that Plenary stores, and their extensions."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.domain.files import clean_name, split_extension
+
+_OFFICE = "application/vnd.openxmlformats-officedocument"
+_OPEN_DOCUMENT = "application/vnd.oasis.opendocument"
+
+
+@dataclass(frozen=True, slots=True)
+class FileType:
+    media_type: str
+    extensions: tuple[str, ...]
+    """the first is the usual one"""
+
+
+JPEG = FileType("image/jpeg", ("jpg", "jpeg"))
+PNG = FileType("image/png", ("png",))
+WEBP = FileType("image/webp", ("webp",))
+PDF = FileType("application/pdf", ("pdf",))
+DOCX = FileType(f"{_OFFICE}.wordprocessingml.document", ("docx",))
+XLSX = FileType(f"{_OFFICE}.spreadsheetml.sheet", ("xlsx",))
+PPTX = FileType(f"{_OFFICE}.presentationml.presentation", ("pptx",))
+DOC = FileType("application/msword", ("doc",))
+XLS = FileType("application/vnd.ms-excel", ("xls",))
+PPT = FileType("application/vnd.ms-powerpoint", ("ppt",))
+ODT = FileType(f"{_OPEN_DOCUMENT}.text", ("odt",))
+ODS = FileType(f"{_OPEN_DOCUMENT}.spreadsheet", ("ods",))
+ODP = FileType(f"{_OPEN_DOCUMENT}.presentation", ("odp",))
+CSV = FileType("text/csv", ("csv", "tsv"))
+TEXT = FileType("text/plain", ("txt", "md", "log"))
+
+PICTURES = (JPEG, PNG, WEBP)
+_DOCUMENTS = (PDF, DOCX, XLSX, PPTX, DOC, XLS, PPT, ODT, ODS, ODP, CSV, TEXT)
+
+_PICTURE_EXTENSIONS = frozenset(
+    {"avif", "bmp", "gif", "heic", "heif", "jfif", "jpe", "jpeg", "jpg", "png", "tif", "tiff", "webp"}
+)
+_ACCEPTED_EXTENSIONS = frozenset(ending for kind in (*PICTURES, *_DOCUMENTS) for ending in kind.extensions)
+_REFUSED_EXTENSIONS = frozenset(
+    {
+        "7z", "apk", "bat", "cmd", "dll", "dmg", "docm", "exe", "gz", "hta", "htm", "html", "iso", "jar",
+        "js", "lnk", "mht", "mp3", "msi", "pptm", "ps1", "rar", "rtf", "scr", "sh", "svg", "tar", "vbs",
+        "xhtml", "xlsm", "xml", "zip",
+    }
+)  # fmt: skip
+_KNOWN_EXTENSIONS = _PICTURE_EXTENSIONS | _ACCEPTED_EXTENSIONS | _REFUSED_EXTENSIONS
+
+
+def has_accepted_extension(name: str) -> bool:
+    return split_extension(name)[1] in _ACCEPTED_EXTENSIONS
+
+
+def has_refused_extension(name: str) -> bool:
+    return split_extension(name)[1] in _REFUSED_EXTENSIONS
+
+
+def is_mislabelled(name: str, kind: FileType) -> bool:
+    """Whether a name says that a file has another type. Apps often give a picture the wrong extension."""
+    _, extension = split_extension(name)
+    fitting = _PICTURE_EXTENSIONS if kind in PICTURES else kind.extensions
+    return extension in _KNOWN_EXTENSIONS and extension not in fitting
+
+
+def correct_extension(name: str, kind: FileType) -> str:
+    """The name with an extension of this type. An unknown ending stays, as in “Budget v1.2.pdf”."""
+    stem, extension = split_extension(name)
+    if extension in kind.extensions:
+        return name
+    start = stem if extension in _PICTURE_EXTENSIONS else name
+    nameless = "image" if kind in PICTURES else "file"
+    return clean_name(f"{start or nameless}.{kind.extensions[0]}")

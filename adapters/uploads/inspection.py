@@ -1,0 +1,33 @@
+"""Turns the content that has arrived into the content that is stored."""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+from dataclasses import replace
+from io import BufferedRandom
+
+from adapters.uploads.file_types import PICTURES, correct_extension
+from adapters.uploads.recognition import recognise
+from bot.domain.files import StoredFile
+
+
+def inspect(file: StoredFile, spool: BufferedRandom) -> StoredFile:
+    """The file with its name, size, type and hash; raises `FileNotKept`. A picture is replaced in `spool`."""
+    kind = recognise(file.name, spool)
+    secret = ""
+    if kind in PICTURES:
+        from adapters.uploads.pictures import rewrite_picture  # noqa: PLC0415 - Pillow would delay the start
+
+        kind, picture = rewrite_picture(spool)
+        spool.seek(0)
+        spool.truncate()
+        spool.write(picture)
+        secret = f"{secrets.token_hex(16)}.{kind.extensions[0]}"
+
+    spool.seek(0)
+    sha256 = hashlib.file_digest(spool, "sha256").hexdigest()
+    name = correct_extension(file.name, kind)
+    return replace(
+        file, name=name, size=spool.tell(), media_type=kind.media_type, sha256=sha256, secret=secret
+    )

@@ -1,0 +1,102 @@
+"""Recognises the type of a file by its content."""
+
+from __future__ import annotations
+
+import codecs
+import re
+from functools import partial
+from typing import IO
+
+from adapters.uploads import file_types, office
+from adapters.uploads.file_types import FileType
+from bot.domain.files import KILOBYTE, FileProblem, split_extension
+from bot.ports.files import FileNotKept
+
+HEAD = 4 * KILOBYTE
+"""The first bytes, which show most types."""
+
+_SIGNATURES = {
+    re.compile(rb"\xff\xd8\xff"): file_types.JPEG,
+    re.compile(rb"\x89PNG\r\n\x1a\n"): file_types.PNG,
+    re.compile(rb"RIFF....WEBP", re.DOTALL): file_types.WEBP,
+    re.compile(rb"(\xef\xbb\xbf)?[\s\0]*%PDF-"): file_types.PDF,
+}
+_REFUSED_SIGNATURES = {
+    re.compile(rb"....ftyp(avi[fs]|M4[ABP] |crx )", re.DOTALL): FileProblem.OTHER_TYPE,
+    re.compile(rb"....ftyp(he[iv][cmsx]|m[is]f1)", re.DOTALL): FileProblem.HEIC,
+    re.compile(rb"\0...(ftyp|moov|mdat)|RIFF....AVI |\x1aE\xdf\xa3", re.DOTALL): FileProblem.VIDEO,
+}
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x19\x1c-\x1f]")
+"""Text has none, except for white space, escape sequences and the end-of-file mark of DOS."""
+_MARKUP = re.compile(
+    r"\s*(<!--.*?-->\s*)?(<\?xml|<!doctype|<(html|head|body|script|svg|iframe|meta)[\s>/]|\{\\rtf)",
+    re.IGNORECASE | re.DOTALL,
+)
+
+
+def check_head(name: str, head: bytes) -> None:
+    """Raises `FileNotKept` if the first bytes already show a problem."""
+    _recognise_head(name, head)
+
+
+def recognise(name: str, file: IO[bytes]) -> FileType:
+    """The type of a whole file; raises `FileNotKept` if Plenary does not store it."""
+    file.seek(0)
+    head = file.read(HEAD)
+    kind = _recognise_head(name, head) or office.recognise(file)
+    if kind is None or (kind in (file_types.CSV, file_types.TEXT) and not _is_text(file, head)):
+        raise _refuse_unknown(name)
+    _check_name(name, kind)
+    return kind
+
+
+def _recognise_head(name: str, head: bytes) -> FileType | None:
+    """None for a container that may be an Office or OpenDocument file."""
+    if not head:
+        raise FileNotKept(FileProblem.EMPTY)
+    if head.startswith(office.SIGNATURES):
+        if not any(file_types.is_mislabelled(name, kind) is False for kind in office.TYPES):
+            _refuse_container(name)
+        return None
+    for signature, problem in _REFUSED_SIGNATURES.items():
+        if signature.match(head):
+            raise FileNotKept(problem)
+    kinds = (kind for signature, kind in _SIGNATURES.items() if signature.match(head))
+    kind = next(kinds, None) or _recognise_text(name, head)
+    _check_name(name, kind)
+    return kind
+
+
+def _refuse_container(name: str) -> None:
+    has_macros = split_extension(name)[1] in ("docm", "pptm", "xlsm")
+    raise FileNotKept(FileProblem.MACROS) if has_macros else _refuse_unknown(name)
+
+
+def _recognise_text(name: str, head: bytes) -> FileType:
+    text = _make_decoder(head).decode(head)
+    if _CONTROL_CHARACTER.search(text) or _MARKUP.match(text) or file_types.has_refused_extension(name):
+        raise _refuse_unknown(name)
+    return file_types.CSV if split_extension(name)[1] in file_types.CSV.extensions else file_types.TEXT
+
+
+def _is_text(file: IO[bytes], head: bytes) -> bool:
+    decoder = _make_decoder(head)
+    file.seek(0)
+    pieces = iter(partial(file.read, 64 * KILOBYTE), b"")
+    return not any(_CONTROL_CHARACTER.search(decoder.decode(piece)) for piece in pieces)
+
+
+def _make_decoder(head: bytes) -> codecs.IncrementalDecoder:
+    """Only ASCII matters, so the decoder for UTF-8 also serves for Windows-1252 and other code pages."""
+    is_utf16 = head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    return codecs.getincrementaldecoder("utf-16" if is_utf16 else "utf-8-sig")("replace")
+
+
+def _check_name(name: str, kind: FileType) -> None:
+    if file_types.is_mislabelled(name, kind):
+        raise FileNotKept(FileProblem.MISLABELLED)
+
+
+def _refuse_unknown(name: str) -> FileNotKept:
+    is_mislabelled = file_types.has_accepted_extension(name)
+    return FileNotKept(FileProblem.MISLABELLED if is_mislabelled else FileProblem.OTHER_TYPE)
