@@ -11,6 +11,7 @@ from store.statements.sql import Sql
 _PRINTED = (
     "members", "organisations", "groups", "mandates", "updates", "outputs", "meetings", "meeting_sites",
     "sessions", "backgrounds", "agenda_items", "minutes", "minute_texts", "actions", "elections", "votes",
+    "files",
 )  # fmt: skip
 
 

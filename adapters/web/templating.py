@@ -17,6 +17,7 @@ from jinja2 import Environment, PackageLoader, StrictUndefined, Template
 from jinja2.runtime import Context
 
 from adapters.web.render import ADDRESS, render_prose
+from bot.files.cards import render_file_links
 
 HUES = 5
 """Number of colours for initials in style.css."""
@@ -91,6 +92,7 @@ def make_environment() -> Environment:
     )  # fmt: skip
     environment.context_class = _ListedContext
     environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
+    environment.filters.update(file_links=render_file_links)
     environment.globals["ui"] = environment.get_template("parts/ui.html").module
     return environment
 

@@ -1,4 +1,4 @@
-"""What to read about an agenda item, a vote or a meeting: a paragraph, and links to papers."""
+"""What to read about an agenda item, a vote or a meeting: a paragraph, links to papers, and files."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from urllib.parse import unquote, urlsplit
 
+from bot.domain.files import StoredFile
+from bot.domain.keys import join_key
 from bot.domain.links import check_link
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
@@ -21,6 +23,10 @@ class About(StrEnum):
     VOTE = "vote"
     MEETING = "meeting"
     """the secretariat's words at the top of the briefing"""
+
+    def of(self, subject_id: int) -> str:
+        """The key to which the files of this background are attached, such as "item:4"."""
+        return join_key(self, subject_id)
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,9 +49,15 @@ class Background:
     text: str = ""
     """Markdown"""
     papers: tuple[Paper, ...] = ()
+    files: tuple[StoredFile, ...] = ()
+    """those that readers see"""
 
     def __bool__(self) -> bool:
-        return bool(self.text or self.papers)
+        return bool(self.text or self.papers or self.files)
+
+    def count_papers(self) -> int:
+        """The links and the files that readers can open."""
+        return len(self.papers) + sum(file.removed_at is None for file in self.files)
 
 
 def check_paper(title: str, link: str) -> Paper:

@@ -90,6 +90,11 @@ class StoredFile:
         return self.is_kept or self.is_waiting
 
     @property
+    def is_listed(self) -> bool:
+        """Whether readers see a line for it: a link, or the reason why the secretariat has removed it."""
+        return self.takes_place or bool(self.link or self.removal_reason)
+
+    @property
     def is_picture(self) -> bool:
         return self.is_kept and bool(self.secret)
 

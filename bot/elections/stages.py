@@ -209,6 +209,7 @@ def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> 
     if vote.state not in UNOPENED_STATES:
         return
     tx.votes.set_state(vote.id, VoteState.VOID)
+    tx.files.delete_attached(Key.VOTE.of(vote.id))
     tx.timers.cancel(Key.VOTE.of(vote.id, "open"))
     tx.vote_history.add_step(vote.id, StepKind.VOIDED, actor_id, reason=reason)
     details = {"reason": tx.log.quote(reason, actor_id)}

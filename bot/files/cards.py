@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from urllib.parse import urlsplit
 
 from bot.domain.files import KILOBYTE, LARGEST_FILE, MEGABYTE, FileProblem, FileState, StoredFile
@@ -50,6 +51,11 @@ def render_files(files: Iterable[StoredFile], l10n: Localizer, url: str) -> list
     """One line for each file that the reader can open, or that the secretariat has removed."""
     lines = (_render_file(file, l10n, url) for file in files)
     return [line for line in lines if line]
+
+
+def render_file_links(files: Iterable[StoredFile], l10n: Localizer, url: str) -> list[Text]:
+    """The same lines for a list or a short message, in which a picture is only a link."""
+    return [replace(line, picture=None) for line in render_files(files, l10n, url)]
 
 
 def _render_file(file: StoredFile, l10n: Localizer, url: str) -> Text | None:

@@ -17,6 +17,7 @@ from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
 from bot.groups.cards.reports import name_author, write_day
 from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing, render_document
@@ -133,6 +134,7 @@ def _describe_update(tx: Transaction, update: Update, characters: int, l10n: Loc
         "author": name_author(tx, update, l10n),
         "text": text,
         "is_cut": text != whole,
+        "files": tx.files.list_attached(Key.UPDATE.of(update.id)),
     }
 
 

@@ -57,7 +57,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
         "heading": drafting.name_draft(tx, vote, l10n),
         "group": group.title_in(l10n.language),
         "question": questions.say_question(vote.rule, l10n),
-        "about": (*render_subject(tx, vote, l10n, HERE), *backgrounds.render_whole(tx, vote, l10n)),
+        "about": (*render_subject(tx, vote, l10n, HERE), *backgrounds.render_whole(tx, vote, l10n, HERE)),
         "until": _describe_window(tx, vote, profile, visit),
         "options": [name_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options],
         "means": next(iter(say_straw(vote.rule, l10n)), say_effect(vote.rule, group, l10n)),

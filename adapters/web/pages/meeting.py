@@ -267,7 +267,7 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
         {
             "item": item,
             "title": name_item(tx, item, l10n),
-            "papers": len(read_background(tx, item).papers),
+            "papers": read_background(tx, item).count_papers(),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,
             "is_proposed": item.is_waiting and meeting.is_ahead(tx.now),

@@ -13,12 +13,14 @@ from adapters.web.parts.vote_panel import build_panel
 from adapters.web.public import has_public_page
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
+from bot.domain.backgrounds import About
 from bot.domain.expecting import expect
 from bot.domain.policy import Action, is_allowed
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.agenda import was_discarded_unseen
+from bot.files.cards import render_files
 from bot.minutes.cards.persons import hide_persons, keep_voters
 from bot.ports import Transaction
 from bot.views import Card, Element, Style, Text, plain
@@ -67,7 +69,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         first = next((at for at, part in enumerate(rest) if _is_heading(part)), len(rest))
         challenge = offer_challenge(tx, vote, visit.member.id, visit.l10n)
         card = replace(card, body=(question, *rest[:first], *challenge, *rest[first:]))
-    if is_counted and (background := backgrounds.render_whole(tx, vote, visit.l10n)):
+    if is_counted and (background := backgrounds.render_whole(tx, vote, visit.l10n, HERE)):
         heading = visit.l10n.text("Background and papers", Style.HEADING)
         card = replace(card, body=(*card.body, heading, *background))
     return _build_closed_page(tx, vote, card, visit) | {
@@ -80,12 +82,14 @@ def _is_heading(element: Element) -> bool:
 
 
 def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """A final result of the global meeting, without the list of voters."""
+    """A final result of the global meeting, without the list of voters and the files of its background."""
     vote = tx.votes.get(number)
     if vote is None or not has_public_page(tx, vote):
         return None
     result = channel_message.render_result(tx, vote, visit.l10n, HERE)
-    nameless = hide_persons(keep_voters(result.body, visit.l10n))
+    files = render_files(tx.backgrounds.get(About.VOTE, vote.id).files, visit.l10n, HERE)
+    public = tuple(element for element in result.body if element not in files)
+    nameless = hide_persons(keep_voters(public, visit.l10n))
     counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
     return _build_closed_page(tx, vote, counted, visit)
 

@@ -75,7 +75,7 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
             "minutes": values.get(f"m{item.id}", item.minutes or ""),
             "state": _find_state(tx, meeting, item, visit),
             "is_waiting": item.is_waiting,
-            "papers": len(read_background(tx, item).papers),
+            "papers": read_background(tx, item).count_papers(),
             "is_open": is_open,
             "place": typed.get(f"p{item.id}", ""),
             "can_describe": is_open and can_describe(tx, visit.find_asker(tx), item),

@@ -97,7 +97,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "question": say_question(vote.rule, l10n),
         "about": (
             *render_subject(tx, vote, l10n, HERE),
-            *backgrounds.render_whole(tx, vote, l10n),
+            *backgrounds.render_whole(tx, vote, l10n, HERE),
             *render_doubts(tx, vote, l10n),
             *render_withdrawn(tx, vote, l10n),
             *render_room_end(tx, vote, l10n),

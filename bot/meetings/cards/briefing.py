@@ -13,6 +13,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import TROUBLED, choose_printed
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
+from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine
@@ -121,7 +122,7 @@ def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: st
         if background and not (item.source and item.source.kind is SourceKind.VOTE):
             items.append(Topic(f"item-{item.id}", title, background=background))
             topic = topic or items[-1]
-        slots.append(Slot(title, at, topic.anchor if topic else "", len(background.papers)))
+        slots.append(Slot(title, at, topic.anchor if topic else "", background.count_papers()))
     return Briefing(
         tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots, meeting.starts_at
     )
@@ -214,13 +215,14 @@ def build_report(
     if report.kind is UpdateKind.ENTERED and member.has_name:
         author = l10n.words("Entered by {person} of the secretariat", person=author)
     label = name_state(report.state, l10n) if report.state else ""
+    files = tx.files.list_attached(Key.UPDATE.of(report.id))
     return Topic(
         anchor,
         group.name_in(l10n.language),
         f"/updates/{report.id}",
         l10n.words("Nothing to report") if report.is_nothing else label,
         report.state,
-        Background(report.markdown, tuple(map(Paper, report.links))),
+        Background(report.markdown, tuple(map(Paper, report.links)), tuple(files)),
         report.request,
         byline=(author, *(span for line in done for span in (" · ", *line))),
     )
@@ -247,13 +249,13 @@ def render_document(
     dates = l10n.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
     body: list[Element] = [
         l10n.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
-        *render_background(briefing.words, l10n),
+        *render_background(briefing.words, l10n, url),
         l10n.text("In short", Style.HEADING),
         *summarise(tx, meeting, l10n),
-        *_render_topics(l10n.words("To decide"), briefing.votes, l10n),
-        *_render_topics(l10n.words("Reports of the groups"), briefing.reports, l10n),
+        *_render_topics(l10n.words("To decide"), briefing.votes, l10n, url),
+        *_render_topics(l10n.words("Reports of the groups"), briefing.reports, l10n, url),
         *(endorsements.render_shared(tx, l10n) if briefing.reports else ()),
-        *_render_topics(l10n.words("Background and papers"), briefing.items, l10n),
+        *_render_topics(l10n.words("Background and papers"), briefing.items, l10n, url),
     ]
     for at, lines in briefing.list_days(zone):
         day = l10n.day(to_local(at, zone).date())
@@ -285,7 +287,7 @@ def _render_updates(
         yield from render_attached(tx, printed, l10n)
 
 
-def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer) -> Iterator[Element]:
+def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer, url: str) -> Iterator[Element]:
     if topics:
         yield l10n.paragraph(heading, style=Style.HEADING)
     for topic in topics:
@@ -293,7 +295,7 @@ def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer) -> It
         if topic.label or topic.byline:
             label = (Strong(topic.label), " · " if topic.byline else "") if topic.label else ()
             yield l10n.paragraph(*label, *topic.byline, style=Style.MUTED)
-        yield from render_background(topic.background, l10n)
+        yield from render_background(topic.background, l10n, url)
         if topic.request:
             yield l10n.paragraph(Strong(l10n.words("Asks the meeting for:")), " ", topic.request)
         yield from topic.notes

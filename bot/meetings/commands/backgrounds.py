@@ -173,7 +173,7 @@ def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Back
     return ctx.show(
         ctx.l10n.words("Background and papers saved"),
         ctx.l10n.paragraph(title),
-        *render_background(changed, ctx.l10n),
+        *render_background(ctx.tx.backgrounds.get(about, subject_id), ctx.l10n, ctx.url),
         ctx.muted("I keep only the links. Check that members can open them.") if changed.papers else None,
         _offer_way_back(ctx, about, subject_id),
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),

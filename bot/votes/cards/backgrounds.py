@@ -1,4 +1,4 @@
-"""The background and the papers of a vote or an agenda item."""
+"""The background, the papers and the files of a vote or an agenda item."""
 
 from __future__ import annotations
 
@@ -6,17 +6,18 @@ from collections.abc import Iterable
 
 from bot.domain.backgrounds import About, Background, Paper
 from bot.domain.votes.votes import Vote, VoteState
+from bot.files.cards import join_names, render_file_links, render_files
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Link, Text
 
 MOST_BRIEF = 3
-"""Papers in a message that must fit a phone."""
+"""Papers and files in a message that must fit a phone."""
 
 
-def render_background(background: Background, l10n: Localizer) -> list[Element]:
+def render_background(background: Background, l10n: Localizer, url: str) -> list[Element]:
     text = [l10n.prose(background.text)] if background.text else []
-    return [*text, *render_papers(background.papers, l10n)]
+    return [*text, *render_papers(background.papers, l10n), *render_files(background.files, l10n, url)]
 
 
 def render_papers(papers: Iterable[Paper], l10n: Localizer) -> list[Text]:
@@ -29,8 +30,8 @@ def render_papers(papers: Iterable[Paper], l10n: Localizer) -> list[Text]:
     ]
 
 
-def render_whole(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    return render_background(tx.backgrounds.get(About.VOTE, vote.id), l10n)
+def render_whole(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
+    return render_background(tx.backgrounds.get(About.VOTE, vote.id), l10n, url)
 
 
 def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
@@ -39,12 +40,16 @@ def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> li
     if not background:
         return []
     text = l10n.prose(background.text)
-    papers = background.papers
+    papers = [*render_papers(background.papers, l10n), *render_file_links(background.files, l10n, url)]
     excerpt = text.cut(lines=3, characters=300)
-    elements: list[Element] = [
-        *([excerpt] if background.text else []),
-        *render_papers(papers[:MOST_BRIEF], l10n),
-    ]
+    elements: list[Element] = [*([excerpt] if background.text else []), *papers[:MOST_BRIEF]]
     if (excerpt != text or len(papers) > MOST_BRIEF) and vote.state is not VoteState.DRAFT:
         elements.append(l10n.paragraph(Link(l10n.words("Read all"), f"{url}/votes/{vote.id}")))
     return elements
+
+
+def warn_of_lost_files(tx: Transaction, draft: Vote, l10n: Localizer) -> list[Text]:
+    """Names the files that go with a discarded draft. The vote that it repeats keeps its own."""
+    files = tx.backgrounds.get(About.VOTE, draft.id).files
+    lost = [file for file in files if file.takes_place and len(tx.files.list_subjects(file.id)) == 1]
+    return [l10n.text("These files will be deleted: {names}", names=join_names(lost, l10n))] if lost else []

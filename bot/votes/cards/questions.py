@@ -70,7 +70,7 @@ def render_question(
     return (
         l10n.paragraph(*say_question(vote.rule, l10n)),
         *endorsements.render_subject(tx, vote, l10n, url),
-        *(render_whole(tx, vote, l10n) if is_whole else render_excerpt(tx, vote, l10n, url)),
+        *(render_whole(tx, vote, l10n, url) if is_whole else render_excerpt(tx, vote, l10n, url)),
         *endorsements.link_circulated_minutes(tx, vote, l10n, url),
         *remarks.render_doubts(tx, vote, l10n),
     )

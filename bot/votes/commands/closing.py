@@ -34,13 +34,14 @@ from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import Style
 from bot.votes.cards import channel_message
+from bot.votes.cards.backgrounds import warn_of_lost_files
 from bot.votes.cards.questions import quote_question
 from bot.votes.cards.votes import render_vote
 from bot.votes.choosers import choose_vote
 from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
 from bot.votes.endorsements import refuse_moot
-from bot.votes.lookup import find_vote, is_private, lock_as_opener, offer_vote
+from bot.votes.lookup import find_vote, is_private, is_visible, lock_as_opener, offer_vote
 from bot.votes.opening import build_quorum_refusal, read_profile
 
 router = Router()
@@ -178,11 +179,14 @@ def void(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     has_ballots = bool(ctx.tx.ballots.current_ballots(vote.id))
+    is_shown_draft = vote.state is VoteState.DRAFT and is_visible(ctx, vote)
+    lost_files = warn_of_lost_files(ctx.tx, vote, ctx.l10n) if is_shown_draft else []
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
     ctx.confirm(
         ctx.l10n.words("Cancel vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n) if vote.opened_at else None,
         ctx.l10n.text("What people have voted will be lost. You cannot undo this.") if has_ballots else None,
+        *lost_files,
         yes=ctx.l10n.words("Cancel the vote"),
         erases=True,
     )

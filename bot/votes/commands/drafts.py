@@ -34,7 +34,7 @@ from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
 from bot.votes import new_votes
-from bot.votes.cards import questions
+from bot.votes.cards import backgrounds, questions
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.officers import VoteSuggested
 from bot.votes.choosers import choose_vote
@@ -308,6 +308,7 @@ def discard(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Discard draft {number}?", number=vote.id),
         questions.quote_question(vote, ctx.l10n),
+        *backgrounds.warn_of_lost_files(ctx.tx, vote, ctx.l10n),
         yes=ctx.l10n.words("Discard the draft"),
         erases=True,
     )
