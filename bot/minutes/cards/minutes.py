@@ -18,6 +18,7 @@ from bot.facts.minutes import (
 )
 from bot.facts.usage import shows_codes, uses_mandates
 from bot.minutes.cards.attendance import say_days
+from bot.minutes.cards.files import render_meeting_files
 from bot.minutes.cards.persons import show_persons
 from bot.minutes.cards.sheet import Sheet
 from bot.minutes.cards.summary import read_summary
@@ -112,6 +113,8 @@ def render_edition(
     body = _render_sheet(tx, minutes, content, version, which, l10n, url=url)
     if which is Edition.PUBLIC:
         body = hide_typed_names(tx, minutes, content, body, l10n)
+    elif url is not None and not content.has_earlier_layout:
+        body += render_meeting_files(tx, read_meeting(tx, minutes.meeting_id), l10n, url)
     return l10n.card(write_title(tx, minutes, l10n), *body)
 
 

@@ -1,0 +1,74 @@
+"""The list of files that ends the members' edition of the minutes.
+
+It is made each time the minutes are read. No version and no search index stores it, so a file that is
+removed later leaves no name behind.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.domain.backgrounds import About
+from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
+from bot.domain.meetings.meetings import Meeting
+from bot.facts.agenda import locate_background
+from bot.facts.minutes import list_minuted_votes
+from bot.facts.reports import list_attached
+from bot.files.cards import render_file_links
+from bot.minutes.cards.item_names import name_item
+from bot.minutes.cards.parts import list_minuted_items, list_other_reports
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Link, Strong, Style, Text, plain
+from bot.votes.cards.questions import say_question
+
+MOST_OF_UPDATES = 10
+"""Files of the updates that are attached to one report. The report's page has all of them."""
+
+
+def render_meeting_files(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> list[Text]:
+    lines: list[Text] = []
+    for title, files in _list_topics(tx, meeting, l10n, url):
+        if files:
+            lines += (l10n.paragraph(Strong(title)), *files)
+    if not lines:
+        return []
+    note = l10n.text("Only members can open these files. They are not part of the agreed text.", Style.MUTED)
+    return [l10n.text("Files", Style.HEADING), note, *lines]
+
+
+def _list_topics(
+    tx: Transaction, meeting: Meeting, l10n: Localizer, url: str
+) -> Iterator[tuple[str, list[Text]]]:
+    """The briefing's opening words, the items, and then the votes and reports that have no item."""
+
+    def link_files(about: About, subject_id: int) -> list[Text]:
+        return render_file_links(tx.files.list_attached(about.of(subject_id)), l10n, url)
+
+    yield l10n.words("From the secretariat"), link_files(About.MEETING, meeting.id)
+    items = list_minuted_items(tx, meeting)
+    for minuted in items:
+        reported = (line for report in minuted.reports for line in _link_report_files(tx, report, l10n, url))
+        yield name_item(tx, minuted.item, l10n), [*link_files(*locate_background(minuted.item)), *reported]
+    listed = {locate_background(minuted.item) for minuted in items}
+    for vote in list_minuted_votes(tx, meeting):
+        if (About.VOTE, vote.id) not in listed:
+            yield plain(say_question(vote.rule, l10n)), link_files(About.VOTE, vote.id)
+    for report in list_other_reports(tx, meeting):
+        title = l10n.words("Report of {group}", group=tx.groups.get(report.group_id))
+        yield title, _link_report_files(tx, report, l10n, url)
+
+
+def _link_report_files(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Text]:
+    """The report's own files, and then those of its latest updates."""
+    if report.withdrawn_at is not None:
+        return []
+    own = render_file_links(tx.files.list_attached(Key.UPDATE.of(report.id)), l10n, url)
+    subjects = (Key.UPDATE.of(update.id) for update in list_attached(tx, report))
+    files = (file for subject in subjects for file in tx.files.list_attached(subject))
+    attached = render_file_links(files, l10n, url)
+    if len(attached) <= MOST_OF_UPDATES:
+        return [*own, *attached]
+    more = l10n.paragraph(Link(l10n.words("Older updates"), f"{url}/updates/{report.id}"))
+    return [*own, *attached[:MOST_OF_UPDATES], more]
