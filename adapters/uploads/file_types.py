@@ -40,13 +40,11 @@ _PICTURE_EXTENSIONS = frozenset(
     {"avif", "bmp", "gif", "heic", "heif", "jfif", "jpe", "jpeg", "jpg", "png", "tif", "tiff", "webp"}
 )
 _ACCEPTED_EXTENSIONS = frozenset(ending for kind in (*PICTURES, *_DOCUMENTS) for ending in kind.extensions)
-_REFUSED_EXTENSIONS = frozenset(
-    {
-        "7z", "apk", "bat", "cmd", "dll", "dmg", "docm", "exe", "gz", "hta", "htm", "html", "iso", "jar",
-        "js", "lnk", "mht", "mp3", "msi", "pptm", "ps1", "rar", "rtf", "scr", "sh", "svg", "tar", "vbs",
-        "xhtml", "xlsm", "xml", "zip",
-    }
-)  # fmt: skip
+MACRO_EXTENSIONS = frozenset({"docm", "dotm", "potm", "ppsm", "pptm", "xlam", "xlsb", "xlsm", "xltm"})
+_REFUSED_EXTENSIONS = MACRO_EXTENSIONS | {
+    "7z", "apk", "bat", "cmd", "dll", "dmg", "exe", "gz", "hta", "htm", "html", "iso", "jar", "js", "lnk",
+    "mht", "mp3", "msi", "ps1", "rar", "rtf", "scr", "sh", "svg", "tar", "vbs", "xhtml", "xml", "zip",
+}  # fmt: skip
 _KNOWN_EXTENSIONS = _PICTURE_EXTENSIONS | _ACCEPTED_EXTENSIONS | _REFUSED_EXTENSIONS
 
 

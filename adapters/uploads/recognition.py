@@ -7,7 +7,7 @@ import re
 from functools import partial
 from typing import IO
 
-from adapters.uploads import file_types, office
+from adapters.uploads import compound_file, file_types, office, old_office
 from adapters.uploads.file_types import FileType
 from bot.domain.files import KILOBYTE, FileProblem, split_extension
 from bot.ports.files import FileNotKept
@@ -43,7 +43,7 @@ def recognise(name: str, file: IO[bytes]) -> FileType:
     """The type of a whole file; raises `FileNotKept` if Plenary does not store it."""
     file.seek(0)
     head = file.read(HEAD)
-    kind = _recognise_head(name, head) or office.recognise(file)
+    kind = _recognise_head(name, head) or _recognise_container(file, head)
     if kind is None or (kind in (file_types.CSV, file_types.TEXT) and not _is_text(file, head)):
         raise _refuse_unknown(name)
     _check_name(name, kind)
@@ -54,9 +54,8 @@ def _recognise_head(name: str, head: bytes) -> FileType | None:
     """None for a container that may be an Office or OpenDocument file."""
     if not head:
         raise FileNotKept(FileProblem.EMPTY)
-    if head.startswith(office.SIGNATURES):
-        if not any(file_types.is_mislabelled(name, kind) is False for kind in office.TYPES):
-            _refuse_container(name)
+    if head.startswith((office.SIGNATURE, compound_file.SIGNATURE)):
+        _check_container_name(name)
         return None
     for signature, problem in _REFUSED_SIGNATURES.items():
         if signature.match(head):
@@ -67,9 +66,15 @@ def _recognise_head(name: str, head: bytes) -> FileType | None:
     return kind
 
 
-def _refuse_container(name: str) -> None:
-    has_macros = split_extension(name)[1] in ("docm", "pptm", "xlsm")
-    raise FileNotKept(FileProblem.MACROS) if has_macros else _refuse_unknown(name)
+def _check_container_name(name: str) -> None:
+    if split_extension(name)[1] in file_types.MACRO_EXTENSIONS:
+        raise FileNotKept(FileProblem.MACROS)
+    if all(file_types.is_mislabelled(name, kind) for kind in (*office.TYPES, *old_office.TYPES)):
+        raise _refuse_unknown(name)
+
+
+def _recognise_container(file: IO[bytes], head: bytes) -> FileType | None:
+    return office.recognise(file) if head.startswith(office.SIGNATURE) else old_office.recognise(file)
 
 
 def _recognise_text(name: str, head: bytes) -> FileType:
