@@ -6,13 +6,16 @@ A broken one does not stop the start, so a member would be the first to notice i
 # ruff: noqa: PLC0415 - each import is part of its probe
 from __future__ import annotations
 
+from base64 import b64decode
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
+from io import BytesIO
 
 from adapters.formats.documents import Document, write_document
 from adapters.text.prose import find_addresses, parse_runs
+from adapters.uploads.file_types import PNG
 from adapters.web.pages.screen import draw_qr_code
 from bot.domain.calendar_events import Event
 from bot.service.diagnosis.problems import Problem
@@ -21,6 +24,9 @@ from store.engine.probes import load_postgres_driver, run_first_migration, switc
 
 _URL = "https://example.org/guide"
 _TIME = datetime(2027, 1, 1, tzinfo=UTC)
+_PIXEL = b64decode(
+    "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=="
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +65,12 @@ def _write_calendar() -> None:
     write_calendar("Meetings", [Event("1", 0, _TIME, "Meeting", _TIME)])
 
 
+def _shrink_picture() -> None:
+    from adapters.uploads.pictures import rewrite_picture
+
+    rewrite_picture(BytesIO(_PIXEL), PNG)
+
+
 def _parse_activity() -> None:
     from adapters.teams.botframework import parse_activity
 
@@ -72,6 +84,7 @@ LAZY_LIBRARIES = (
     Library("python-docx", "Word files", partial(_write_document, "docx")),
     Library("icalendar", "calendar files", _write_calendar),
     Library("segno", "the QR code on the room's screen", partial(draw_qr_code, _URL)),
+    Library("pillow", "members' pictures", _shrink_picture),
     Library("botbuilder-core", "messages from Teams", _parse_activity),
     Library("alembic", "upgrades of the database", run_first_migration),
     Library("psycopg", "PostgreSQL", load_postgres_driver),

@@ -19,7 +19,7 @@ def inspect(file: StoredFile, spool: BufferedRandom) -> StoredFile:
     if kind in PICTURES:
         from adapters.uploads.pictures import rewrite_picture  # noqa: PLC0415 - Pillow would delay the start
 
-        kind, picture = rewrite_picture(spool)
+        kind, picture = rewrite_picture(spool, kind)
         spool.seek(0)
         spool.truncate()
         spool.write(picture)

@@ -26,6 +26,7 @@ ENTRY_POINTS = {
     "icalendar": "icalendar.Calendar.to_ical",
     "linkify-it-py": "linkify_it.LinkifyIt.__init__",
     "markdown-it-py": "markdown_it.MarkdownIt.parseInline",
+    "pillow": "PIL.Image.Image.save",
     "psycopg": "psycopg.adapt.AdaptersMap.__init__",
     "python-docx": "docx.document.Document.save",
     "segno": "segno.make_qr",
