@@ -169,9 +169,9 @@ class Settings(BaseModel):
         return Path(self.database.removeprefix("sqlite:///")) if self.database.startswith("sqlite:") else None
 
     @property
-    def database_folder(self) -> Path | None:
-        """The folder of the database's file; None for PostgreSQL."""
-        return self.sqlite_file.parent if self.sqlite_file else None
+    def database_folder(self) -> Path:
+        """The folder of the database's file. With PostgreSQL it is the data folder."""
+        return self.sqlite_file.parent if self.sqlite_file else self.data
 
     @property
     def keys_folder(self) -> Path:

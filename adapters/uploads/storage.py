@@ -5,9 +5,11 @@ from __future__ import annotations
 import asyncio
 import errno
 import logging
+import os
 import secrets
 import shutil
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing, contextmanager
 from functools import partial
 from io import BufferedRandom
@@ -39,8 +41,8 @@ class _NoLongerWaiting(Exception):
 class DatabaseFiles:
     """Implements `bot.ports.files.FileStorage`.
 
-    `quota` is in bytes. The disk of `folder` must keep `LEAST_FREE`, and holds each file until it is checked.
-    Without a folder, no disk is checked, and the system's temporary folder is used.
+    `quota` is in bytes. The disk of `folder` must keep `LEAST_FREE`, and holds each file until it is stored.
+    The system's temporary folder may be in memory, so it is only used without a folder that can be written.
     """
 
     def __init__(self, store: Store, quota: int, folder: Path | None = None) -> None:
@@ -48,7 +50,8 @@ class DatabaseFiles:
         self._retrying = RetryingStore(store)
         self._quota = quota
         self._folder = folder
-        self._inspecting = asyncio.Lock()  # one decoded picture in memory
+        self._spool_folder = folder if folder and os.access(folder, os.W_OK) else None
+        self._inspector = ThreadPoolExecutor(1, "file-inspector")  # one decoded picture in memory
         self._writing = asyncio.Lock()  # a ballot waits for one chunk at most
 
     async def find_problem(self, size: int) -> FileProblem | None:
@@ -61,12 +64,10 @@ class DatabaseFiles:
     async def save(self, file: StoredFile, content: Content) -> None:
         """See `FileStorage.save`. A later attempt for the same file makes this one raise `Overloaded`."""
         async with aclosing(content):
-            if not self._has_disk_space(file.size):
-                raise FileNotKept(FileProblem.DISK_FULL)
-            with _refusing_on_full_disk(), TemporaryFile(dir=self._folder) as spool:
-                await _receive(file.name, content, spool)
-                async with self._inspecting:
-                    inspected = await asyncio.to_thread(inspect, file, spool)
+            self._require_disk_space(file.size)
+            with _refusing_on_full_disk(), TemporaryFile(dir=self._spool_folder) as spool:
+                await self._receive(file.name, content, spool)
+                inspected = await asyncio.wrap_future(self._inspector.submit(inspect, file, spool))
                 async with self._writing:
                     await self._write(inspected, spool)
 
@@ -88,13 +89,29 @@ class DatabaseFiles:
     def _has_disk_space(self, size: int) -> bool:
         return self._folder is None or shutil.disk_usage(self._folder).free - size >= LEAST_FREE
 
+    def _require_disk_space(self, size: int) -> None:
+        if not self._has_disk_space(size):
+            raise FileNotKept(FileProblem.DISK_FULL)
+
     def _fits_quota(self, tx: Transaction, size: int) -> bool:
         return tx.file_contents.count_bytes() + size <= self._quota
 
+    async def _receive(self, name: str, content: Content, spool: BufferedRandom) -> None:
+        """Copies the content, and stops as soon as its size or its first bytes show a problem."""
+        head = b""
+        async for piece in content:
+            if spool.tell() + len(piece) > LARGEST_FILE:
+                raise FileNotKept(FileProblem.TOO_LARGE)
+            if len(head) < HEAD:
+                head += piece[: HEAD - len(head)]
+                if len(head) == HEAD:
+                    check_head(name, head)
+            self._require_disk_space(len(piece))  # other files may be arriving too
+            spool.write(piece)
+
     async def _write(self, file: StoredFile, spool: BufferedRandom) -> None:
         """Each step is a short transaction that may be repeated."""
-        if not self._has_disk_space(file.size):
-            raise FileNotKept(FileProblem.DISK_FULL)
+        self._require_disk_space(file.size)
         attempt = secrets.token_hex(8)
         try:
             await self._retrying.run(partial(self._reserve, file=file, attempt=attempt))
@@ -131,19 +148,6 @@ def _refusing_on_full_disk() -> Iterator[None]:
         if error.errno not in (errno.ENOSPC, errno.EDQUOT):
             raise
         raise FileNotKept(FileProblem.DISK_FULL) from error
-
-
-async def _receive(name: str, content: Content, spool: BufferedRandom) -> None:
-    """Copies the content, and stops as soon as its size or its first bytes show a problem."""
-    head = b""
-    async for piece in content:
-        if spool.tell() + len(piece) > LARGEST_FILE:
-            raise FileNotKept(FileProblem.TOO_LARGE)
-        if len(head) < HEAD:
-            head += piece[: HEAD - len(head)]
-            if len(head) == HEAD:
-                check_head(name, head)
-        spool.write(piece)
 
 
 def _lock_waiting(tx: Transaction, file_id: int) -> None:

@@ -1,27 +1,331 @@
-"""Saving and reading the content of files."""
+"""Saving and reading the content of files, within the quota and the disk."""
 
 from __future__ import annotations
 
 import asyncio
+import errno
 import hashlib
+import shutil
+import tracemalloc
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
 
-from adapters.uploads.storage import CHUNK, DatabaseFiles
-from bot.domain.files import MEGABYTE
+import pytest
+from sqlalchemy import func, select
+
+from adapters.uploads.storage import CHUNK, LEAST_FREE, DatabaseFiles, FileGone
+from bot.domain.files import LARGEST_FILE, MEGABYTE, FileProblem, FileState, StoredFile
 from bot.domain.people.people import Member
-from tests.rigs.sample_files import make_pdf, stream
-from tests.store.scene import Database, on_both
+from bot.ports import CommitUnknown, Overloaded, Store, Transaction
+from bot.ports.files import Content, FileNotKept
+from bot.sending import retrying_store
+from store.file_contents import RESERVED_FOR
+from store.schema.files import file_chunks
+from store.schema.outgoing import writes
+from tests.rigs.sample_files import make_jpeg, make_pdf, stream
+from tests.store.scene import START, Database, connect, on_both
+
+GUIDE = make_pdf(size=3 * CHUNK + 1)
+OTHER = make_pdf("Other guide", size=len(GUIDE))
+
+
+@dataclass
+class InterruptedStore:
+    """Calls `interrupt` after the third transaction, which stores the second chunk."""
+
+    store: Store
+    interrupt: Callable[[], Awaitable[object]]
+    transactions: int = 0
+
+    async def run(self, work: Callable[[Transaction], Any]) -> Any:
+        result = await self.store.run(work)
+        self.transactions += 1
+        if self.transactions == 3:
+            await self.interrupt()
+        return result
+
+
+@pytest.fixture(autouse=True)
+def no_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(retrying_store, "PAUSES", (0,))
+
+
+@pytest.fixture
+def file(database: Database, ann: Member) -> StoredFile:
+    return database.run(lambda tx: tx.files.add(ann.id, "guide"))
+
+
+@pytest.fixture
+def files(database: Database) -> DatabaseFiles:
+    """The quota has room for one guide."""
+    return DatabaseFiles(database.store, len(GUIDE))
+
+
+def save_interrupted(
+    database: Database, file: StoredFile, interrupt: Callable[[], Awaitable[object]]
+) -> None:
+    files = DatabaseFiles(InterruptedStore(database.store, interrupt), len(GUIDE))
+    asyncio.run(files.save(file, stream(GUIDE)))
+
+
+def reload(database: Database, file: StoredFile) -> StoredFile:
+    return database.read(lambda tx: tx.files.get(file.id))
+
+
+def read_content(database: Database, file: StoredFile) -> bytes:
+    async def join_chunks(kept: StoredFile) -> bytes:
+        return b"".join([chunk async for chunk in DatabaseFiles(database.store, 0).read(kept)])
+
+    return asyncio.run(join_chunks(reload(database, file)))
+
+
+def count_use(database: Database) -> tuple[int, int]:
+    """Chunks, and bytes of the quota."""
+    with connect(database.url) as connection:
+        chunks = connection.scalar(select(func.count()).select_from(file_chunks))
+    return chunks, database.read(lambda tx: tx.file_contents.count_bytes())
+
+
+def find_refusal(files: DatabaseFiles, file: StoredFile, content: Content) -> FileProblem:
+    with pytest.raises(FileNotKept) as refused:
+        asyncio.run(files.save(file, content))
+    return refused.value.problem
 
 
 @on_both
-def test_a_saved_file_is_read_with_the_same_bytes(database: Database, ann: Member) -> None:
-    files = DatabaseFiles(database.store, MEGABYTE)
-    content = make_pdf(size=2 * CHUNK + 1)
-    file = database.run(lambda tx: tx.files.add(ann.id, "guide"))
+def test_a_saved_file_is_read_with_the_same_bytes_even_without_a_quota(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    asyncio.run(files.save(file, stream(GUIDE, 1000)))
 
-    async def save_and_read() -> bytes:
-        await files.save(file, stream(content))
-        kept = await database.store.read(lambda tx: tx.files.get(file.id))
-        assert (kept.name, kept.sha256) == ("guide.pdf", hashlib.sha256(content).hexdigest())
-        return b"".join([chunk async for chunk in files.read(kept)])
+    kept = reload(database, file)
+    assert (kept.state, kept.name, kept.media_type) == (FileState.KEPT, "guide.pdf", "application/pdf")
+    assert (kept.size, kept.sha256, kept.secret) == (len(GUIDE), hashlib.sha256(GUIDE).hexdigest(), "")
+    assert read_content(database, file) == GUIDE
+    assert count_use(database) == (4, len(GUIDE))
 
-    assert asyncio.run(save_and_read()) == content
+
+def test_size_and_hash_of_a_picture_are_those_of_the_shrunk_one(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    photo = make_jpeg() + bytes(len(GUIDE))
+
+    asyncio.run(files.save(file, stream(photo)))
+
+    kept = reload(database, file)
+    content = read_content(database, file)
+    assert (kept.name, kept.size, kept.sha256) == (
+        "guide.jpg",
+        len(content),
+        hashlib.sha256(content).hexdigest(),
+    )
+    assert (len(kept.secret), kept.secret[-4:], content[-2:]) == (36, ".jpg", b"\xff\xd9")
+
+
+@pytest.mark.parametrize(
+    ("start", "problem", "most"),
+    [(b"%PDF-", FileProblem.TOO_LARGE, LARGEST_FILE + CHUNK), (b"MZ\0", FileProblem.OTHER_TYPE, CHUNK)],
+)
+def test_a_refused_file_is_not_read_to_its_end(
+    files: DatabaseFiles, file: StoredFile, start: bytes, problem: FileProblem, most: int
+) -> None:
+    sent = []
+
+    async def send_endlessly() -> Content:
+        while True:
+            sent.append(CHUNK)
+            yield start.ljust(CHUNK)
+
+    content = send_endlessly()
+
+    assert find_refusal(files, file, content) is problem
+    assert sum(sent) == most
+    assert content.ag_frame is None
+
+
+def test_the_largest_file_is_never_in_memory(database: Database, file: StoredFile) -> None:
+    content = make_pdf(size=LARGEST_FILE)
+
+    tracemalloc.start()
+    try:
+        asyncio.run(DatabaseFiles(database.store, LARGEST_FILE).save(file, stream(content)))
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+
+    assert reload(database, file).size == LARGEST_FILE
+    assert peak < 5 * MEGABYTE
+
+
+@on_both
+def test_replicas_that_save_at_once_stay_within_the_quota(database: Database, ann: Member) -> None:
+    waiting = database.run(lambda tx: [tx.files.add(ann.id, "guide") for _ in range(8)])
+
+    async def save_all() -> list[Any]:
+        saves = (DatabaseFiles(database.store, 2 * len(GUIDE)).save(file, stream(GUIDE)) for file in waiting)
+        return await asyncio.gather(*saves, return_exceptions=True)
+
+    assert [error.problem for error in asyncio.run(save_all()) if error] == [FileProblem.QUOTA] * 6
+    assert count_use(database) == (8, 2 * len(GUIDE))
+
+
+def test_a_removed_file_frees_its_part_of_the_quota(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    assert asyncio.run(files.find_problem(len(GUIDE) + 1)) is FileProblem.QUOTA
+    asyncio.run(files.save(file, stream(GUIDE)))
+    assert asyncio.run(files.find_problem(0)) is FileProblem.QUOTA
+
+    database.run(lambda tx: tx.files.remove(file.id, "Wrong file"))
+
+    assert asyncio.run(files.find_problem(len(GUIDE))) is None
+
+
+def test_files_leave_room_on_the_disk(
+    database: Database, file: StoredFile, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    files = DatabaseFiles(database.store, MEGABYTE, tmp_path)
+    disk = SimpleNamespace(free=LEAST_FREE + len(GUIDE) - 1)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: disk)
+
+    async def fill_disk() -> Content:
+        yield GUIDE[:CHUNK]
+        disk.free = LEAST_FREE
+        yield GUIDE[CHUNK:]
+        pytest.fail("the transfer has gone on")
+
+    assert asyncio.run(files.find_problem(len(GUIDE) - 1)) is None
+    assert asyncio.run(files.find_problem(len(GUIDE))) is FileProblem.DISK_FULL
+    assert find_refusal(files, file, stream(GUIDE)) is FileProblem.DISK_FULL
+    assert find_refusal(files, file, fill_disk()) is FileProblem.DISK_FULL
+
+
+def test_a_full_temporary_folder_is_a_full_disk(
+    files: DatabaseFiles, file: StoredFile, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse(**_: object) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr("adapters.uploads.storage.TemporaryFile", refuse)
+
+    assert find_refusal(files, file, stream(GUIDE)) is FileProblem.DISK_FULL
+
+
+CHANGES = {
+    FileState.REMOVED: lambda tx, file: tx.files.remove(file.id, "Wrong file"),
+    FileState.NOT_KEPT: lambda tx, file: tx.files.refuse(file.id, FileProblem.EXPIRED),
+    None: lambda tx, file: tx.files.delete(file.id),
+}
+
+
+@on_both
+@pytest.mark.parametrize("state", CHANGES)
+def test_a_file_that_stops_waiting_gets_no_content(
+    database: Database, file: StoredFile, state: FileState | None
+) -> None:
+    save_interrupted(database, file, lambda: database.store.run(lambda tx: CHANGES[state](tx, file)))
+
+    assert getattr(reload(database, file), "state", None) is state
+    assert count_use(database) == (0, 0)
+
+
+@pytest.mark.parametrize("error", [RuntimeError, asyncio.CancelledError])
+def test_a_failed_attempt_leaves_nothing(
+    database: Database, file: StoredFile, error: type[Exception]
+) -> None:
+    async def fail() -> None:
+        raise error
+
+    with pytest.raises(error):
+        save_interrupted(database, file, fail)
+
+    assert reload(database, file).is_waiting
+    assert count_use(database) == (0, 0)
+
+
+def test_a_chunk_is_written_again_after_an_unknown_commit(database: Database, file: StoredFile) -> None:
+    async def lose_answer() -> None:
+        raise CommitUnknown
+
+    save_interrupted(database, file, lose_answer)
+
+    assert read_content(database, file) == GUIDE
+
+
+@on_both
+def test_of_two_attempts_the_later_one_is_kept(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    save_interrupted(database, file, lambda: files.save(file, stream(OTHER)))
+    asyncio.run(files.save(file, stream(GUIDE)))
+
+    assert read_content(database, file) == OTHER
+
+
+def leave_chunk(tx: Transaction, file: StoredFile) -> None:
+    """What another process has written so far."""
+    tx.file_contents.discard(file.id)
+    tx.file_contents.reserve(file.id, "other", len(GUIDE))
+    tx.file_contents.add_chunk(file.id, 0, OTHER[:CHUNK])
+
+
+@on_both
+def test_an_earlier_attempt_leaves_the_chunks_of_a_later_one_alone(
+    database: Database, file: StoredFile
+) -> None:
+    with pytest.raises(Overloaded):
+        save_interrupted(database, file, lambda: database.store.run(lambda tx: leave_chunk(tx, file)))
+
+    assert count_use(database) == (1, len(GUIDE))
+
+
+@on_both
+def test_what_a_killed_process_has_left_expires(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    database.run(lambda tx: leave_chunk(tx, file))
+    asyncio.run(files.discard_abandoned())
+    assert count_use(database) == (1, len(GUIDE))
+
+    database.now = START + RESERVED_FOR
+    assert count_use(database) == (1, 0)
+    asyncio.run(files.discard_abandoned())
+    assert count_use(database) == (0, 0)
+
+
+def test_an_attempt_ends_if_its_reservation_has_expired(database: Database, file: StoredFile) -> None:
+    async def stall() -> None:
+        database.now = START + RESERVED_FOR
+
+    with pytest.raises(Overloaded):
+        save_interrupted(database, file, stall)
+
+    assert count_use(database) == (0, 0)
+
+
+def test_chunks_cause_no_redrawing_or_planning(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    database.run(lambda tx: tx.writes.process())
+
+    asyncio.run(files.save(file, stream(GUIDE)))
+
+    with connect(database.url) as connection:
+        (sources,) = connection.scalars(select(writes.c.sources))
+    assert "files" in sources.split()
+
+
+def test_reading_fails_if_the_file_is_removed_before_its_end(
+    database: Database, files: DatabaseFiles, file: StoredFile
+) -> None:
+    asyncio.run(files.save(file, stream(GUIDE)))
+
+    async def remove_while_reading(kept: StoredFile) -> None:
+        async for _ in files.read(kept):
+            await database.store.run(lambda tx: tx.files.remove(file.id, "Wrong file"))
+
+    with pytest.raises(FileGone):
+        asyncio.run(remove_while_reading(reload(database, file)))
