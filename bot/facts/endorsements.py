@@ -10,7 +10,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
 from bot.domain.keys import Key, split_key
 from bot.domain.profiles import Profile
-from bot.domain.votes.endorsements import Endorsement, Subject, determine_endorsement
+from bot.domain.votes.endorsements import Endorsement, Subject, SubjectKind, determine_endorsement
 from bot.domain.votes.votes import Vote
 from bot.facts.usage import uses_mandates
 from bot.ports import Transaction
@@ -62,6 +62,12 @@ def find_version_file(tx: Transaction, output_id: int, version: int) -> StoredFi
     """The file of a version, which may be waiting or removed. A file that was not kept does not count."""
     attached = tx.files.list_attached(Key.OUTPUT.of(output_id, version))
     return next((file for file in attached if file.state is not FileState.NOT_KEPT), None)
+
+
+def find_subject_file(tx: Transaction, subject: Subject) -> StoredFile | None:
+    """The same for what a vote is about. A mandate has no file."""
+    is_output = subject.kind is SubjectKind.OUTPUT
+    return find_version_file(tx, int(subject.key), subject.version) if is_output else None
 
 
 def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:

@@ -108,6 +108,7 @@ from bot.votes.cards.officers import (
     VoteWithoutResult,
 )
 from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
+from bot.votes.cards.version_choice import NewerVersionPublished
 from bot.votes.date_polls import DatePollClosed, DatePollOpened
 from bot.votes.group_notices import GroupVoteOpened
 from bot.votes.reminders import VoteOpened, VoteReminder
@@ -196,6 +197,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     MinutesCommented,
     MinutesCorrected,
     MinutesStepDue,
+    NewerVersionPublished,
     NewsRequested,
     NomineeAnswered,
     ObjectionRaised,

@@ -124,6 +124,7 @@ from bot.votes.commands import (
     resuming,
     ties,
     translations,
+    versions,
     votes,
 )
 
@@ -136,7 +137,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         channels, meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds,
         minutes, attendance_corrections, minutes_corrections, minutes_texts, minuted_facts,
         motions, quick_polls, poll_answers, poll_additions, poll_changes, poll_closing, message_menu, drafts,
-        translations, consensus, poll_list,
+        translations, versions, consensus, poll_list,
         elections, club_elections, nominations, candidacies,
         closing, extending, resuming, ties, challenges, recusing,
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,

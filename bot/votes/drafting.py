@@ -24,6 +24,7 @@ from bot.facts.channel_people import find_channel_to_add
 from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND
 from bot.facts.routine import will_plenary_take
+from bot.facts.versions import find_newer_version, waits_to_open
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -31,10 +32,12 @@ from bot.views import Asks, Button, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.votes.cards.questions import is_for_whole_club, name_question
+from bot.votes.cards.version_choice import build_choice_buttons, may_choose
 from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
+from bot.votes.switching import find_switch_obstacle
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +135,7 @@ def preview_draft(
     buttons = [opening] if isinstance(opening, Button) else []
     buttons = [*instead, *buttons] if prefers_other else [*buttons, *instead]
     buttons = _add_hand_in(ctx, vote, buttons)
+    buttons += _offer_newer_version(ctx, vote)
     if ctx.tx.vote_history.rerun_of(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     missing, add = _offer_missing_people(ctx, vote)
@@ -160,6 +164,15 @@ def _add_hand_in(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button
         return buttons
     hand_in = ctx.button("Put it on the agenda", "hand in", str(vote.id))
     return _put_first(hand_in, buttons) if _is_prepared_ahead(ctx, vote) else [*buttons, hand_in]
+
+
+def _offer_newer_version(ctx: Context, vote: Vote) -> list[Button]:
+    if not (find_newer_version(ctx.tx, vote) and waits_to_open(ctx.tx, vote)):
+        return []
+    if not may_choose(ctx.tx, ctx.actor, vote) or find_switch_obstacle(ctx.tx, ctx.actor, vote):
+        return []
+    switch, _ = build_choice_buttons(ctx.tx, vote, ctx.l10n)
+    return [replace(switch, style=Style.NORMAL)]
 
 
 def _put_first(first: Button, others: Sequence[Button]) -> list[Button]:

@@ -15,7 +15,7 @@ from bot.domain.instants import find_end_of_day
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Phrase, Refusal, name_parameter, phrase
-from bot.domain.spelling import fold_text
+from bot.domain.spelling import fold_text, read_number
 from bot.domain.votes.endorsements import Subject, is_under_way
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
@@ -23,6 +23,7 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.endorsements import (
     find_endorsement,
     find_mandates_in_force,
+    find_subject_file,
     list_endorsed_versions,
     select_offered,
 )
@@ -47,11 +48,24 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
             "This draft does not say what it is about.",
             remedy="Prepare the vote again and name the output or the mandate.",
         )
-    if refusal := _find_moot(tx, Subject.parse(rule.subject), withdraws=rule.withdraws, but=but):
+    subject = Subject.parse(rule.subject)
+    if refusal := find_moot(tx, subject, withdraws=rule.withdraws, but=but) or find_waiting_file(tx, subject):
         raise refusal
 
 
-def _find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int = 0) -> Refusal | None:
+def find_waiting_file(tx: Transaction, subject: Subject) -> Refusal | None:
+    """A vote needs the hash of the version's file, which is unknown until the download has ended."""
+    file = find_subject_file(tx, subject)
+    if file is None or not file.is_waiting:
+        return None
+    return Refusal(
+        "The file of version {version} is still being downloaded.",
+        version=subject.version,
+        remedy="Try again in a minute.",
+    )
+
+
+def find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int = 0) -> Refusal | None:
     for other in tx.votes.about_subject(str(subject)):
         if other.id != but and (other.state is VoteState.SCHEDULED or is_under_way(other)):
             refusal = Refusal(
@@ -205,6 +219,8 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
             remedy=_suggest_candidates(possible),
         )
         raise _offer_candidates(ctx, refusal, possible)
+    if replaced := _find_replaced(ctx, words, candidates):
+        return replaced
     wanted = fold_text(words.lstrip("#"))
     matches = [candidate for candidate in candidates if wanted in candidate.spellings]
     fits = [candidate for candidate in matches if candidate in possible] or matches
@@ -219,6 +235,25 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
         remedy=_suggest_candidates(close),
     )
     raise _offer_candidates(ctx, refusal, close)
+
+
+def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) -> Subject | None:
+    """The earlier version that a draft is about already. An old button for another one is refused."""
+    name, _, number = words.rpartition(":")
+    latest = next((c.subject for c in candidates if c.latest and c.subject.unversioned == name), None)
+    if latest is None or not 0 < read_number(number) < latest.version:
+        return None
+    subject = replace(latest, version=read_number(number))
+    if any(candidate.subject == subject for candidate in candidates):
+        return None
+    if any(str(vote.id) == ctx.exact.get("vote") for vote in ctx.tx.votes.about_subject(str(subject))):
+        return subject
+    refusal = Refusal(
+        "Version {newer} has replaced version {version}.", newer=latest.version, version=subject.version
+    )
+    for button in build_endorsement_buttons(ctx.tx, ctx.actor, latest, ctx.l10n):
+        refusal.offer("Ask for endorsement", button.command, *button.args)
+    raise refusal.offer("Outputs", "outputs")
 
 
 def _find_similar(wanted: str, candidates: Sequence[Candidate]) -> list[Candidate]:
@@ -284,7 +319,7 @@ def build_endorsement_buttons(
     plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
-    if _find_moot(tx, subject, withdraws=False) or is_handed_in(tx, subject):
+    if find_moot(tx, subject, withdraws=False) or is_handed_in(tx, subject):
         return ()
     question = write_endorsement_question(tx, subject, l10n)
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)

@@ -165,6 +165,8 @@ updates = table(
     Column("origin", Text, index=True),
     Column("left_out", Text),
     Column("is_deleted", Flag),
+    Column("output_id", Id),
+    Column("output_version", Integer),
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
     Index(None, "organisation_id", "group_id", "posted_at"),
@@ -173,7 +175,10 @@ updates = table(
 """Updates and reports. `origin` is the chat message in which an update was typed. `is_deleted` says that it
 is withdrawn only because that message was deleted.
 
-`left_out` has the numbers of the updates that are not attached to a report, with spaces between them."""
+`left_out` has the numbers of the updates that are not attached to a report, with spaces between them.
+
+An update with an `output_id` says that a version was published. Its kind is "news", because earlier releases
+fail on an unknown kind."""
 
 IS_ACTIVITY = updates.c.kind != "announcement"
 """An announcement counts as nobody's news or activity."""

@@ -153,9 +153,13 @@ subjects = table(
     "subjects",
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True),
     Column("subject", Text, nullable=False, index=True),
+    Column("kept_over", Integer),
     keyed=True,
 )
-"""The subject of an endorsement ("output:3:2"), to find its votes."""
+"""The subject of an endorsement ("output:3:2"), to find its votes.
+
+`kept_over` is the version that was the newest when somebody chose to keep this one.
+"""
 
 remarks = table(
     "remarks",

@@ -15,10 +15,13 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.domain.prompts.daytime import find_next_decent
+from bot.domain.votes.stamps import parse_vote_number
+from bot.facts.votes import read_vote
 from bot.home.grammar import NOUNS, Verb
 from bot.notifications.options import Timing
 from bot.prompts.kinds import ASKING, KINDS, load_notification
@@ -287,6 +290,23 @@ def only_those_who_are_shown_as_voters_vote(judge: Judge, act: Act) -> Found:
         roles = witnesses.list_roles(judge.world, ballot["vote_id"], ballot["member_id"])
         if roles & {"observer", "guest"}:
             yield "an observer or guest votes", f"Their roles in the group: {sorted(roles)}"
+
+
+@invariant(8, ON_MESSAGE)
+def a_ballot_on_a_replaced_version_says_so(judge: Judge, message: Message) -> Found:
+    ballots = {
+        button.args[0] for button in message.card.buttons if button.command == "vote" and button.args[1:]
+    }
+    for vote_id in map(parse_vote_number, ballots):
+        vote = judge.world.read(partial(read_vote, vote_id=vote_id))
+        kind, _, rest = vote.rule.subject.partition(":")
+        if kind != "output" or vote.rule.withdraws:
+            continue
+        output_id, version = map(int, rest.split(":"))
+        query = f"SELECT max(version) FROM output_versions WHERE output_id = {output_id}"
+        ((newest,),) = judge.world.query(query)
+        if newest > version and not re.search(rf"versi[oó]n {newest}\b", message.text):
+            yield f"silent about a newer version: {witnesses.name_kind(judge.world, message)}", message.text
 
 
 @invariant(8, ON_MESSAGE)

@@ -404,6 +404,10 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "paper": {"-": Row(("https://example.org/fleet.pdf", "Trucks"), CONFIRMED | {"secretary"})},
         "hand in": {"plenary": Row((str(drafts["plenary"]),), frozenset({"chair", "secretary"}))},
+        **{
+            command: {"-": Row((str(world.endorsement),), leads["training"])}
+            for command in ("switch-version", "keep-version")
+        },
         "reuse": {
             "group": Row((str(world.closed),), leads["training"]),
             "plenary": Row((str(votes["plenary"]),), plenary_drafters),

@@ -29,7 +29,7 @@ from bot.votes.cards.ballots import (
     say_how_to_type,
     write_example_ballot,
 )
-from bot.votes.cards.endorsements import render_subject
+from bot.votes.cards.endorsements import render_cautions, render_subject
 from bot.votes.cards.own_ballots import render_own_ballot
 from bot.votes.cards.questions import name_vote, render_room_end, say_end, say_question, say_voters
 from bot.votes.cards.remark_forms import build_reason_field
@@ -95,6 +95,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "name": name_vote(vote, l10n),
         "group": group.title_in(l10n.language),
         "question": say_question(vote.rule, l10n),
+        "cautions": render_cautions(tx, vote, l10n),
         "about": (
             *render_subject(tx, vote, l10n, HERE),
             *backgrounds.render_whole(tx, vote, l10n, HERE),

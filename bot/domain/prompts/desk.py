@@ -26,6 +26,7 @@ class Need(Enum):
     CLOSED = "somebody with a closed account may have left"
     UNREACHED = "people who act for others hear nothing from us"
     PROPOSALS = "proposed agenda items wait for an answer"
+    VERSIONS = "a vote waits on a version that has been replaced"
     REPORTS = "groups have no report for the next meeting"
     MEETING = "something else is missing before the next meeting"
     ARRANGEMENTS = "the next meeting has no link, or its agenda closes soon"
@@ -45,6 +46,7 @@ WITHIN: Mapping[Need, timedelta] = {
     Need.ADMISSION: timedelta(days=1),
     Need.CLOSED: timedelta(days=1),
     Need.UNREACHED: timedelta(days=3),
+    Need.VERSIONS: timedelta(days=3),
     Need.REPORTS: timedelta(days=7),
     Need.MEETING: timedelta(days=7),
     Need.RESULTS: timedelta(days=7),

@@ -18,6 +18,7 @@ from bot.domain.groups.mandates import MandateDraft
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.votes.endorsements import Subject
 from bot.groups.cards import mandates as cards
 from bot.groups.cards.mandates import MandateAdopted
 from bot.groups.commands.mandates import find_expiry_refusal, offer_adoption
@@ -27,6 +28,7 @@ from bot.groups.lifecycle import take_step
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
+from bot.votes.version_requests import ask_about_earlier_votes
 
 router = Router()
 
@@ -263,6 +265,7 @@ def adopt(ctx: Context) -> Reply:
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
     take_step(ctx.tx, group.id, step, MandateAdopted(group.id, mandate.version))
+    ask_about_earlier_votes(ctx.tx, Subject.of_mandate(group, mandate.version), ctx.member.id)
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.l10n),
         ctx.l10n.text("It is in force from now on. Its members get a message."),

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.groups.mandates import EXPIRES_SOON
 from bot.domain.meetings.meetings import Meeting
@@ -22,6 +24,7 @@ from bot.facts.people import describe_member
 from bot.facts.routine import waits_for_certifier
 from bot.facts.tasks import Task, join_names
 from bot.facts.to_do import has_owner
+from bot.facts.versions import find_newer_version
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, closed_accounts, unreachable, workspaces
 from bot.people.unreachable import list_unreached
@@ -30,9 +33,12 @@ from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from bot.prompts.cards.first_tasks import list_first_tasks
 from bot.tools.cards import tools
-from bot.views import Spans, plain
+from bot.views import Spans, Style, join_sentences, plain
 from bot.votes.cards.questions import say_numbered_question
+from bot.votes.cards.version_choice import build_choice_buttons, name_choice, render_latest
 from bot.votes.officers import list_challenged, list_judges
+from bot.votes.switching import find_content_obstacle
+from bot.votes.version_requests import list_undecided
 
 MOST_CLAIMS = 5
 MOST_VOTES = 50
@@ -49,6 +55,7 @@ def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
         lambda: _list_cuts(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
         lambda: _list_unreached(tx, voting, l10n, mails=mails),
+        lambda: _list_replaced_versions(tx, l10n),
         lambda: _list_challenges(tx, l10n),
         lambda: _list_results(tx, l10n),
         lambda: _list_late_actions(tx, l10n),
@@ -187,6 +194,21 @@ def _build_inviting_task(tx: Transaction, absent: Sequence[Member], l10n: Locali
     alone = l10n.say("I cannot invite everybody at once: no mail server is set up. The operator can add one.")
     invite = l10n.button("Invite a person", "invite")
     return Task(Need.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
+
+
+def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Votes that would open on an earlier version, until a lead or a secretary has chosen."""
+    for vote in list_undecided(tx):
+        news = render_latest(tx, expect(find_newer_version(tx, vote)), l10n)
+        switch, keep = build_choice_buttons(tx, vote, l10n)
+        obstacle = find_content_obstacle(tx, vote)
+        yield Task(
+            Need.VERSIONS,
+            name_choice(tx, vote, l10n),
+            join_sentences(news.spans, l10n.explain(obstacle).spans if obstacle else ()),
+            buttons=(keep,) if obstacle else (replace(switch, style=Style.NORMAL), keep),
+            meeting_id=vote.meeting_id,
+        )
 
 
 def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:

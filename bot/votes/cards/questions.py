@@ -102,6 +102,7 @@ def render_context(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> tu
     return (
         *render_link(choose_name(vote.rule.question, l10n.language), l10n),
         *endorsements.render_asker(tx, vote, l10n, url),
+        *endorsements.render_cautions(tx, vote, l10n),
         *history.render_origin(tx, vote, l10n),
         *render_excerpt(tx, vote, l10n, url),
         *endorsements.link_circulated_minutes(tx, vote, l10n, url),

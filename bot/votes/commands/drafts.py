@@ -30,6 +30,7 @@ from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_vote_item, wake_routine, will_plenary_take
+from bot.facts.versions import find_newer_version, needs_version_choice
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
@@ -44,7 +45,9 @@ from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draf
 from bot.votes.endorsements import PARAMS, is_handed_in
 from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
 from bot.votes.opening import read_profile
+from bot.votes.switching import find_switch_obstacle, switch_item_title, switch_rule
 from bot.votes.two_thirds import TWO_THIRDS
+from bot.votes.version_requests import ask_which_version
 
 router = Router()
 
@@ -200,12 +203,24 @@ def redraft(ctx: Context) -> Reply:
     ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
     rule = keep_translations(vote.rule, motions.read_rule(changed, group, profile))
     plan = plan_draft(changed, group, profile, rule)
+    rule = _follow_version(ctx, vote, plan.rule)
     ctx.tx.votes.rewrite(
-        vote.id, plan.rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
+        vote.id, rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
     _ask_to_accept_again(ctx, vote)
-    ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=plan.rule.code())
+    ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=rule.code())
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
+
+
+def _follow_version(ctx: Context, vote: Vote, rule: Rule) -> Rule:
+    """If the form has chosen the newer version, the same holds as for the button that switches to it."""
+    newer = find_newer_version(ctx.tx, vote)
+    if newer is None or rule.subject != str(newer):
+        return rule
+    if obstacle := find_switch_obstacle(ctx.tx, ctx.actor, vote):
+        raise obstacle
+    switch_item_title(ctx.tx, vote, newer, ctx.localizers)
+    return switch_rule(ctx.tx, replace(rule, subject=vote.rule.subject), newer, ctx.localizers)
 
 
 def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
@@ -264,6 +279,8 @@ def hand_in(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     wake_routine(ctx.tx)
+    if needs_version_choice(ctx.tx, vote):
+        ask_which_version(ctx.tx, vote)
     meeting_id = expect(vote.meeting_id)
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself

@@ -1,0 +1,55 @@
+"""Questions about a vote whose output or mandate has got a newer version."""
+
+from __future__ import annotations
+
+from bot.domain.expecting import expect
+from bot.domain.groups.groups import Group
+from bot.domain.meetings.agenda import ItemState, can_be_edited
+from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.facts.agenda import was_on_agenda
+from bot.facts.routine import find_vote_item
+from bot.ports import Transaction
+
+
+def find_subject_group(tx: Transaction, subject: Subject) -> Group:
+    """The group whose output or mandate it is."""
+    if subject.kind is SubjectKind.MANDATE:
+        return expect(tx.groups.find_by_slug(subject.key))
+    return tx.groups.get(expect(tx.outputs.get(int(subject.key))).group_id)
+
+
+def find_latest_version(tx: Transaction, subject: Subject) -> Subject:
+    if subject.kind is SubjectKind.OUTPUT:
+        return Subject.of_output(expect(tx.outputs.get(int(subject.key))))
+    group = find_subject_group(tx, subject)
+    mandate = tx.mandates.get_current(group.id)
+    return Subject.of_mandate(group, mandate.version) if mandate else subject
+
+
+def find_newer_version(tx: Transaction, vote: Vote) -> Subject | None:
+    """The latest version, if the vote would endorse an earlier one."""
+    if not vote.rule.subject or vote.rule.withdraws:
+        return None
+    subject = Subject.parse(vote.rule.subject)
+    latest = find_latest_version(tx, subject)
+    return latest if latest.version > subject.version else None
+
+
+def waits_to_open(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote is still expected to open. It is not if its item is dropped, or its meeting is over."""
+    if vote.state is not VoteState.DRAFT or vote.meeting_id is None:
+        return vote.state in UNOPENED_STATES
+    item = find_vote_item(tx.agenda.of_meeting(vote.meeting_id), vote)
+    is_dropped = item is not None and item.state is ItemState.DROPPED
+    return not is_dropped and can_be_edited(expect(tx.meetings.get(vote.meeting_id)), tx.now)
+
+
+def needs_version_choice(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote waits on an earlier version, and nobody has chosen to keep that one."""
+    newer = find_newer_version(tx, vote)
+    return newer is not None and waits_to_open(tx, vote) and tx.votes.get_kept_over(vote.id) < newer.version
+
+
+def is_on_closed_agenda(tx: Transaction, vote: Vote) -> bool:
+    return was_on_agenda(tx, vote) and tx.agenda.get_freeze(expect(vote.meeting_id)) is not None

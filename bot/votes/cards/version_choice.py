@@ -1,0 +1,160 @@
+"""Asks which version a vote should be about, after a newer one has appeared."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bot.commands.access import Asker
+from bot.domain.expecting import expect
+from bot.domain.instants import to_local
+from bot.domain.policy import Action, Actor, Target, is_allowed
+from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
+from bot.facts.agenda import find_item_time, list_agenda_items
+from bot.facts.endorsements import find_subject_file
+from bot.facts.routine import find_vote_item
+from bot.facts.versions import find_newer_version, find_subject_group, needs_version_choice, waits_to_open
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import ToDo
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Button, Card, Element, Style, Text, plain
+from bot.votes.cards.endorsements import name_subject
+from bot.votes.cards.notice_bases import VoteNotice
+from bot.votes.cards.questions import name_question
+from bot.votes.lookup import is_private
+from bot.votes.switching import find_switch_obstacle
+
+SWITCH = "switch-version"
+KEEP = "keep-version"
+
+
+class NewerVersionPublished(VoteNotice):
+    """Asks a group's leads whether a vote that has not opened should be about the new version."""
+
+    name = "newer-version"
+    to_do = ToDo.ON_DESK
+
+    version: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        vote = tx.votes.get(self.vote_id)
+        newer = find_newer_version(tx, vote) if vote else None
+        if vote is None or newer is None or newer.version != self.version:
+            return None
+        reader = Asker(tx, ctx.reader, admitted=True)
+        if not (needs_version_choice(tx, vote) and may_choose(tx, reader, vote)):
+            return None
+        return ctx.l10n.card(
+            name_choice(tx, vote, ctx.l10n),
+            _render_news(ctx, newer),
+            *render_choice(tx, reader, vote, ctx.l10n),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        vote = ctx.tx.votes.get(self.vote_id)
+        if vote is None or not vote.rule.subject:
+            return None
+        return ctx.l10n.card(name_question(vote.rule, ctx.l10n), render_outcome(ctx.tx, vote, ctx.l10n))
+
+
+def may_choose(tx: Transaction, actor: Actor, vote: Vote) -> bool:
+    """The group's leads and the secretariat choose. A private draft is left to its mover."""
+    if is_private(tx, vote):
+        return vote.mover_id == actor.member_id
+    group = find_subject_group(tx, Subject.parse(vote.rule.subject))
+    return is_allowed(actor, Action.RUN_GROUP, Target(group_id=group.id))
+
+
+def name_choice(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+    """“The vote on 20 October is about version 1”. A vote that is on no agenda is named by its number."""
+    version = Subject.parse(vote.rule.subject).version
+    meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
+    item = find_vote_item(list_agenda_items(tx, meeting), vote) if meeting else None
+    if meeting is None or item is None:
+        return l10n.words("Draft {number} is about version {version}", number=vote.id, version=version)
+    is_scheduled = vote.state is VoteState.SCHEDULED
+    opens_at = expect(vote.opens_at) if is_scheduled else find_item_time(tx, meeting, item.id)
+    day = to_local(opens_at, meeting.zone)
+    return l10n.words(
+        "The vote on {day} {month} is about version {version}",
+        day=day.day,
+        month=l10n.month(day),
+        version=version,
+    )
+
+
+def _render_news(ctx: RenderContext, newer: Subject) -> Text:
+    l10n = ctx.l10n
+    if newer.kind is SubjectKind.MANDATE:
+        return render_latest(ctx.tx, newer, l10n)
+    output = expect(ctx.tx.outputs.get(int(newer.key)))
+    if output.latest.member_id != ctx.reader.id:
+        return render_latest(ctx.tx, newer, l10n)
+    return l10n.text(
+        "You have just published version {version} of “{title}”.", version=newer.version, title=output.title
+    )
+
+
+def render_latest(tx: Transaction, latest: Subject, l10n: Localizer) -> Text:
+    group = find_subject_group(tx, latest)
+    if latest.kind is SubjectKind.MANDATE:
+        return l10n.text(
+            "Version {version} of the mandate of {group} is in force.", version=latest.version, group=group
+        )
+    title = name_subject(tx, latest, l10n)
+    return l10n.text(
+        "{group} has published version {version} of “{title}”.",
+        group=group,
+        version=latest.version,
+        title=title,
+    )
+
+
+def render_choice(tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer) -> Iterator[Element | Button]:
+    """The two buttons. If the reader cannot switch, the reason replaces the first."""
+    switch, keep = build_choice_buttons(tx, vote, l10n)
+    if obstacle := find_switch_obstacle(tx, actor, vote):
+        yield l10n.explain(obstacle)
+        for label, command, args in obstacle.buttons:
+            yield Button(plain(l10n.phrase(label)), command, args)
+    else:
+        yield from _warn_of_missing_file(tx, vote, l10n)
+        yield switch
+    yield keep
+
+
+def build_choice_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, Button]:
+    """Both carry the newer version, so that an old button decides nothing about a still newer one."""
+    own = Subject.parse(vote.rule.subject).version
+    newer = expect(find_newer_version(tx, vote)).version
+    args = (str(vote.id), str(newer))
+    return (
+        l10n.button("Vote on version {version}", SWITCH, *args, style=Style.PRIMARY, version=newer),
+        l10n.button("Keep version {version}", KEEP, *args, version=own),
+    )
+
+
+def _warn_of_missing_file(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Text]:
+    newer = expect(find_newer_version(tx, vote))
+    if find_subject_file(tx, Subject.parse(vote.rule.subject)) and not find_subject_file(tx, newer):
+        yield l10n.text(
+            "Version {version} has no file. Nobody can add one after you switch.",
+            Style.NOTICE,
+            version=newer.version,
+        )
+
+
+def render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
+    """What has become of the question."""
+    version = Subject.parse(vote.rule.subject).version
+    if vote.opened_at is not None:
+        return l10n.text("Vote {number} has opened on version {version}.", number=vote.id, version=version)
+    if vote.state not in UNOPENED_STATES:
+        return l10n.text("This vote is cancelled.")
+    if not waits_to_open(tx, vote):
+        return l10n.text("Draft {number} is no longer on an agenda.", number=vote.id)
+    if needs_version_choice(tx, vote):
+        return render_latest(tx, expect(find_newer_version(tx, vote)), l10n)
+    return l10n.text("The vote is about version {version}.", version=version)
