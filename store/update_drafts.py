@@ -2,35 +2,46 @@
 
 from __future__ import annotations
 
-from functools import partial
+from typing import Any
 
 from sqlalchemy import select
 
-from bot.domain.groups.updates import UpdateDraft
+from bot.domain.files import read_ids, write_ids
+from bot.domain.groups.updates import UpdateContent, UpdateDraft
 from store.schema.groups import update_drafts
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
 
 class UpdateDrafts(Subject):
-    def add(self, member_id: int, text: str, origin: str | None) -> UpdateDraft:
-        row = self._sql.add(update_drafts, member_id=member_id, text=text, origin=origin, at=self._sql.now)
-        return read_row(UpdateDraft, row)
+    def add(self, member_id: int, content: UpdateContent, origin: str | None) -> UpdateDraft:
+        author = {"member_id": member_id, "origin": origin, "at": self._sql.now}
+        return _read_draft(self._sql.add(update_drafts, **author, **_write_content(content)))
 
     def get(self, draft_id: int) -> UpdateDraft | None:
-        return self._sql.find(update_drafts, draft_id, partial(read_row, UpdateDraft))
+        return self._sql.find(update_drafts, draft_id, _read_draft)
 
     def find_by_origin(self, member_id: int, origin: str) -> UpdateDraft | None:
         typed = update_drafts.c.origin == origin, update_drafts.c.member_id == member_id
-        return self._first(partial(read_row, UpdateDraft), select(update_drafts).where(*typed))
+        return self._first(_read_draft, select(update_drafts).where(*typed))
 
     def find_latest(self, member_id: int) -> UpdateDraft | None:
         own = select(update_drafts).where(update_drafts.c.member_id == member_id)
-        return self._first(partial(read_row, UpdateDraft), own.order_by(update_drafts.c.id.desc()).limit(1))
+        return self._first(_read_draft, own.order_by(update_drafts.c.id.desc()).limit(1))
 
-    def reword(self, draft_id: int, text: str) -> None:
-        self._sql.update(update_drafts, draft_id, text=text)
+    def change(self, draft_id: int, content: UpdateContent) -> None:
+        self._sql.update(update_drafts, draft_id, **_write_content(content))
 
     def mark_posted(self, draft_id: int, update_id: int) -> None:
         """Keeps only the number of the update, so that a second press finds it."""
-        self._sql.update(update_drafts, draft_id, text="", update_id=update_id)
+        self._sql.update(update_drafts, draft_id, update_id=update_id, **_write_content(UpdateContent()))
+
+
+def _write_content(content: UpdateContent) -> dict[str, Any]:
+    return {"text": content.text, "objective": content.objective, "file_ids": write_ids(content.file_ids)}
+
+
+def _read_draft(row: Any) -> UpdateDraft:  # noqa: ANN401 - a row
+    return read_row(
+        UpdateDraft, row, content=UpdateContent(row.text, row.objective, read_ids(row.file_ids or ""))
+    )

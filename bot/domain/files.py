@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import unicodedata
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
+
+from bot.domain.spelling import read_number
 
 KILOBYTE = 1024
 MEGABYTE = 1024 * KILOBYTE
@@ -133,3 +136,12 @@ def predict_problem(name: str, size: int) -> FileProblem | None:
     if extension in _VIDEOS:
         return FileProblem.VIDEO
     return FileProblem.TOO_LARGE if size > LARGEST_FILE else None
+
+
+def write_ids(file_ids: Iterable[int]) -> str:
+    """The ids of files as one word, for a button, a form or a draft."""
+    return ",".join(map(str, file_ids))
+
+
+def read_ids(word: str) -> tuple[int, ...]:
+    return tuple(dict.fromkeys(filter(None, map(read_number, word.split(",")))))

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.access import build_unconfirmed_refusal, offer_confirmation
 from bot.commands.context import Context
 from bot.domain.groups.groups import MOST_NAME_WORDS, Group, find_group
-from bot.domain.groups.updates import UpdateDraft, check_objective
+from bot.domain.groups.updates import UpdateContent, UpdateDraft, check_objective
 from bot.domain.policy import Action
 from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives
@@ -32,33 +32,34 @@ def choose_group(ctx: Context, text: str) -> Group | None:
     return ctx.optional_group() or named or find_usual_group(ctx)
 
 
-def preview_text(ctx: Context, text: str, objective: str) -> Reply:
+def preview_text(ctx: Context, content: UpdateContent) -> Reply:
     """Keeps a text and proposes to post it, or says what its writer must do first."""
-    group = choose_group(ctx, text)
+    group = choose_group(ctx, content.text)
     if group:
-        check_objective(objective, find_objectives(ctx.tx, group, ctx.now).keys())
+        check_objective(content.objective, find_objectives(ctx.tx, group, ctx.now).keys())
     if not ctx.is_allowed(Action.TAKE_PART):
-        return _await_confirmation(ctx, _keep_text(ctx, text))
+        return _await_confirmation(ctx, _keep_draft(ctx, content))
     list_destinations(ctx, group)  # it may refuse, and a button is only tried up to its first change
     if asked := [one for one in list_awaiting_news(ctx.tx, ctx.member) if group in (None, one)]:
-        return _preview_answer(ctx, text, group, cards.offer_no_news(asked, ctx.l10n), objective)
-    draft = _keep_text(ctx, text)
-    return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, text), objective=objective)
+        return _preview_answer(ctx, content, group, cards.offer_no_news(asked, ctx.l10n))
+    draft = _keep_draft(ctx, content)
+    return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, content.text))
 
 
-def _keep_text(ctx: Context, text: str) -> UpdateDraft:
-    return ctx.tx.update_drafts.add(ctx.member.id, check_text(text), ctx.request.origin or None)
+def _keep_draft(ctx: Context, content: UpdateContent) -> UpdateDraft:
+    checked = replace(content, text=check_text(content.text))
+    return ctx.tx.update_drafts.add(ctx.member.id, checked, ctx.request.origin or None)
 
 
-def _preview_answer(ctx: Context, text: str, group: Group | None, no_news: Button, objective: str) -> Reply:
+def _preview_answer(ctx: Context, content: UpdateContent, group: Group | None, no_news: Button) -> Reply:
     """The answer to “Any news?”. Further statements continue it, and its writer is asked again tomorrow."""
-    goes_on = not (ctx.request.args.fields or ctx.request.args.pressed or text.endswith("?"))
-    continued = continue_answer(ctx.tx, ctx.member, text) if goes_on else None
-    draft = continued or _keep_text(ctx, text)
+    goes_on = not (ctx.request.args.fields or ctx.request.args.pressed or content.text.endswith("?"))
+    continued = continue_answer(ctx.tx, ctx.member, content) if goes_on else None
+    draft = continued or _keep_draft(ctx, content)
     other_uses = "" if continued else ctx.request.args.by_name.get(OTHER_USES, "")
     ask_again_tomorrow(ctx.tx, draft, other_uses)
     shortened = _offer_without_name(ctx, group, draft.text)
-    card = _render_draft(ctx, draft, group, (*shortened, no_news), objective)
+    card = _render_draft(ctx, draft, group, (*shortened, no_news))
     more = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
     return Reply(replace(card, asks=Asks(cards.offer_dropping(draft), more)), is_question=True)
 
@@ -97,16 +98,12 @@ def _offer_without_name(ctx: Context, group: Group | None, text: str) -> tuple[B
     return offer_without(ctx, name, rest.lstrip(",–—- "), group.slug)
 
 
-def show_draft(
-    ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button, objective: str = ""
-) -> Reply:
+def show_draft(ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button) -> Reply:
     """Proposes to post a text to a group. Without one, the writer chooses."""
-    return Reply(_render_draft(ctx, draft, group, more, objective), is_question=True)
+    return Reply(_render_draft(ctx, draft, group, more), is_question=True)
 
 
-def _render_draft(
-    ctx: Context, draft: UpdateDraft, group: Group | None, more: Iterable[Button], objective: str
-) -> Card:
+def _render_draft(ctx: Context, draft: UpdateDraft, group: Group | None, more: Iterable[Button]) -> Card:
     groups = list_destinations(ctx, group)
     is_copy = ctx.request.author is not None
     has_others = any(own not in groups for own in list_postable(ctx))
@@ -119,7 +116,6 @@ def _render_draft(
         ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None,
         *more,
         ctx.button("Another group", "post-update", str(draft.id)) if has_others else None,
-        objective=objective,
         is_joining=must_join(ctx, groups[0]),
     )
 

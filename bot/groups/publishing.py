@@ -8,7 +8,7 @@ from bot.commands.context import AGAIN, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import TROUBLED, SavedReport, discards
-from bot.domain.groups.updates import ReportContent, Update, UpdateKind
+from bot.domain.groups.updates import ReportContent, Update, UpdateContent, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal, name_parameter
@@ -30,36 +30,36 @@ _REPLACED = "replaces"
 """The value with which a question's button says which texts the reader has agreed to lose."""
 
 
-def post_update(
-    ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
-) -> Update:
+def post_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
     """Posts an update, unless the reader has just posted the same."""
     if latest := next(iter(ctx.tx.updates.list_latest(group.id, 1)), None):
-        is_same = (latest.member_id, latest.text, latest.objective) == (ctx.member.id, text, objective)
+        is_same = latest.member_id == ctx.member.id and _says_the_same(latest, content)
         if is_same and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
             return latest
-    update = add_update(ctx, group, text, objective, origin)
+    update = add_update(ctx, group, content, origin)
     _announce_update(ctx, update)
     return update
 
 
-def add_update(
-    ctx: Context, group: Group, text: str, objective: int | None = None, origin: str | None = None
-) -> Update:
-    tx = ctx.tx
+def _says_the_same(update: Update, content: UpdateContent) -> bool:
+    return (update.markdown, update.objective) == (content.text, content.objective)
+
+
+def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
     meeting = ctx.tx.meetings.next()
+    meeting_id = meeting.id if meeting else None
     home = ctx.own_organisation().id
-    update = tx.updates.add(
-        group.id, ctx.member.id, home, text, meeting.id if meeting else None, objective, origin=origin
+    update = ctx.tx.updates.add(
+        group.id, ctx.member.id, home, content.text, meeting_id, content.objective, origin=origin
     )
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
 
 
-def edit_update(ctx: Context, update: Update, text: str, objective: int | None) -> Update:
-    if (text, objective) == (update.markdown, update.objective):
+def edit_update(ctx: Context, update: Update, content: UpdateContent) -> Update:
+    if _says_the_same(update, content):
         return update
-    edited = ctx.tx.updates.edit(update.id, text, objective, ctx.member.id)
+    edited = ctx.tx.updates.edit(update.id, content.text, content.objective, ctx.member.id)
     ctx.log("update-edited", Key.UPDATE.of(update.id), version=edited.version)
     return edited
 

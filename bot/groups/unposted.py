@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Self
 
 from bot.domain.groups.groups import Group, can_be_joined
-from bot.domain.groups.updates import UpdateDraft
+from bot.domain.groups.updates import UpdateContent, UpdateDraft
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.text_limits import LIMIT
@@ -48,19 +48,21 @@ def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
     return (group,) if is_silent(tx, group, member, prompt.due_at) else ()
 
 
-def continue_answer(tx: Transaction, member: Member, text: str) -> UpdateDraft | None:
+def continue_answer(tx: Transaction, member: Member, content: UpdateContent) -> UpdateDraft | None:
     """A new draft with a member's unposted answer of the last day and this text; None if there is none.
 
     The earlier draft stays, because its button must post what its message shows.
     """
     earlier = tx.update_drafts.find_latest(member.id)
-    if earlier is None or not earlier.text or earlier.text in text:
+    if earlier is None or not earlier.text or earlier.text in content.text:
         return None
     reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), earlier.id)
-    whole = f"{earlier.text}\n\n{text}"
+    whole = f"{earlier.text}\n\n{content.text}"
     if len(whole) > LIMIT or not any(one.prompt.due_at > tx.now for one in reminders):
         return None
-    return tx.update_drafts.add(member.id, whole, None)
+    objective = content.objective or earlier.content.objective
+    file_ids = (*earlier.content.file_ids, *content.file_ids)
+    return tx.update_drafts.add(member.id, UpdateContent(whole, objective, file_ids), None)
 
 
 def ask_again_tomorrow(tx: Transaction, draft: UpdateDraft, other_uses: str = "") -> None:

@@ -182,3 +182,13 @@ def test_a_form_that_only_looks_shows_back_a_text_that_it_cannot_use(room: Room)
 
     assert "Posted to Training" in reply
     assert "A depot in Goma" in reply
+
+
+def test_the_objective_of_a_preview_survives_joining(room: Room) -> None:
+    room.office.does("ana", "leave training")
+    asked = room.office.chats("ana", f"update training #2 {NEWS}")
+
+    posted = room.office.presses("ana", asked, "Join and post")
+
+    assert [button.args for button in asked.buttons[:1]] == [("1", "training")], "the draft has the rest"
+    assert "Objective 2: Build a common logistics vocabulary" in words(posted.body)

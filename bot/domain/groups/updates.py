@@ -12,6 +12,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import Wording
 
+_HIGHEST_OBJECTIVE = 9999
+
 
 class UpdateKind(StrEnum):
     NEWS = "news"
@@ -117,29 +119,51 @@ class ReportContent:
 
 
 @dataclass(frozen=True, slots=True)
+class UpdateContent:
+    """What an update says. An empty text means “Nothing to report”."""
+
+    text: str = ""
+    objective: int | None = None
+    """the number of an objective in the group's mandate"""
+    file_ids: tuple[int, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class UpdateDraft:
     """An update that its author has not confirmed yet."""
 
     id: int
     member_id: int
-    text: str
+    content: UpdateContent
     origin: str | None = None
     """the chat message in which it was typed"""
     update_id: int | None = None
     """the update that it has become"""
 
     @property
+    def text(self) -> str:
+        """Empty once it is posted or dropped."""
+        return self.content.text
+
+    @property
     def is_question(self) -> bool:
         return self.text.rstrip("*_ ").endswith("?")
 
 
-def check_objective(number: str, objectives: Collection[int]) -> int | None:
-    """The number of one of the group's objectives; None if nothing was typed."""
-    word = number.strip().lstrip("#")
-    if not word:
-        return None
-    if read_number(word) not in objectives:
-        raise Refusal(
-            "The group has no objective {number}.", number=word, remedy="You can leave the number out."
-        )
-    return int(word)
+def read_objective(typed: str) -> int | None:
+    """The number in words such as “#2”; None if nothing was typed."""
+    word = typed.strip().lstrip("#")
+    if word and not 0 < read_number(word) <= _HIGHEST_OBJECTIVE:
+        raise _refuse_objective(word)
+    return read_number(word) or None
+
+
+def check_objective(number: int | None, objectives: Collection[int]) -> None:
+    if number is not None and number not in objectives:
+        raise _refuse_objective(str(number))
+
+
+def _refuse_objective(word: str) -> Refusal:
+    return Refusal(
+        "The group has no objective {number}.", number=word, remedy="You can leave the number out."
+    )

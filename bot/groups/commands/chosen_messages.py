@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.domain.groups.updates import Update
+from bot.domain.groups.updates import Update, UpdateContent
 from bot.domain.people.people import IdentityKey, Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -12,7 +12,14 @@ from bot.domain.text_limits import check_text
 from bot.facts.groups import list_postable_groups
 from bot.facts.people import find_account
 from bot.groups.chat_updates import suggest_draft
-from bot.groups.commands.new_update import ANY_GROUP, TEXT, revise_text, show_posted, suggest_writing
+from bot.groups.commands.new_update import (
+    ANY_GROUP,
+    TEXT,
+    read_content,
+    revise_text,
+    show_posted,
+    suggest_writing,
+)
 from bot.groups.destinations import require_destination
 from bot.groups.previews import preview_text
 from bot.requests import Reply
@@ -37,9 +44,9 @@ def preview_update(ctx: Context) -> Reply:
     ctx.authorise(Action.BASICS)
     request = ctx.request
     if request.is_edit:
-        return revise_text(ctx, ctx.text("text"), "")
+        return revise_text(ctx, read_content(ctx))
     if request.author is None:
-        return preview_text(ctx, ctx.text("text"), "")
+        return preview_text(ctx, read_content(ctx))
     _refuse_own_message(ctx)
     author = _find_author(ctx, request.author)
     posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
@@ -48,7 +55,7 @@ def preview_update(ctx: Context) -> Reply:
         return _ask_author(ctx, author, posted)
     if posted and posted.withdrawn_at is None:
         return show_posted(ctx, posted)
-    return preview_text(ctx, ctx.text("text"), "")
+    return preview_text(ctx, read_content(ctx))
 
 
 def _refuse_own_message(ctx: Context) -> None:
@@ -79,7 +86,8 @@ def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
         return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
     if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
         return ctx.show(ctx.l10n.words("I have already asked {person} about this", person=author.name))
-    draft = ctx.tx.update_drafts.add(author.id, check_text(ctx.text("text")), ctx.request.origin)
+    content = UpdateContent(check_text(ctx.text("text")))
+    draft = ctx.tx.update_drafts.add(author.id, content, ctx.request.origin)
     suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
     return ctx.show(
         ctx.l10n.words("I will ask {person} to post this", person=author.name),

@@ -6,12 +6,13 @@ They change nothing else, because the text may have been edited in Plenary since
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.commands.rich_text import add_files
-from bot.domain.groups.updates import Update
+from bot.domain.groups.updates import Update, UpdateContent
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
@@ -95,7 +96,7 @@ def _change_text(ctx: Context, change: Callable[[str], str]) -> bool:
         _change_update(ctx, update, change(update.markdown))
         has_changed = True
     if draft and draft.text:
-        ctx.tx.update_drafts.reword(draft.id, change(draft.text))
+        ctx.tx.update_drafts.change(draft.id, replace(draft.content, text=change(draft.text)))
         has_changed = True
     if remark and remark.stands:
         _change_remark(ctx, remark, change(remark.markdown))
@@ -107,7 +108,7 @@ def _change_update(ctx: Context, update: Update, markdown: str) -> None:
     """An update without a text would mean “nothing to report”, so it is withdrawn."""
     ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
     if markdown:
-        publishing.edit_update(ctx, update, check_text(markdown), update.objective)
+        publishing.edit_update(ctx, update, UpdateContent(check_text(markdown), update.objective))
     elif update.markdown:
         publishing.withdraw_update(ctx, update)
 

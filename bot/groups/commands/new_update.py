@@ -13,7 +13,14 @@ from bot.commands.registry import Router
 from bot.commands.rich_text import refuse_edit
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group, find_group
-from bot.domain.groups.updates import ReportContent, Update, UpdateDraft, check_objective
+from bot.domain.groups.updates import (
+    ReportContent,
+    Update,
+    UpdateContent,
+    UpdateDraft,
+    check_objective,
+    read_objective,
+)
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
@@ -92,21 +99,26 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def write_update(ctx: Context) -> Reply:
     """Posts at once if the group and the text are certain. Otherwise it keeps the text, and asks."""
     ctx.authorise(Action.BASICS)
-    text = ctx.text("text")
-    objective = ctx.text("objective")
+    content = read_content(ctx)
     group = ctx.optional_group() or find_usual_group(ctx)
-    if not text:
-        return Reply(build_update_form(ctx, {"group": group.slug if group else "", "objective": objective}))
+    if not content.text:
+        values = {"group": group.slug if group else "", "objective": ctx.text("objective")}
+        return Reply(build_update_form(ctx, values))
     if ctx.request.is_edit:
-        return revise_text(ctx, text, objective)
-    if group and is_nothing(ctx, text):
+        return revise_text(ctx, content)
+    if group and is_nothing(ctx, content.text):
         title = ctx.l10n.words("Tell {group} that you have nothing to report?", group=group)
         ctx.propose(title, yes=ctx.l10n.words("Nothing to report"))
     elif ctx.request.is_guess or group is None or must_join(ctx, group):
-        return preview_text(ctx, text, objective)
+        return preview_text(ctx, content)
     ctx.authorise(Action.TAKE_PART)
     number = ctx.request.args.by_name.get(DRAFT_FIELD)
-    return post_text(ctx, group, text, objective, find_draft(ctx, number) if number else None)
+    return post_text(ctx, group, content, find_draft(ctx, number) if number else None)
+
+
+def read_content(ctx: Context) -> UpdateContent:
+    """The update in a request, as it was written."""
+    return UpdateContent(ctx.text("text"), read_objective(ctx.text("objective")))
 
 
 def offer_writing(ctx: Context, group: Group | None = None) -> Button:
@@ -123,20 +135,20 @@ def is_nothing(ctx: Context, text: str) -> bool:
     return ctx.means("update", "nothing to report", text)
 
 
-def read_update(ctx: Context, group: Group, text: str, objective: str) -> tuple[str, int | None]:
-    """The text, empty for "nothing to report", and the objective's number."""
-    number = check_objective(objective, find_objectives(ctx.tx, group, ctx.now).keys())
-    return ("" if is_nothing(ctx, text) else check_text(text)), number
+def check_content(ctx: Context, group: Group, written: UpdateContent) -> UpdateContent:
+    """The content as it will be stored: “nothing to report” becomes an empty text."""
+    check_objective(written.objective, find_objectives(ctx.tx, group, ctx.now).keys())
+    return replace(written, text="" if is_nothing(ctx, written.text) else check_text(written.text))
 
 
-def post_text(ctx: Context, group: Group, words: str, objective: str, draft: UpdateDraft | None) -> Reply:
-    text, number = read_update(ctx, group, words, objective)
+def post_text(ctx: Context, group: Group, written: UpdateContent, draft: UpdateDraft | None) -> Reply:
+    content = check_content(ctx, group, written)
     awaiting = publishing.find_awaiting_meeting(ctx, group)
-    if awaiting and not text:  # also the button of requests that earlier versions have sent
+    if awaiting and not content.text:  # also the button of requests that earlier versions have sent
         return show_posted(ctx, publishing.send_report(ctx, group, awaiting, ReportContent()))
     require_group(ctx, group)
     origin = draft.origin if draft else ctx.request.origin or None
-    update = publishing.post_update(ctx, group, text, number, origin)
+    update = publishing.post_update(ctx, group, content, origin)
     further = None
     if draft:
         ctx.tx.update_drafts.mark_posted(draft.id, draft.update_id or update.id)
@@ -182,19 +194,22 @@ def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> t
     return cards.offer_changes(ctx.tx, update, ctx.actor, ctx.l10n, in_place=ctx.in_chat and not is_listed)
 
 
-def revise_text(ctx: Context, words: str, objective: str) -> Reply:
+def revise_text(ctx: Context, written: UpdateContent) -> Reply:
     """Gives an edited message's update the new words, or its preview. The update stays in its group."""
     ctx.authorise(Action.TAKE_PART)
     update = ctx.tx.updates.find_by_origin(ctx.member.id, ctx.request.origin)
     if update and update.withdrawn_at is None and not update.is_report:
-        text, number = read_update(ctx, ctx.tx.groups.get(update.group_id), words, objective)
-        posted = show_posted(ctx, publishing.edit_update(ctx, update, text, number or update.objective))
+        content = check_content(ctx, ctx.tx.groups.get(update.group_id), written)
+        content = replace(content, objective=content.objective or update.objective)
+        posted = show_posted(ctx, publishing.edit_update(ctx, update, content))
         return replace(posted, view=replace(posted.view, title=ctx.l10n.words("Update changed")))
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
         raise refuse_edit()
-    ctx.tx.update_drafts.reword(draft.id, check_text(words))
-    preview = show_draft(ctx, replace(draft, text=words), choose_group(ctx, words))
+    objective = written.objective or draft.content.objective
+    content = replace(written, text=check_text(written.text), objective=objective)
+    ctx.tx.update_drafts.change(draft.id, content)
+    preview = show_draft(ctx, replace(draft, content=content), choose_group(ctx, content.text))
     return replace(preview, replaces=ctx.request.conversation.personal)
 
 
@@ -231,7 +246,7 @@ def note_no_news(ctx: Context) -> Reply:
     )
     for silent in groups:
         if ctx.member.id not in ctx.tx.updates.list_writers(silent.id, ctx.now - AGAIN):
-            publishing.add_update(ctx, silent, "")
+            publishing.add_update(ctx, silent, UpdateContent())
     listed = ctx.muted(
         "It counts as taking part. The list of updates shows “Nothing to report” with your name."
     )

@@ -12,7 +12,7 @@ from bot.commands.params import GROUP, list_own_groups
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import LONGEST_REPORT, TROUBLED, SavedReport
-from bot.domain.groups.updates import ReportContent, ReportState, Update
+from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateContent
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
@@ -252,9 +252,8 @@ def _require_open_report(ctx: Context) -> None:
 )
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()
-    draft = ctx.tx.update_drafts.add(
-        ctx.member.id, check_text(ctx.text("text"), LONGEST_REPORT), ctx.request.origin or None
-    )
+    content = UpdateContent(check_text(ctx.text("text"), LONGEST_REPORT))
+    draft = ctx.tx.update_drafts.add(ctx.member.id, content, ctx.request.origin or None)
     return Reply(
         report_messages.offer_as_report(draft, group, ctx.l10n, can_post=group in list_postable(ctx))
     )

@@ -27,10 +27,11 @@ from bot.groups.commands.announcing import authorise_announcing
 from bot.groups.commands.new_update import (
     OBJECTIVE,
     TEXT,
+    check_content,
     list_objectives,
     offer_changes,
     offer_writing,
-    read_update,
+    read_content,
 )
 from bot.groups.commands.updates import find_update
 from bot.groups.report_drafts import list_copying_reports
@@ -145,16 +146,16 @@ def edit_update(ctx: Context) -> Reply:
     group = ctx.tx.groups.get(before.group_id)
     if _has_report_form(before):
         return _edit_report(ctx, before, group)
-    text, objective = read_update(ctx, group, ctx.text("text"), ctx.text("objective"))
-    if objective is None and not ctx.request.args.fields:
-        objective = before.objective  # a typed command without an objective does not change it
+    content = check_content(ctx, group, read_content(ctx))
+    if content.objective is None and not ctx.request.args.fields:
+        content = replace(content, objective=before.objective)  # only a form can take the objective away
     ctx.propose(
         ctx.l10n.words("Change your update?"),
         ctx.muted("Before: {text}", text=cards.shorten_update(before, EXCERPT, ctx.l10n)),
-        render_text(text, ctx.l10n),
+        render_text(content.text, ctx.l10n),
         yes=ctx.l10n.words("Save the update"),
     )
-    edited = publishing.edit_update(ctx, before, text, objective)
+    edited = publishing.edit_update(ctx, before, content)
     return ctx.show(
         ctx.l10n.words("Update changed"),
         *cards.render_body(ctx.tx, edited, ctx.l10n),

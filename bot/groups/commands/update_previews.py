@@ -8,7 +8,7 @@ from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.params import JOINABLE_GROUP
 from bot.commands.registry import Router
-from bot.domain.groups.updates import Update, UpdateDraft
+from bot.domain.groups.updates import Update, UpdateContent, UpdateDraft, read_objective
 from bot.domain.policy import Action
 from bot.groups.commands.joining import join
 from bot.groups.commands.new_update import (
@@ -34,6 +34,12 @@ def _find_posted(ctx: Context, draft: UpdateDraft) -> Update | None:
     return ctx.tx.updates.get(draft.update_id) if draft.update_id else None
 
 
+def _read_draft_content(ctx: Context, draft: UpdateDraft) -> UpdateContent:
+    """The buttons of earlier versions carry the objective, which their drafts lack."""
+    objective = read_objective(ctx.text("objective")) or draft.content.objective
+    return replace(draft.content, objective=objective)
+
+
 @router.command(
     "post-update",
     Action.TAKE_PART,
@@ -49,18 +55,20 @@ def post_draft(ctx: Context) -> Reply:
     """Without a group, it asks for one. A posted text only goes on to the other groups that it names."""
     draft = find_draft(ctx, ctx.text("number"))
     group = ctx.optional_group()
-    objective = ctx.text("objective")
     update = _find_posted(ctx, draft)
     if update is None:
-        if group is None or must_join(ctx, group):
-            return show_draft(ctx, draft, group, objective=objective)
-        return post_text(ctx, group, draft.text, objective, draft)
+        content = _read_draft_content(ctx, draft)
+        if group and not must_join(ctx, group):
+            return post_text(ctx, group, content, draft)
+        if content != draft.content:
+            ctx.tx.update_drafts.change(draft.id, content)
+        return show_draft(ctx, draft, group)
     further = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
     if group not in further or update.withdrawn_at:
         return show_posted(ctx, update, offer_next_group(ctx, draft, update))
     if copy := find_copy(ctx, update, group):
         return show_posted(ctx, copy, offer_next_group(ctx, draft, copy))
-    return post_text(ctx, group, update.markdown, "", replace(draft, origin=None))
+    return post_text(ctx, group, UpdateContent(update.markdown), replace(draft, origin=None))
 
 
 @router.command(
@@ -98,7 +106,10 @@ def edit_draft(ctx: Context) -> Reply:
     draft = find_draft(ctx, ctx.text("number"))
     if update := _find_posted(ctx, draft):
         return show_posted(ctx, update)
-    form = build_update_form(ctx, {**ctx.words, "text": draft.text})
+    content = _read_draft_content(ctx, draft)
+    form = build_update_form(
+        ctx, {**ctx.words, "text": content.text, "objective": str(content.objective or "")}
+    )
     return Reply(replace(form, args=((DRAFT_FIELD, str(draft.id)),)))
 
 
@@ -115,5 +126,5 @@ def drop_draft(ctx: Context) -> Reply:
     draft = find_draft(ctx, ctx.text("number"))
     if update := _find_posted(ctx, draft):
         return show_posted(ctx, update)
-    ctx.tx.update_drafts.reword(draft.id, "")
+    ctx.tx.update_drafts.change(draft.id, UpdateContent())
     return ctx.show(ctx.l10n.words("Not posted"), ctx.l10n.prose(draft.text))
