@@ -76,6 +76,11 @@ class Files(Subject):
         old = select(files).where(files.c.created_at < before, files.c.state.in_(states), _IS_UNATTACHED)
         return self._list(read_file, old)
 
+    def list_latest_posted(self, limit: int) -> list[StoredFile]:
+        """Posted files that are not removed, newest first."""
+        posted = select(files).where(files.c.removed_at.is_(None), ~_IS_UNATTACHED)
+        return self._list(read_file, posted.order_by(files.c.id.desc()).limit(limit))
+
     def attach(self, subject: str, file_id: int) -> None:
         """Repeating this is harmless."""
         with self._sql.within(attachments, subject):

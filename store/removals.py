@@ -1,4 +1,4 @@
-"""Hidden and withdrawn texts of members. Neither a restore nor an upgrade may leave them visible."""
+"""Hidden and withdrawn texts, and removed files. Neither a restore nor an upgrade may leave them visible."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from sqlalchemy import Text, cast, exists, null, or_, select, update
 
 from bot.domain.high_water import Removal
 from bot.domain.keys import Key
+from store.schema.files import REMOVED_FILE, files
 from store.schema.groups import REMOVED_UPDATE, updates
 from store.schema.outgoing import SUSPECT, UNKNOWN, deliveries, drawings, slots
 from store.schema.votes import REMOVED_POLL, REMOVED_REMARK, quick_polls, remarks
@@ -17,6 +18,7 @@ _REMOVED = {
     Key.UPDATE: select(updates.c.id, updates.c.hidden).where(REMOVED_UPDATE),
     Key.REMARK: select(remarks.c.id, remarks.c.hidden).where(REMOVED_REMARK),
     Key.POLL: select(quick_polls.c.id, null().label("hidden")).where(REMOVED_POLL),
+    Key.FILE: select(files.c.id, files.c.removal_reason.label("hidden")).where(REMOVED_FILE),
 }
 
 

@@ -16,6 +16,7 @@ QUICK = tuple(
         "crowd/test_days.py",
         "domain",
         "elections",
+        "files",
         "groups",
         "meetings",
         "people",

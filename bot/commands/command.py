@@ -153,6 +153,8 @@ class Command:
     """whether this community has a use for it. Otherwise it is refused, and no help or guess leads to it"""
     never_asks: bool = False
     """whether it acts at once however many people get a message, as an update or a ballot does"""
+    takes_files: bool = False
+    """whether it keeps the files of its chat message; see `bot.files.attaching`"""
     only_shows: bool = False
     """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
     is_never_cut: bool = False
@@ -265,6 +267,7 @@ class CommandFields(TypedDict, total=False):
     hidden: bool
     is_offered: Callable[[Transaction], bool]
     never_asks: bool
+    takes_files: bool
     only_shows: bool
     is_never_cut: bool
     is_part_of_ballot: bool

@@ -140,9 +140,9 @@ def add_files(markdown: str, files: tuple[Run, ...]) -> str:
 
 
 def offer_as_update(request: Request, written: Written) -> Request:
-    """The request to preview any message as an update."""
-    text = add_files(write_markdown(written.lines) or written.line, written.files)
-    files_only = Written("", (), written.files)
+    """The request to preview any message as an update. The text of one without words is its files' links."""
+    text = write_markdown(written.lines) or written.line or add_files("", written.files)
+    files_only = Written("", (), written.files, written.downloads)
     return replace(request, command="preview-update", args=Args.from_form({"text": text}), written=files_only)
 
 

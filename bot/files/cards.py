@@ -114,6 +114,9 @@ def say_not_kept(file: StoredFile, l10n: Localizer) -> Spans:
 
 
 def offer_upload(kind: Key, *numbers: int, l10n: Localizer) -> Button:
-    """The button that opens the page on which a file is added to a subject such as update 12."""
-    subject = "-".join((kind.value, *map(str, numbers)))
-    return l10n.button("Add a file", "web", f"files/add/{subject}")
+    return offer_upload_to(kind.of(*numbers), l10n)
+
+
+def offer_upload_to(subject: str, l10n: Localizer) -> Button:
+    """The button that opens the page on which a file is added to a subject such as "update:12"."""
+    return l10n.button("Add a file", "web", f"files/add/{subject.replace(':', '-')}")

@@ -15,6 +15,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import find_next_decent
 from bot.facts.channels import list_outside_channels, show_in_channels
 from bot.facts.prompts import NEWS_FOR
+from bot.files.attaching import attach_offered_files
 from bot.groups.cards.updates import render_announcement
 from bot.notifications.audience import Way, choose_audience, list_people_in, list_recipients
 from bot.notifications.notification import Notification, RenderContext
@@ -34,10 +35,10 @@ class AnnouncementPosted(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         update = expect(ctx.tx.updates.get(self.update_id))
-        return None if update.withdrawn_at else render_announcement(ctx.tx, update, ctx.l10n)
+        return None if update.withdrawn_at else render_announcement(ctx.tx, update, ctx.l10n, ctx.url)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_announcement(ctx.tx, expect(ctx.tx.updates.get(self.update_id)), ctx.l10n)
+        return render_announcement(ctx.tx, expect(ctx.tx.updates.get(self.update_id)), ctx.l10n, ctx.url)
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
@@ -82,11 +83,13 @@ def post_announcement(ctx: Context, group: Group, text: str) -> Update:
     for latest in tx.updates.list_by_author(ctx.member.id, 1):
         is_same = latest.is_announcement and (latest.group_id, latest.text) == (group.id, text)
         if is_same and latest.posted_at > ctx.now - AGAIN:
+            attach_offered_files(ctx, Key.UPDATE.of(latest.id))
             return latest
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
     home = ctx.member.organisation_id or tx.organisations.all()[0].id
     update = tx.updates.add(group.id, ctx.member.id, home, text, None, is_announcement=True)
     key = Key.UPDATE.of(update.id)
+    attach_offered_files(ctx, key)
     ctx.log("update-posted", key, group=group.slug)
     show_in_channels(tx, key, group.id)
     readers = list_people_in(tx, group.id) - {ctx.member.id}

@@ -7,18 +7,22 @@ from typing import Self
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import UpdateDraft
-from bot.domain.keys import join_key
+from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.groups import list_postable_groups
 from bot.facts.update_buttons import offer_update
+from bot.files.cards import render_outcome
 from bot.groups.cards.updates import name_update_topic, render_content, render_preview
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
+from bot.ports.timers import TimerKind
 from bot.views import Card, Style
 
 SUGGESTED_FOR = timedelta(weeks=2)
+FILES_STAY = timedelta(days=1)
+"""After a chat message is deleted, because its author may undo that."""
 
 
 def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, asker: Member) -> None:
@@ -26,6 +30,20 @@ def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, aske
     key = join_key(UpdateSuggested.name, draft.id)
     suggestion = UpdateSuggested(draft.id, asker.id, group.id if group else None)
     suggestion.send(tx, [draft.member_id], key=key, deadline=tx.now + SUGGESTED_FOR)
+
+
+def plan_file_deletion(tx: Transaction, update_id: int) -> None:
+    if tx.files.list_attached(Key.UPDATE.of(update_id)):
+        key = Key.UPDATE.of(update_id, "files", tx.now)
+        tx.timers.set(key, TimerKind.DELETED_UPDATE, update_id, tx.now + FILES_STAY)
+
+
+def delete_files_of_deleted(tx: Transaction, update_id: int) -> None:
+    """Deletes nothing if the deletion was undone. If it was then repeated, a later timer follows."""
+    tx.updates.lock(update_id)
+    update = tx.updates.get(update_id)
+    if update and update.withdrawn_at and update.withdrawn_at <= tx.now - FILES_STAY:
+        tx.files.delete_attached(Key.UPDATE.of(update_id))
 
 
 class UpdateSuggested(Notification):
@@ -52,7 +70,8 @@ class UpdateSuggested(Notification):
         note = l10n.text("{person} suggests your message as an update.", Style.MUTED, person=person)
         decline = l10n.button("Do not post", "drop-preview", str(draft.id))
         is_copy = l10n.text("I post a copy. Editing the message will not change it.", Style.MUTED)
-        return render_preview(draft, groups, l10n, note, is_copy, decline)
+        files = render_outcome(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
+        return render_preview(draft, groups, l10n, *files, note, is_copy, decline)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         tx = ctx.tx
@@ -62,7 +81,7 @@ class UpdateSuggested(Notification):
         if update is None:
             return l10n.card(l10n.words("Not posted"))
         if update.withdrawn_at is not None:
-            return l10n.card(l10n.words("No longer posted"), *render_content(tx, update, l10n))
+            return l10n.card(l10n.words("No longer posted"), *render_content(tx, update, l10n, ctx.url))
         return l10n.card(l10n.words("Posted to {group}", group=tx.groups.get(update.group_id)))
 
     def dump(self) -> tuple[int, str]:
@@ -91,9 +110,11 @@ class UpdateDeleted(Notification):
         group = tx.groups.get(update.group_id)
         if update.withdrawn_at is None:
             return l10n.card(l10n.words("Your update in {group} is back", group=group))
+        has_files = bool(tx.files.list_attached(Key.UPDATE.of(update.id)))
         return l10n.card(
             l10n.words("Your update in {group} is withdrawn", group=group),
             l10n.text("You have deleted the message that it came from."),
+            l10n.text("Its files will be deleted after one day.", Style.MUTED) if has_files else None,
             offer_update(tx, reader, group, l10n),
         )
 

@@ -13,6 +13,7 @@ from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.call_series import follow_group, take_call_step
 from bot.groups.cards.lifecycle import COME_TO, GroupRestProposed
+from bot.groups.chat_updates import delete_files_of_deleted
 from bot.groups.notices import TOLD_WITHIN, GroupNotice
 from bot.groups.standing import settle_standings, warn_organisations
 from bot.groups.unrepresented import remove_unrepresented
@@ -93,6 +94,7 @@ def advance_all_groups(tx: Transaction) -> None:
 
 GROUP_TIMERS: Steps = {
     TimerKind.CALL_STEP: lambda due: take_call_step(due.tx, due.subject_id),
+    TimerKind.DELETED_UPDATE: lambda due: delete_files_of_deleted(due.tx, due.subject_id),
     TimerKind.GROUP_LIFE: lambda due: advance_group(due.tx, due.subject_id),
     TimerKind.STANDING_WARN: lambda due: warn_organisations(due.tx, due.subject_id),
     TimerKind.STANDING_SETTLE: lambda due: settle_standings(due.tx, due.subject_id),

@@ -12,6 +12,7 @@ from bot.domain.groups.updates import UpdateContent, UpdateDraft, check_objectiv
 from bot.domain.policy import Action
 from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives
+from bot.files.attaching import list_offered_ids, write_file_ids
 from bot.groups.cards import updates as cards
 from bot.groups.destinations import (
     find_usual_group,
@@ -61,7 +62,8 @@ def _preview_answer(ctx: Context, content: UpdateContent, group: Group | None, n
     shortened = _offer_without_name(ctx, group, draft.text)
     card = _render_draft(ctx, draft, group, (*shortened, no_news))
     more = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
-    return Reply(replace(card, asks=Asks(cards.offer_dropping(draft), more)), is_question=True)
+    card = replace(card, asks=Asks(cards.offer_dropping(draft), more))
+    return Reply(card, is_question=True, file_ids=draft.content.file_ids)
 
 
 def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
@@ -82,7 +84,9 @@ def offer_without(ctx: Context, opening: str, rest: str, group: str) -> tuple[Bu
     """The button that posts only the rest of a text. It names the words that it leaves out."""
     if not 0 < len(rest) <= LONGEST_ARGUMENT:
         return ()
-    args = Args.from_names({"group": group, "text": rest}).to_button()
+    args = Args.from_names(
+        {"group": group, "text": rest, **write_file_ids(list_offered_ids(ctx))}
+    ).to_button()
     return (ctx.button("Post without “{word}”", "update", *args, word=opening),)
 
 
@@ -100,7 +104,7 @@ def _offer_without_name(ctx: Context, group: Group | None, text: str) -> tuple[B
 
 def show_draft(ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button) -> Reply:
     """Proposes to post a text to a group. Without one, the writer chooses."""
-    return Reply(_render_draft(ctx, draft, group, more), is_question=True)
+    return Reply(_render_draft(ctx, draft, group, more), is_question=True, file_ids=draft.content.file_ids)
 
 
 def _render_draft(ctx: Context, draft: UpdateDraft, group: Group | None, more: Iterable[Button]) -> Card:

@@ -19,9 +19,10 @@ from bot.facts.groups import find_lead, list_focal_point_ids, list_lead_ids, lis
 from bot.facts.meetings import find_coming_meeting, is_asked_for
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.reports import list_groups_without_report
+from bot.files.attaching import attach_files, list_attached_ids, list_offered_ids
 from bot.groups.cards.report_messages import ReportReminder, TroubleReported, UpdateCopied
 from bot.groups.cards.reports import render_content, render_saved
-from bot.groups.chat_updates import UpdateDeleted
+from bot.groups.chat_updates import UpdateDeleted, plan_file_deletion
 from bot.groups.lifecycle import wake_group
 from bot.groups.report_drafts import has_copying_draft, list_copied, list_copying_reports, list_saved
 from bot.ports import Transaction
@@ -34,7 +35,8 @@ def post_update(ctx: Context, group: Group, content: UpdateContent, origin: str 
     """Posts an update, unless the reader has just posted the same."""
     if latest := next(iter(ctx.tx.updates.list_latest(group.id, 1)), None):
         is_same = latest.member_id == ctx.member.id and _says_the_same(latest, content)
-        if is_same and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
+        has_files = set(content.file_ids) <= set(list_attached_ids(ctx.tx, Key.UPDATE.of(latest.id)))
+        if is_same and has_files and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
             return latest
     update = add_update(ctx, group, content, origin)
     _announce_update(ctx, update)
@@ -52,11 +54,14 @@ def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str |
     update = ctx.tx.updates.add(
         group.id, ctx.member.id, home, content.text, meeting_id, content.objective, origin=origin
     )
+    attach_files(ctx.tx, Key.UPDATE.of(update.id), content.file_ids)
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
 
 
 def edit_update(ctx: Context, update: Update, content: UpdateContent) -> Update:
+    """Changes the text and the objective. The files are added to those that it has."""
+    attach_files(ctx.tx, Key.UPDATE.of(update.id), content.file_ids)
     if _says_the_same(update, content):
         return update
     edited = ctx.tx.updates.edit(update.id, content.text, content.objective, ctx.member.id)
@@ -71,8 +76,17 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
     if ctx.request.is_deleted:
         key = join_key(UpdateDeleted.name, update.id, ctx.now)
         UpdateDeleted(update.id).send(ctx.tx, [update.member_id], key=key)
+        plan_file_deletion(ctx.tx, update.id)
+    else:
+        ctx.tx.files.delete_attached(Key.UPDATE.of(update.id))
     if not update.is_report:
         _tell_of_copies(ctx.tx, expect(ctx.tx.updates.get(update.id)))
+
+
+def keep_withdrawn(ctx: Context, update: Update, hidden: str | None = None) -> None:
+    """Makes the withdrawal of an update final whose chat message was deleted."""
+    ctx.tx.updates.keep_withdrawn(update.id, hidden)
+    ctx.tx.files.delete_attached(Key.UPDATE.of(update.id))
 
 
 def name_removal(update: Update, hidden: str | None) -> str:
@@ -103,6 +117,7 @@ def keep_draft(
         title = ctx.l10n.words("Replace the draft of {group}’s report?", group=group)
         _confirm_loss(ctx, group, lost, content, title, ctx.l10n.words("Replace the draft"))
     ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
+    ctx.tx.report_drafts.add_files(group.id, meeting.id, list_offered_ids(ctx))
 
 
 def _list_lost(
@@ -168,9 +183,12 @@ def send_report(
         *render_content(content, ctx.l10n),
         yes=ctx.l10n.words("Send the report"),
     )
+    drafted = () if content.is_nothing else tx.report_drafts.list_file_ids(group.id, meeting.id)
+    file_ids = (*drafted, *list_offered_ids(ctx))
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
     if before and before.content == content:
+        attach_files(tx, Key.UPDATE.of(before.id), file_ids)
         return before
     is_own = not IN_CHARGE.isdisjoint(list_roles(tx, group, ctx.member))
     home = ctx.own_organisation().id if is_own else _find_reporting_organisation(ctx, group)
@@ -179,6 +197,7 @@ def send_report(
         tx.updates.edit(update.id, content.text, update.objective, ctx.member.id)
     kind = UpdateKind.REPORT if is_own else UpdateKind.ENTERED
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
+    attach_files(tx, Key.UPDATE.of(report.id), file_ids)
     _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
     if report.state in TROUBLED:

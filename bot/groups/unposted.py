@@ -15,6 +15,7 @@ from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
 from bot.facts.reports import is_silent, list_groups_without_news
 from bot.facts.update_buttons import offer_update
+from bot.files.cards import render_outcome
 from bot.groups.cards import updates as cards
 from bot.groups.cards.news_requests import NewsReminder, NewsRequested
 from bot.groups.cards.news_schedules import ScheduledNewsRequest
@@ -123,7 +124,8 @@ class UpdateUnposted(Notification):
         note = l10n.text("This is not posted yet.", Style.MUTED)
         if not groups:
             return None
-        return cards.render_preview(draft, groups, l10n, note, decline, is_joining=not own)
+        files = render_outcome(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
+        return cards.render_preview(draft, groups, l10n, *files, note, decline, is_joining=not own)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n

@@ -11,6 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
 from bot.facts.channel_people import leave_out_erased
 from bot.facts.minutes import plan_indexing
+from bot.files.expiry import expire_files
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
 from bot.phrases import Localizers
@@ -104,7 +105,8 @@ def _name_former_member(tx: Transaction, localizers: Localizers) -> str:
 def erase_expired(tx: Transaction) -> None:
     """Deletes data that is too old, and warns people who have been inactive for too long."""
     tx.channel_people.prune_left_out()
-    more = tx.retention.prune(tx.community.keep, MANY)
+    has_more_files = expire_files(tx)
+    more = tx.retention.prune(tx.community.keep, MANY) or has_more_files
     unseen = () if more else tx.retention.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
     for member_id in (unseen_id for unseen_id in unseen if tx.erasures.get(unseen_id) is None):
         schedule_erasure(tx, tx.people.member(member_id), None, WARNING)

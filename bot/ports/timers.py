@@ -16,6 +16,7 @@ class TimerKind(StrEnum):
     AGENDA_FREEZE = "agenda-freeze"
     CALL_STEP = "call-step"
     CONNECTION_CUT = "connection-cut"
+    DELETED_UPDATE = "deleted-update"
     ENDORSEMENT_END = "endorsement-end"
     GROUP_LIFE = "group-life"
     MEETING_CHANGED = "meeting-changed"

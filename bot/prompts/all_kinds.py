@@ -14,6 +14,7 @@ from bot.elections.cards.notices import (
     SeatOffered,
 )
 from bot.elections.cards.seats import SeatTermEnded, SeatTermEnding, SeatVacated
+from bot.files.notices import FileNotStored, FileRemoved
 from bot.groups.announcing import AnnouncementPosted
 from bot.groups.apologies import CallDeclined, CallRejoined
 from bot.groups.calls import CallBegins, CallFollowUp, CallReminder
@@ -180,6 +181,8 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     EnquiryAnswered,
     EnquiryReceived,
     ErasurePlanned,
+    FileNotStored,
+    FileRemoved,
     FinalResultsNotice,
     GroupHandedOver,
     GroupJoined,

@@ -64,7 +64,7 @@ class WeeklyGroupNews(Reminder):
         updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
         busy = {update.group_id for update in updates if update.member_id != reader.id} | {self.group_id}
         week = collect_week(tx, self.group_id, ctx.deadline)
-        return render_week(tx, week, reader, ctx.l10n, ROOM // min(len(busy), MOST_PARTS))
+        return render_week(tx, week, reader, ctx.l10n, ctx.url, ROOM // min(len(busy), MOST_PARTS))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("There is nothing to show here any more."))

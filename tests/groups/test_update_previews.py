@@ -191,4 +191,4 @@ def test_the_objective_of_a_preview_survives_joining(room: Room) -> None:
     posted = room.office.presses("ana", asked, "Join and post")
 
     assert [button.args for button in asked.buttons[:1]] == [("1", "training")], "the draft has the rest"
-    assert "Objective 2: Build a common logistics vocabulary" in words(posted.body)
+    assert "Objective 2: Build a common logistics vocabulary" in words(posted.body)[0]

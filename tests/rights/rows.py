@@ -345,6 +345,9 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "restore-message": {"-": Row((), EVERYONE)},  # the message decides
         "attach-files": {"-": Row((), EVERYONE)},
         "detach-files": {"-": Row((), EVERYONE)},
+        "offer-files": {"-": Row((), EVERYONE)},
+        "add-file": {"own": Row((f"update:{world.update}",), frozenset({"person"}))},
+        "remove file": {"-": Row(("1", "It shows a person."), frozenset({"secretary"}))},
         "reword": {"own": Row((str(world.remark), "Who pays for it?"), frozenset({"person"}))},
         "unsay": {"own": Row((str(world.remark),), frozenset({"person"}))},
         "hide": {

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from adapters.text.times import format_day_of, format_distance
 from adapters.web.render import render_prose
-from adapters.web.visits import Content, Visit
+from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
 from bot.domain.policy import Action, Actor, Target, is_allowed
@@ -48,7 +48,7 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, names
     posts: list[Content] = []
     room = ROOM
     for update in updates:
-        content = cards.render_listed(tx, update, visit.l10n)
+        content = cards.render_listed(tx, update, visit.l10n, HERE)
         standing = [reply for reply in replies[update.id] if reply.stands and update.withdrawn_at is None]
         below = [
             describe_reply(tx, update, r, visit, actor, is_listed=True) for r in standing[-LATEST_REPLIES:]

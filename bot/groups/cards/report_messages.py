@@ -91,7 +91,7 @@ class ReportReminder(GroupLeadReminder):
         meeting = _find_asked_meeting(ctx)
         report = tx.updates.find_report(self.group_id, meeting.id) if meeting else None
         if report:
-            return render_report_notice(tx, report, l10n)
+            return render_report_notice(tx, report, l10n, ctx.url)
         group = tx.groups.get(self.group_id)
         title = l10n.words("{group}’s report", group=group)
         if meeting and meeting.dropped_at:
@@ -214,7 +214,9 @@ class TroubleReported(Notification):
     def render_expired(self, ctx: RenderContext) -> Card | None:
         report = ctx.tx.updates.get(self.report_id)
         return (
-            render_report_notice(ctx.tx, report, ctx.l10n) if report and report.withdrawn_at is None else None
+            render_report_notice(ctx.tx, report, ctx.l10n, ctx.url)
+            if report and report.withdrawn_at is None
+            else None
         )
 
     def name_topic(self, ctx: RenderContext) -> str:

@@ -9,9 +9,11 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
+from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.people import name_in_document, name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
+from bot.files.cards import render_files
 from bot.groups.cards.replies import offer_reply
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -48,26 +50,33 @@ def render_text(markdown: str, l10n: Localizer) -> Element:
     return l10n.prose(markdown) if markdown else l10n.text("Nothing to report.")
 
 
-def render_report_notice(tx: Transaction, report: Update, l10n: Localizer) -> Card:
+def render_update_files(tx: Transaction, update: Update, l10n: Localizer, url: str) -> list[Text]:
+    return render_files(tx.files.list_attached(Key.UPDATE.of(update.id)), l10n, url)
+
+
+def render_report_notice(tx: Transaction, report: Update, l10n: Localizer, url: str) -> Card:
     """A report that is not withdrawn, as its channels show it."""
     title = name_report(tx, report, l10n)
     reply = offer_reply(report, l10n)
+    files = render_update_files(tx, report, l10n, url)
     if report.is_nothing:
-        return l10n.card(title, render_text("", l10n), *render_entered(report, l10n), reply)
+        return l10n.card(title, render_text("", l10n), *files, *render_entered(report, l10n), reply)
     return l10n.card(
         title,
         l10n.prose(report.markdown).cut(lines=LINES, characters=CHARACTERS) if report.text else None,
         *render_figures(tx, report, l10n),
         *render_request(report, l10n),
+        *files,
         *render_entered(report, l10n),
         l10n.button("Read all", "read-update", str(report.id)),
         reply,
     )
 
 
-def render_report_summary(tx: Transaction, report: Update, l10n: Localizer) -> list[Element]:
+def render_report_summary(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Element]:
     """What a list shows of a report below its name: all that the lead wrote, and the figures."""
-    return [*render_text_and_links(report, l10n), *render_figures(tx, report, l10n)]
+    files = render_update_files(tx, report, l10n, url)
+    return [*render_text_and_links(report, l10n), *files, *render_figures(tx, report, l10n)]
 
 
 def render_whole_report(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Element]:
@@ -77,17 +86,21 @@ def render_whole_report(tx: Transaction, report: Update, l10n: Localizer, url: s
     heading = l10n.count_text("{count} update", "{count} updates", len(attached), Style.HEADING)
     return [
         *render_text_and_links(report, l10n),
+        *render_update_files(tx, report, l10n, url),
         *(render_facts(tx, tx.groups.get(report.group_id), meeting, l10n, url) if meeting else ()),
         *([heading] if attached else []),
-        *render_attached(tx, attached, l10n),
+        *render_attached(tx, attached, l10n, url),
     ]
 
 
-def render_attached(tx: Transaction, updates: Sequence[Update], l10n: Localizer) -> Iterator[Element]:
+def render_attached(
+    tx: Transaction, updates: Sequence[Update], l10n: Localizer, url: str
+) -> Iterator[Element]:
     tx.read_people(updates)
     for update in updates:
         yield l10n.paragraph(Strong(write_day(tx, update, l10n)), " · ", name_author(tx, update, l10n))
         yield l10n.prose(update.markdown)
+        yield from render_update_files(tx, update, l10n, url)
 
 
 def write_day(tx: Transaction, update: Update, l10n: Localizer) -> str:

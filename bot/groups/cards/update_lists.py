@@ -51,15 +51,16 @@ def fit_content(content: list[Element], room: int, weigh: Weigh) -> list[Element
     return shown
 
 
-def is_shortened(tx: Transaction, update: Update, l10n: Localizer) -> bool:
+def is_shortened(tx: Transaction, update: Update, l10n: Localizer, url: str) -> bool:
     """Whether even a list with the whole `ROOM` shows only a part of it."""
-    return update.is_report or weigh_in_chat(render_listed(tx, update, l10n)) > ROOM - AROUND
+    return update.is_report or weigh_in_chat(render_listed(tx, update, l10n, url)) > ROOM - AROUND
 
 
 def render_list(
     tx: Transaction,
     updates: Sequence[Update],
     l10n: Localizer,
+    url: str,
     room: int = ROOM,
     *,
     group: Group | None = None,
@@ -75,7 +76,7 @@ def render_list(
     body: list[Element] = []
     replies = tx.remarks.count_replies([update.id for update in updates[:PAGE]])
     for at, update in enumerate(updates[:PAGE]):
-        content = render_listed(tx, update, l10n)
+        content = render_listed(tx, update, l10n, url)
         room -= AROUND
         if at and weigh_in_chat(content) > room:
             return body, updates[at:]
@@ -97,7 +98,12 @@ def offer_discussion(update: Update, replies: int, l10n: Localizer) -> list[Butt
 
 
 def render_news_of(
-    tx: Transaction, updates: Sequence[Update], l10n: Localizer, room: int, group: Group | None = None
+    tx: Transaction,
+    updates: Sequence[Update],
+    l10n: Localizer,
+    url: str,
+    room: int,
+    group: Group | None = None,
 ) -> list[Element]:
     """The updates of a period, or of one group's week. Those that do not fit are behind *Read all*.
 
@@ -105,7 +111,7 @@ def render_news_of(
     """
     is_week = group is not None
     body, rest = render_list(
-        tx, updates, l10n, room, group=group, is_dated=not is_week, counts_replies=not is_week
+        tx, updates, l10n, url, room, group=group, is_dated=not is_week, counts_replies=not is_week
     )
     if rest:
         read = l10n.button("Read all", "updates", *point_at(rest[0], group))

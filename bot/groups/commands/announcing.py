@@ -102,6 +102,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     writes_if=lambda ctx: ctx.is_sure,  # so that no ballot waits for a preview
     is_heading=lambda ctx, words: _find_audience(ctx, words) is not None,
     requires=_choose_group,
+    takes_files=True,
 )
 def announce(ctx: Context) -> Reply:
     group = _choose_group(ctx)

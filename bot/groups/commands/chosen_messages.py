@@ -11,6 +11,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
 from bot.facts.groups import list_postable_groups
 from bot.facts.people import find_account
+from bot.files.attaching import list_offered_ids
 from bot.groups.chat_updates import suggest_draft
 from bot.groups.commands.new_update import (
     ANY_GROUP,
@@ -38,6 +39,7 @@ router = Router()
     title="Write an update",
     submit="Preview",
     requires=require_destination,
+    takes_files=True,
 )
 def preview_update(ctx: Context) -> Reply:
     """The menu of a message leads here too. Only its author can post it, and only once."""
@@ -86,7 +88,7 @@ def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
         return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
     if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
         return ctx.show(ctx.l10n.words("I have already asked {person} about this", person=author.name))
-    content = UpdateContent(check_text(ctx.text("text")))
+    content = UpdateContent(check_text(ctx.text("text")), file_ids=list_offered_ids(ctx))
     draft = ctx.tx.update_drafts.add(author.id, content, ctx.request.origin)
     suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
     return ctx.show(

@@ -1,22 +1,26 @@
-"""Commands that keep the file links in an update, preview or comment the same as in its chat message.
+"""Commands that keep the files of an update, preview or comment the same as in its chat message.
 
 They change nothing else, because the text may have been edited in Plenary since it was sent.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.commands.rich_text import add_files
+from bot.domain.files import StoredFile
 from bot.domain.groups.updates import Update, UpdateContent
+from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, Target
+from bot.domain.prose import Run
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
 from bot.domain.votes.remarks import LONGEST, Remark
+from bot.files.attaching import list_offered_files
 from bot.groups import publishing
 from bot.requests import Reply
 from bot.votes import remarks
@@ -36,11 +40,13 @@ _ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
     summary="Add the files that arrived after their message",
     example="attach-files",
     never_asks=True,
+    takes_files=True,
 )
 def attach_files(ctx: Context) -> Reply:
     """The refusal names the files, like every answer to a message whose files are not kept."""
     files = ctx.request.written.files if ctx.request.written else ()
-    has_text = _change_text(ctx, lambda markdown: add_files(markdown, files))
+    stored = list_offered_files(ctx)
+    has_text = _change_text(ctx, lambda markdown: add_files(markdown, files), stored)
     if not (has_text and all(file.url for file in files)):
         raise Refusal(
             "Your message reached me without its attachments.",
@@ -70,9 +76,22 @@ def detach_files(ctx: Context) -> Reply:
     def drop_links(markdown: str) -> str:
         return "\n".join(line for line in markdown.split("\n") if not is_removed(line)).strip()
 
-    if not _change_text(ctx, drop_links):
+    has_stored = _remove_stored(ctx, removed)
+    if not (_change_text(ctx, drop_links) or has_stored):
         raise Refusal("I no longer have this text.")
     return ctx.show(ctx.l10n.words("Done"))
+
+
+def _remove_stored(ctx: Context, removed: set[str]) -> bool:
+    """An output or a background keeps its copy, because it may be what people vote on."""
+    stored = ctx.tx.files.list_by_origin(ctx.member.id, ctx.request.origin)
+    deleted = [file for external, file in stored.items() if not removed.isdisjoint((external, file.link))]
+    for file in deleted:
+        kinds = {split_key(subject)[0] for subject in ctx.tx.files.list_subjects(file.id)}
+        if kinds <= {Key.UPDATE} and file.removed_at is None:
+            ctx.tx.files.remove(file.id, "")
+            ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256)
+    return bool(deleted)
 
 
 def _find_sole_link(ctx: Context, line: str) -> str:
@@ -81,8 +100,11 @@ def _find_sole_link(ctx: Context, line: str) -> str:
     return runs[0].url if len(runs) == 1 else ""
 
 
-def _change_text(ctx: Context, change: Callable[[str], str]) -> bool:
-    """Changes the Markdown that the request's message has become. Returns False if there is none."""
+def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[StoredFile] = ()) -> bool:
+    """Changes the Markdown that the request's message has become. Returns False if there is none.
+
+    A comment keeps only the links of the `added` files.
+    """
     ctx.authorise(Action.BASICS)
     origin = ctx.request.origin
     if not origin:
@@ -91,24 +113,29 @@ def _change_text(ctx: Context, change: Callable[[str], str]) -> bool:
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, origin)
     place = remarks.find_place(ctx)
     remark = ctx.tx.remarks.find_by_message(place) if place else None
+    file_ids = tuple(file.id for file in added)
     has_changed = False
     if update and update.withdrawn_at is None and not update.is_report:
-        _change_update(ctx, update, change(update.markdown))
+        _change_update(ctx, update, UpdateContent(change(update.markdown), update.objective, file_ids))
         has_changed = True
     if draft and draft.text:
-        ctx.tx.update_drafts.change(draft.id, replace(draft.content, text=change(draft.text)))
+        all_ids = tuple(dict.fromkeys((*draft.content.file_ids, *file_ids)))
+        ctx.tx.update_drafts.change(
+            draft.id, replace(draft.content, text=change(draft.text), file_ids=all_ids)
+        )
         has_changed = True
     if remark and remark.stands:
-        _change_remark(ctx, remark, change(remark.markdown))
+        links = tuple(Run(file.name or file.link, url=file.link) for file in added)
+        _change_remark(ctx, remark, add_files(change(remark.markdown), links))
         has_changed = True
     return has_changed
 
 
-def _change_update(ctx: Context, update: Update, markdown: str) -> None:
+def _change_update(ctx: Context, update: Update, content: UpdateContent) -> None:
     """An update without a text would mean “nothing to report”, so it is withdrawn."""
     ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
-    if markdown:
-        publishing.edit_update(ctx, update, UpdateContent(check_text(markdown), update.objective))
+    if content.text:
+        publishing.edit_update(ctx, update, replace(content, text=check_text(content.text)))
     elif update.markdown:
         publishing.withdraw_update(ctx, update)
 

@@ -30,6 +30,7 @@ from bot.facts.groups import find_objectives
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import list_groups_without_news
 from bot.facts.update_buttons import offer_update
+from bot.files.attaching import list_attached_ids, list_offered_ids
 from bot.groups import publishing
 from bot.groups.cards import updates as cards
 from bot.groups.destinations import (
@@ -95,6 +96,7 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=build_update_form,
     never_asks=True,
     requires=require_destination,
+    takes_files=True,
 )
 def write_update(ctx: Context) -> Reply:
     """Posts at once if the group and the text are certain. Otherwise it keeps the text, and asks."""
@@ -118,7 +120,7 @@ def write_update(ctx: Context) -> Reply:
 
 def read_content(ctx: Context) -> UpdateContent:
     """The update in a request, as it was written."""
-    return UpdateContent(ctx.text("text"), read_objective(ctx.text("objective")))
+    return UpdateContent(ctx.text("text"), read_objective(ctx.text("objective")), list_offered_ids(ctx))
 
 
 def offer_writing(ctx: Context, group: Group | None = None) -> Button:
@@ -186,12 +188,17 @@ def show_posted(ctx: Context, update: Update, *offers: Text | Button | None) -> 
         *endorsements.render_endorsed_mandates(ctx.tx, [group], ctx.l10n, ctx.url),
         *offer_changes(ctx, update),
     )
-    return Reply(card, quotes=Key.POSTED.of(update.id))
+    file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
+    return Reply(card, quotes=Key.POSTED.of(update.id), file_ids=file_ids)
 
 
 def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:
     """Unless the update is one of a list, *Withdraw* replaces its message in a chat."""
-    return cards.offer_changes(ctx.tx, update, ctx.actor, ctx.l10n, in_place=ctx.in_chat and not is_listed)
+    in_place = ctx.in_chat and not is_listed
+    takes_files = ctx.stores_files and not is_listed
+    return cards.offer_changes(
+        ctx.tx, update, ctx.actor, ctx.l10n, in_place=in_place, takes_files=takes_files
+    )
 
 
 def revise_text(ctx: Context, written: UpdateContent) -> Reply:

@@ -126,6 +126,6 @@ def _describe(ctx: Context, group: Group) -> list[Element]:
         *cards.render_people(ctx.tx, group, ctx.l10n),
         *lifecycle.render_steps(ctx.tx, group, ctx.l10n),
         *cards.render_outputs(ctx.tx, group, ctx.l10n, ctx.url),
-        *updates.render_latest(ctx.tx, group, ctx.l10n),
+        *updates.render_latest(ctx.tx, group, ctx.l10n, ctx.url),
         *([shared] if uses_mandates(ctx.tx) else ()),
     ]

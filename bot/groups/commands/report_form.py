@@ -198,6 +198,7 @@ def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str])
     form=_build_form,
     never_asks=True,
     requires=_find_meeting,
+    takes_files=True,
 )
 def send_report(ctx: Context) -> Reply:
     """A report needs a state. A draft needs nothing."""
@@ -210,7 +211,9 @@ def send_report(ctx: Context) -> Reply:
     if ctx.text("keep"):
         publishing.keep_draft(ctx, group, meeting, content, known)
         finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        return ctx.show(ctx.l10n.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
+        kept = ctx.show(ctx.l10n.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
+        file_ids = ctx.tx.report_drafts.list_file_ids(group.id, meeting.id)
+        return replace(kept.as_step(), file_ids=file_ids) if file_ids else kept
     sent = reports.drop_nothing(ctx, content)
     if sent.state is None and not (sent.is_nothing and is_nothing(ctx, content.text)):
         with name_parameter("state"):

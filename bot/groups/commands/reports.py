@@ -13,6 +13,7 @@ from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import LONGEST_REPORT, TROUBLED, SavedReport
 from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateContent
+from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
@@ -21,6 +22,7 @@ from bot.domain.text_limits import check_text
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import takes_reports
+from bot.files.attaching import list_attached_ids, list_offered_ids
 from bot.groups import publishing, report_drafts
 from bot.groups.cards import report_messages
 from bot.groups.cards.replies import offer_reply
@@ -87,6 +89,7 @@ def _require_writable_report(ctx: Context) -> None:
     is_heading=lambda ctx, words: _split_state(ctx, words)[0] is not None,
     never_asks=True,
     requires=_require_writable_report,
+    takes_files=True,
 )
 def open_report(ctx: Context) -> Reply:
     """Opens the form, unless state and text are typed. Those who may not write the report get to read it."""
@@ -249,10 +252,11 @@ def _require_open_report(ctx: Context) -> None:
     only_shows=True,
     submit="Preview",
     requires=_require_open_report,
+    takes_files=True,
 )
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()
-    content = UpdateContent(check_text(ctx.text("text"), LONGEST_REPORT))
+    content = UpdateContent(check_text(ctx.text("text"), LONGEST_REPORT), file_ids=list_offered_ids(ctx))
     draft = ctx.tx.update_drafts.add(ctx.member.id, content, ctx.request.origin or None)
     return Reply(
         report_messages.offer_as_report(draft, group, ctx.l10n, can_post=group in list_postable(ctx))
@@ -281,5 +285,7 @@ def begin_report(ctx: Context) -> Reply:
     draft = find_draft(ctx, ctx.text("number")) if ctx.text("number") and not number else None
     update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)
     if update and update.text and update.withdrawn_at is None:
-        return Reply(open_report_form(ctx, group, update.markdown, used=update.id))
-    return Reply(open_report_form(ctx, group, draft.text if draft else ""))
+        form = open_report_form(ctx, group, update.markdown, used=update.id)
+        return Reply(form, file_ids=list_attached_ids(ctx.tx, Key.UPDATE.of(update.id)))
+    content = draft.content if draft else UpdateContent()
+    return Reply(open_report_form(ctx, group, content.text), file_ids=content.file_ids)

@@ -18,6 +18,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
+from bot.files.attaching import count_files
 from bot.groups import publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
@@ -78,7 +79,7 @@ OWN_UPDATE = Param("update", Takes.WORD, "Which update?", options=_list_own, com
 EDITED_OBJECTIVE = replace(OBJECTIVE, hint="", options=_list_objectives)
 
 
-def _find_editable(ctx: Context) -> Update:
+def find_editable_update(ctx: Context) -> Update:
     update = _find_own_update(ctx)
     if update.withdrawn_at is not None:
         raise Refusal("Update {number} was withdrawn.", number=update.id, remedy="Write a new one instead.")
@@ -101,7 +102,7 @@ def _has_report_form(update: Update) -> bool:
 
 def _read_saved_update(ctx: Context) -> Saved | None:
     """None for a report, whose form belongs to another command."""
-    update = _find_editable(ctx)
+    update = find_editable_update(ctx)
     if _has_report_form(update):
         return None
     objective = str(update.objective)
@@ -116,7 +117,7 @@ def _read_saved_update(ctx: Context) -> Saved | None:
 def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "update" not in ctx.values:
         return build_form(ctx, ctx.command, values)
-    update = _find_editable(ctx)
+    update = find_editable_update(ctx)
     if _has_report_form(update):
         return reports.open_report_form(ctx, ctx.tx.groups.get(update.group_id), values.get("text", ""))
     objective = (EDITED_OBJECTIVE,) if _list_objectives(ctx) else ()
@@ -137,7 +138,8 @@ def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
     stored=_read_saved_update,
     form=_build_edit_form,
     never_asks=True,
-    requires=_find_editable,
+    requires=find_editable_update,
+    takes_files=True,
 )
 def edit_update(ctx: Context) -> Reply:
     before = find_update(ctx)
@@ -158,7 +160,7 @@ def edit_update(ctx: Context) -> Reply:
     edited = publishing.edit_update(ctx, before, content)
     return ctx.show(
         ctx.l10n.words("Update changed"),
-        *cards.render_body(ctx.tx, edited, ctx.l10n),
+        *cards.render_body(ctx.tx, edited, ctx.l10n, ctx.url),
         *offer_changes(ctx, edited),
         ctx.button("Earlier versions", "history", str(edited.id)),
         quotes=Key.POSTED.of(edited.id),
@@ -195,7 +197,7 @@ def withdraw_update(ctx: Context) -> Reply:
         _confirm_withdrawal(ctx, update, draft)
         publishing.withdraw_update(ctx, update)
     elif update.is_deleted and not ctx.request.is_deleted:
-        ctx.tx.updates.keep_withdrawn(update.id)
+        publishing.keep_withdrawn(ctx, update)
     group = ctx.tx.groups.get(update.group_id)
     return ctx.show(
         ctx.l10n.words("Withdrawn"),
@@ -216,7 +218,7 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
     title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(
         ctx.l10n.words("Withdraw this announcement?") if update.is_announcement else title,
-        *cards.render_body(ctx.tx, update, ctx.l10n),
+        *cards.render_body(ctx.tx, update, ctx.l10n, ctx.url),
         _warn_of_loss(ctx, update),
         ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
         ctx.button("Keep it", "read-update", *keeping.to_button()),
@@ -230,6 +232,8 @@ def _warn_of_loss(ctx: Context, update: Update) -> Element:
     minutes = ctx.tx.minutes.get(update.meeting_id) if update.is_report and update.meeting_id else None
     if minutes and minutes.published_at:
         return ctx.muted("Its text stays in the published minutes. You cannot undo this.")
+    if count_files(ctx.tx, Key.UPDATE.of(update.id)):
+        return ctx.muted("Its text and its files will be gone. You cannot undo this.")
     return ctx.muted("Its text will be gone. You cannot undo this.")
 
 
@@ -290,10 +294,10 @@ def hide_update(ctx: Context) -> Reply:
         author = {update.member_id} - {ctx.member.id}
         UpdateHidden(update.id).send(ctx.tx, author, key=join_key("update-hidden", update.id))
     elif update.is_deleted:
-        ctx.tx.updates.keep_withdrawn(update.id, check_reason(ctx.text("reason")))
+        publishing.keep_withdrawn(ctx, update, check_reason(ctx.text("reason")))
     return ctx.show(
         ctx.l10n.words("Hidden"),
-        *cards.render_body(ctx.tx, find_update(ctx), ctx.l10n),
+        *cards.render_body(ctx.tx, find_update(ctx), ctx.l10n, ctx.url),
         ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug),
     )
 

@@ -9,7 +9,9 @@ from bot.commands.context import Context
 from bot.commands.params import JOINABLE_GROUP
 from bot.commands.registry import Router
 from bot.domain.groups.updates import Update, UpdateContent, UpdateDraft, read_objective
+from bot.domain.keys import Key
 from bot.domain.policy import Action
+from bot.files.attaching import list_attached_ids
 from bot.groups.commands.joining import join
 from bot.groups.commands.new_update import (
     ANY_GROUP,
@@ -68,7 +70,10 @@ def post_draft(ctx: Context) -> Reply:
         return show_posted(ctx, update, offer_next_group(ctx, draft, update))
     if copy := find_copy(ctx, update, group):
         return show_posted(ctx, copy, offer_next_group(ctx, draft, copy))
-    return post_text(ctx, group, UpdateContent(update.markdown), replace(draft, origin=None))
+    file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
+    return post_text(
+        ctx, group, UpdateContent(update.markdown, file_ids=file_ids), replace(draft, origin=None)
+    )
 
 
 @router.command(
@@ -110,7 +115,7 @@ def edit_draft(ctx: Context) -> Reply:
     form = build_update_form(
         ctx, {**ctx.words, "text": content.text, "objective": str(content.objective or "")}
     )
-    return Reply(replace(form, args=((DRAFT_FIELD, str(draft.id)),)))
+    return Reply(replace(form, args=((DRAFT_FIELD, str(draft.id)),)), file_ids=content.file_ids)
 
 
 @router.command(

@@ -42,7 +42,7 @@ def render_start(
         return _greet(tx, member, localizers, l10n)
     body: list[Element] = [
         *render_part(lambda: _render_waiting(tx, member, l10n, url, duties), []),
-        *render_part(lambda: _render_news(tx, member, l10n), []),
+        *render_part(lambda: _render_news(tx, member, l10n, url), []),
         Divider(),
         *render_part(lambda: _render_groups(tx, member, l10n, url), []),
         *render_part(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
@@ -67,7 +67,7 @@ def render_start(
     return l10n.card(title, *body)
 
 
-def _render_news(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
+def _render_news(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
     """The button for an update, and the latest ones of the member's groups or to everybody."""
     groups = tx.memberships.list_group_ids(member.id)
     if not (groups or has_right(tx, member, Action.SEE)):
@@ -75,7 +75,7 @@ def _render_news(tx: Transaction, member: Member, l10n: Localizer) -> list[Eleme
     latest = tx.updates.list_of_groups([tx.groups.plenary.id, *groups], PAGE + 1)
     if not (groups or latest):
         return []
-    news, rest = render_list(tx, latest, l10n, NEWS_ROOM)
+    news, rest = render_list(tx, latest, l10n, url, NEWS_ROOM)
     writing = [Actions((offer_update(tx, member, None, l10n),))] if groups else []
     older = [Actions((l10n.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
     return [

@@ -284,7 +284,7 @@ def _render_updates(
                 all=len(report.updates),
                 link=Link(l10n.words("Read all"), url + report.path),
             )
-        yield from render_attached(tx, printed, l10n)
+        yield from render_attached(tx, printed, l10n, url)
 
 
 def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer, url: str) -> Iterator[Element]:

@@ -112,7 +112,7 @@ def render_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) 
         *endorsements.render_endorsed_mandates(tx, groups, l10n, url),
     ]
     for group in groups:
-        body += _render_group(tx, group, shared[group], l10n, most, room)
+        body += _render_group(tx, group, shared[group], l10n, url, most, room)
     if more := [group.name_in(l10n.language) for group in shared if group not in groups]:
         body.append(l10n.text("Also in the briefing: {groups}", groups=_join_groups(more, l10n)))
     if silent := [group.name_in(l10n.language) for group in without if group not in shared]:
@@ -126,13 +126,13 @@ def _join_groups(names: Sequence[str], l10n: Localizer) -> str:
 
 
 def _render_group(
-    tx: Transaction, group: Group, updates: Sequence[Update], l10n: Localizer, most: int, room: int
+    tx: Transaction, group: Group, updates: Sequence[Update], l10n: Localizer, url: str, most: int, room: int
 ) -> Iterator[Element]:
     state = updates[-1].state
     name = group.name_in(l10n.language)
     yield l10n.paragraph(f"{name} · {name_state(state, l10n)}" if state else name, style=Style.HEADING)
     for update in updates[-most:]:
-        for part in render_body(tx, replace(update, links=(), request=""), l10n):
+        for part in render_body(tx, replace(update, links=(), request=""), l10n, url):
             yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
         if not update.text:
             yield from render_figures(tx, update, l10n)

@@ -51,7 +51,7 @@ _PAPERS = Param("papers", Takes.TEXT, "Papers", optional=True, hint="One per lin
 
 
 def _read_saved(ctx: Context) -> Saved:
-    about, subject_id, _ = _find_subject(ctx)
+    about, subject_id, _ = find_background_subject(ctx)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     return Saved({"text": stored.text, "papers": rules.write_papers(stored.papers)})
 
@@ -59,7 +59,7 @@ def _read_saved(ctx: Context) -> Saved:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("about") and ctx.text("number")):
         return _ask_for_subject(ctx, values)
-    about, subject_id, title = _find_subject(ctx)
+    about, subject_id, title = find_background_subject(ctx)
     keys = (param for param in ctx.command.params if param.key)
     text = replace(_TEXT, label=gettext_noop("A few words")) if about is About.MEETING else _TEXT
     shown = {**values, "about": about.value, "number": str(subject_id)}
@@ -80,7 +80,7 @@ def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _require_changeable(ctx: Context) -> None:
     if ctx.text("number"):
-        _find_subject(ctx)
+        find_background_subject(ctx)
 
 
 @router.command(
@@ -101,7 +101,7 @@ def _require_changeable(ctx: Context) -> None:
     requires=_require_changeable,
 )
 def background(ctx: Context) -> Reply:
-    about, subject_id, title = _find_subject(ctx)
+    about, subject_id, title = find_background_subject(ctx)
     if SAVE in ctx.request.args.fields:
         with name_parameter("papers"):
             papers = rules.read_papers(ctx.text("papers"))
@@ -125,7 +125,7 @@ def background(ctx: Context) -> Reply:
     return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
 
-def _find_subject(ctx: Context) -> tuple[About, int, str]:
+def find_background_subject(ctx: Context) -> tuple[About, int, str]:
     """What the reader may give a background, with its title."""
     about = ctx.choose("verb", About, ctx.text("about"), gettext_noop("“{word}” cannot have a background."))
     number = ctx.text("number")

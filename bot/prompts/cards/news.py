@@ -36,9 +36,9 @@ BELOW_LISTS = 5000
 """The room for updates in a message that also has these lines."""
 
 
-def render_news(tx: Transaction, member: Member, at: datetime, l10n: Localizer) -> Card:
+def render_news(tx: Transaction, member: Member, at: datetime, l10n: Localizer, url: str) -> Card:
     new = collect_news(tx, member, at)
-    body = render_news_lists(tx, new, l10n) or [l10n.text("Nothing new.")]
+    body = render_news_lists(tx, new, l10n, url) or [l10n.text("Nothing new.")]
     return l10n.card(
         l10n.words(": ").join(filter(None, (l10n.words("What is new"), _count_news(new, l10n)))),
         l10n.text("Since {at}.", Style.MUTED, at=at),
@@ -64,14 +64,14 @@ def _count_news(new: News, l10n: Localizer) -> str:
     return ", ".join(words for count, words in figures if count)
 
 
-def render_news_lists(tx: Transaction, new: News, l10n: Localizer) -> list[Element]:
+def render_news_lists(tx: Transaction, new: News, l10n: Localizer, url: str) -> list[Element]:
     def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
         return add_heading(heading, _render_lines(tx, entries, describe, l10n))
 
     def add_heading(heading: str, lines: Sequence[Element]) -> list[Element]:
         return [l10n.paragraph(heading, style=Style.HEADING), *lines] if lines else []
 
-    updates = render_news_of(tx, new.updates, l10n, BELOW_LISTS)
+    updates = render_news_of(tx, new.updates, l10n, url, BELOW_LISTS)
     return [
         *render(l10n.words("New date for the meeting"), new.moves, _describe_move),
         *render(l10n.words("Votes opened"), new.opened, _describe_opened),
@@ -82,7 +82,9 @@ def render_news_lists(tx: Transaction, new: News, l10n: Localizer) -> list[Eleme
     ]
 
 
-def render_week(tx: Transaction, week: Week, reader: Member, l10n: Localizer, room: int) -> Card | None:
+def render_week(
+    tx: Transaction, week: Week, reader: Member, l10n: Localizer, url: str, room: int
+) -> Card | None:
     """What others have done in a group; None if nothing."""
     updates = [update for update in week.updates if update.member_id != reader.id]
     outputs = [output for output in week.outputs if output.latest.member_id != reader.id]
@@ -97,7 +99,7 @@ def render_week(tx: Transaction, week: Week, reader: Member, l10n: Localizer, ro
         title,
         *_render_lines(tx, outputs, _describe_output, l10n),
         *_render_lines(tx, closed, _describe_closed, l10n),
-        *render_news_of(tx, updates, l10n, room, week.group),
+        *render_news_of(tx, updates, l10n, url, room, week.group),
         l10n.button("Show the group", "show", week.group.slug),
         l10n.button("Fewer messages", "fewer"),
     )

@@ -35,6 +35,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.files.attaching import list_offered_ids, write_file_ids
 from bot.notifications.notification import MessageEdit
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
@@ -141,7 +142,8 @@ def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
 def _write_values(ctx: Context) -> dict[str, str]:
     """Everything that the request has said, in words that mean the same when the button is pressed."""
     sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in AGREEMENT}
-    return {**sent, **{name: _write_value(value) for name, value in ctx.values.items()}, **ctx.exact}
+    values = {name: _write_value(value) for name, value in ctx.values.items()}
+    return {**sent, **values, **write_file_ids(list_offered_ids(ctx)), **ctx.exact}
 
 
 def _write_value(value: Value) -> str:

@@ -13,6 +13,7 @@ from bot.commands.seen_values import SEEN
 from bot.commands.values import replace_mentions, resolve_values
 from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import NotAllowed, Refusal
+from bot.files.attaching import carry_files
 from bot.requests import Args, Reply
 from bot.service.handler.error_replies import list_offers
 from bot.service.handler.special_cases import describe_vote
@@ -43,7 +44,7 @@ def complete_reply(ctx: Context, reply: Reply) -> Reply:
     if said and isinstance(reply.view, Form):
         quoted = ctx.l10n.paragraph(replace_mentions(ctx, said), style=Style.MUTED)
         reply = replace(reply, view=replace(reply.view, intro=(quoted, *reply.view.intro)))
-    return note_left_out(ctx, reply)
+    return note_left_out(ctx, carry_files(ctx, reply))
 
 
 def _open_form(ctx: Context, words: Mapping[str, str], intro: tuple[Element, ...]) -> Form:
@@ -110,7 +111,8 @@ def ask_to_shorten(ctx: Context, words: Mapping[str, str], too_long: Refusal) ->
     notice = ctx.l10n.paragraph(*ctx.l10n.phrase(too_long.phrase), style=Style.NOTICE)
     form = _open_form(ctx, words, (notice,))
     asked_for = {field.name for field in form.inputs}
-    return Reply(replace(form, args=tuple(pair for pair in fields.items() if pair[0] not in asked_for)))
+    hidden = tuple(pair for pair in fields.items() if pair[0] not in asked_for)
+    return carry_files(ctx, Reply(replace(form, args=hidden)))
 
 
 def require_any_right(ctx: Context) -> None:

@@ -9,11 +9,12 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.typed_words import split_texts
 from bot.domain.votes import stamps
+from bot.home.commands.files import OFFER_FILES
 from bot.meetings.course import lead_on
 from bot.meetings.room_questions import carries_question
 from bot.phrases import Localizer
 from bot.reading.intents import Intent, read_as_press
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Button, Element
 from bot.votes.cards.ballots import render_ballot_options
 from bot.votes.cards.questions import say_question
@@ -21,6 +22,8 @@ from bot.votes.lookup import may_see
 
 START_PAGE = "home"
 """Runs if a request names no command."""
+FILES_ALONE = OFFER_FILES
+"""Runs if a message has files and no words."""
 OPEN_PAGE = "web"
 """Answers with a private link to a web page."""
 KEEPS_QUESTION_OPEN = frozenset({"thanks"})
@@ -62,6 +65,18 @@ def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
     if contact is None or ctx.is_allowed(Action.BASICS):
         return None
     return read_as_press(contact)
+
+
+def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent | Reply:
+    """Proposes the words next to a file as an update, unless they mean a command that has a use for it."""
+    written = ctx.request.written
+    if not (written and written.downloads and ctx.stores_files and ctx.is_allowed(Action.TAKE_PART)):
+        return meaning
+    if isinstance(meaning, Intent) and (command := ctx.commands.get(meaning.command)):
+        keeps_files = command.takes_files or any(param.shaped for param in command.params)
+        if meaning.is_certain or keeps_files:
+            return meaning
+    return Intent("preview-update", Args.from_names({"text": line}))
 
 
 def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:

@@ -1,0 +1,47 @@
+"""Private messages about a member's file."""
+
+from __future__ import annotations
+
+from bot.files.cards import name_file, offer_upload_to, say_not_kept
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Timing
+from bot.phrases import gettext_noop
+from bot.views import Card
+
+
+class FileNotStored(Notification):
+    """Tells the sender that a file is not kept, if that was not known when they got their receipt."""
+
+    name = "file-not-kept"
+    topic = gettext_noop("File")
+
+    file_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        file = ctx.tx.files.get(self.file_id)
+        subjects = ctx.tx.files.list_subjects(self.file_id)
+        if file is None or file.problem is None or not subjects:
+            return None
+        l10n = ctx.l10n
+        title = l10n.words("{name} could not be stored", name=name_file(file, l10n))
+        return l10n.card(title, l10n.paragraph(*say_not_kept(file, l10n)), offer_upload_to(subjects[0], l10n))
+
+
+class FileRemoved(Notification):
+    """Tells a member that a secretary has removed their file."""
+
+    name = "file-removed"
+    topic = gettext_noop("File")
+    timing = Timing.IN_WORKING_HOURS
+
+    file_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        file = ctx.tx.files.get(self.file_id)
+        if file is None:
+            return None
+        l10n = ctx.l10n
+        return l10n.card(
+            l10n.words("The secretariat has removed one of your files"),
+            l10n.text("You shared it {at}. Reason: {reason}", at=file.created_at, reason=file.removal_reason),
+        )

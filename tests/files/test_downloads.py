@@ -1,0 +1,64 @@
+"""Downloads that fail, take long or are interrupted."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.domain.files import FileProblem
+from bot.files.downloads import LEASE, MOST_ATTEMPTS
+from bot.ports import Uncertain
+from bot.ports.files import FileNotKept
+from tests.crowd.screens import read_view
+from tests.rigs.files import FileClub
+from tests.rigs.sample_files import make_pdf
+
+PLAN = {"plan.pdf": make_pdf()}
+LINE = "update woodwork: The lathe is repaired."
+
+
+def run_later(club: FileClub) -> None:
+    club.now += LEASE + timedelta(seconds=1)
+    club.run_downloads()
+    club.settle()
+
+
+def test_a_refused_download_is_named_in_the_receipt_and_nowhere_else(club: FileClub) -> None:
+    club.host.download_failures = [FileNotKept(FileProblem.DOWNLOAD_FAILED)]
+
+    receipt = club.sends("Kim", LINE, PLAN)
+    run_later(club)
+
+    assert "Not kept: plan.pdf, because the download failed. It stays a link." in read_view(receipt.view)
+    assert club.host.downloaded == ["plan.pdf"]
+    assert not club.find_sent("could not be stored")
+
+
+@pytest.mark.parametrize("failure", [Uncertain("status 503"), TimeoutError(), RuntimeError("a bug")])
+def test_an_interrupted_download_is_finished_later(club: FileClub, failure: Exception) -> None:
+    club.host.download_failures = [failure]
+
+    receipt = club.sends("Kim", LINE, PLAN)
+    club.run_downloads()
+    assert "Still downloading: plan.pdf." in read_view(receipt.view)
+    assert len(club.host.downloaded) == 1, "it pauses first"
+    run_later(club)
+
+    assert club.read_file(*club.list_files()) == PLAN["plan.pdf"]
+    assert club.do(lambda tx: tx.file_downloads.list_due()) == []
+
+
+@pytest.mark.parametrize("failure", [Uncertain("status 503"), RuntimeError("a bug")])
+def test_the_sender_gets_a_message_if_every_attempt_fails(club: FileClub, failure: Exception) -> None:
+    club.host.download_failures = [failure] * 99
+
+    club.sends("Kim", LINE, PLAN)
+    for _ in range(MOST_ATTEMPTS + 2):
+        run_later(club)
+
+    (message,) = club.find_sent("plan.pdf could not be stored")
+    assert message.user == "Kim"
+    assert [button.page for button in message.buttons] == ["files/add/update-1"]
+    assert len(club.host.downloaded) == MOST_ATTEMPTS
+    assert "files.example" in club.read_all(), "the channel shows the link"
