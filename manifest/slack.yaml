@@ -51,6 +51,9 @@ oauth_config:
       - channels:history
       - groups:history
       - im:history
+      - files:read # to keep a copy of the files that people post with an update; without it they stay links
+    bot_optional:
+      - files:read
 
 settings:
   event_subscriptions:

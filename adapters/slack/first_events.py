@@ -14,7 +14,7 @@ from adapters.slack.acts import Mention
 from bot.domain.keys import join_key
 from bot.domain.prose import Run
 from bot.domain.spelling import hash_text
-from bot.requests import Request
+from bot.requests import Request, Written
 from bot.sending.bounded_dict import BoundedDict
 
 MOST_CACHED = 1_000
@@ -25,9 +25,13 @@ class FirstEvent:
     request_id: str
     file_hashes: tuple[str, ...] = ()
 
-    def list_missing_files(self, second: Request) -> tuple[Run, ...]:
-        """The files of the second event that this one does not have."""
-        return tuple(file for file in _list_files(second) if _hash_file(file) not in self.file_hashes)
+    def find_missing_files(self, second: Request) -> Written | None:
+        """The files of the second event that this one does not have, as a message without words."""
+        files = tuple(file for file in _list_files(second) if _hash_file(file) not in self.file_hashes)
+        if not (files and second.written):
+            return None
+        downloads = tuple(download for download in second.written.downloads if download.file in files)
+        return Written("", (), files, downloads)
 
 
 class FirstEvents:

@@ -7,17 +7,20 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from adapters.chat.addressing import US, begins_with_mention, replace_mentions
+from adapters.chat.downloads import add_attached
 from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
 from adapters.slack.typed_text import decode_text, mark_mentions
 from adapters.text.prose import is_followable, name_file
 from bot.domain.prose import LONGEST_SHAPE, ProseLine, Run, join_lines
-from bot.requests import Written
+from bot.requests import Download, Written
 
 _NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
 _PREVIEW = ("from_url", "original_url", "app_unfurl_url", "is_app_unfurl", "is_msg_unfurl")
 """An attachment with one of these fields shows what is behind a link."""
 _GAP = ProseLine(())
+_UPLOADED = ("", "hosted", "snippet")
+"""The modes of files that Slack has as they were uploaded, unlike a canvas or a list."""
 
 
 def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
@@ -35,7 +38,32 @@ def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
     if begins_with_mention(line):
         lines = _put_command_first(lines)
     shape = join_lines([*lines, *_read_attachments(message)])
-    return replace_mentions(Written(line, shape, tuple(_list_files(message))))
+    attached = (*map(read_file, _list_attached(message)), *_list_other_parts(message))
+    return replace_mentions(add_attached(Written(line, shape), attached))
+
+
+def read_file(file: object) -> Run | Download:
+    """A file object. An external file, such as a document in Google Drive, is only a link."""
+    link = _name_file(file)
+    file_id = optional_text_at(file, "id")
+    if file_id.isalnum() and value_at(file, "file_access") == "check_file_info":
+        return Download(link, file_id, file_id)
+    url = optional_text_at(file, "url_private_download")
+    is_uploaded = optional_text_at(file, "mode") in _UPLOADED and not value_at(file, "is_external")
+    if not (file_id and "://" in url and is_uploaded):
+        return link
+    size = value_at(file, "size")
+    return Download(link, file_id, url, size if isinstance(size, int) and 0 < size < 2**31 else 0)
+
+
+def is_stub(download: Download) -> bool:
+    """In Slack Connect, a message may have only the id of a file."""
+    return download.source == download.id
+
+
+def _name_file(file: object) -> Run:
+    name = optional_text_at(file, "name") or optional_text_at(file, "title")
+    return name_file(name, optional_text_at(file, "permalink"))
 
 
 def write_pasted(message: object) -> str:
@@ -119,13 +147,15 @@ def _name_source(forwarded: object) -> list[ProseLine]:
     return [ProseLine((Run(url, url=url),))] if url else []
 
 
-def _list_files(message: object) -> Iterator[Run]:
-    """The files, and the names of everything else that has no text to keep."""
-    for file in _list_attached(message):
-        yield name_file(optional_text_at(file, "name"), optional_text_at(file, "permalink"))
+def _list_other_parts(message: object) -> Iterator[Run]:
+    """The names of everything else that has no text to keep.
+
+    The files of a forwarded message stay links, because its author has not agreed to a copy.
+    """
     yield from list_unread(_list_blocks(message))
     for attachment in _list_attachments(message):
-        yield from _list_files(attachment)
+        yield from map(_name_file, _list_attached(attachment))
+        yield from _list_other_parts(attachment)
         has_text = (
             value_at(attachment, "is_share") or value_at(attachment, "text") or _list_blocks(attachment)
         )

@@ -12,6 +12,7 @@ from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack import SlackConnection
 from adapters.slack.api import call_slack
 from adapters.slack.errors import UNABLE
+from adapters.slack.files import Files
 from adapters.slack.people import parse_profile
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place, write_channel_link
@@ -20,6 +21,8 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Unreachable
 from bot.phrases import Localizers
 from bot.ports import Address, ConnectionBroken, ContentRejected, Gone, Undelivered
+from bot.ports.files import Content
+from bot.ports.messenger import Connection
 from bot.ports.rosters import Entrance, RosterPage
 from bot.requests import NO_PROFILE, Hints
 from bot.views import Card
@@ -42,12 +45,15 @@ Send = Callable[[Json], Awaitable[AsyncSlackResponse]]
 
 
 class SlackMessenger:
-    """Implements `Messenger` and reads rosters, profiles and accounts. References are "channel:ts"."""
+    """Implements `Messenger` and reads rosters, profiles, accounts and files. References are "channel:ts"."""
 
-    def __init__(self, connection: SlackConnection, client: AsyncWebClient, localizers: Localizers) -> None:
+    def __init__(
+        self, connection: SlackConnection, client: AsyncWebClient, localizers: Localizers, files: Files
+    ) -> None:
         self._connection = connection
         self._client = client
         self._localizers = localizers
+        self._files = files
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Posts a message with `mark` in its metadata. Members can read it there."""
@@ -131,6 +137,9 @@ class SlackMessenger:
         profile = parse_profile(user, value_at(answer.data, "user"))
         is_colleague = profile.is_person_of(self._connection.team) and not profile.is_invited
         return profile.hints if is_colleague else NO_PROFILE
+
+    def download(self, connection: Connection, source: str) -> Content:  # noqa: ARG002
+        return self._files.download(source)
 
     async def is_closed(self, address: Address) -> bool:
         return await self.is_deactivated(expect(address.person).user)

@@ -11,6 +11,7 @@ from adapters.chat.changes import Changes
 from adapters.slack import SlackConnection
 from adapters.slack.api import make_client
 from adapters.slack.channels import Channels
+from adapters.slack.files import Files
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.people import People
 from adapters.slack.replies import Replies
@@ -18,7 +19,7 @@ from bot.phrases import Localizers
 
 
 class Workspace:
-    """`now` decides when profiles and the names of channels are read again."""
+    """`now` decides when profiles, scopes and the names of channels are read again."""
 
     def __init__(
         self,
@@ -30,7 +31,8 @@ class Workspace:
     ) -> None:
         client = make_client(session, connection.api_url, connection.bot_token)
         self.connection = connection
-        self.messenger = SlackMessenger(connection, client, localizers)
+        self.files = Files(connection, session, client, now)
+        self.messenger = SlackMessenger(connection, client, localizers, self.files)
         self.people = People(connection.team, client, now)
         self.channels = Channels(client, now)
         self.replies = Replies(connection, session, self.channels, localizers, changes)

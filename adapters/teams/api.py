@@ -18,9 +18,11 @@ from adapters.microsoft import Login
 from adapters.teams import TeamsConnection
 from adapters.teams.clouds import GCC
 from adapters.teams.errors import ELSEWHERE, Pace, explain_status
+from adapters.teams.files import download_file
 from adapters.teams.payloads import as_object
 from adapters.teams.reference import Reference
 from bot.ports import Deferred, Gone
+from bot.ports.files import Content
 
 TIMEOUT = aiohttp.ClientTimeout(total=10, sock_connect=2)
 log = logging.getLogger("plenary.teams")
@@ -50,6 +52,10 @@ class Connector:
     async def read_team(self, target: Reference, path: str = "") -> dict[str, Any]:
         """Reads a `path` below the team of a channel; raises the exceptions of a `Messenger`."""
         return await self._call("GET", target, f"teams/{quote(target.team, safe='')}{path}", None)
+
+    def download(self, url: str) -> Content:
+        """Raises the exceptions of a `FileSource`."""
+        return download_file(url, self.connection, self._session, self._login)
 
     async def _call(
         self, method: str, target: Reference, path: str, body: dict[str, Any] | None

@@ -21,6 +21,8 @@ class Cloud:
     """the tenant in which a multi-tenant bot gets its token"""
     client: str = "https://teams.microsoft.com"
     """where links open Teams"""
+    sharepoint: str = "sharepoint.com"
+    """the domain of the tenants' documents"""
 
     @property
     def host(self) -> str:
@@ -45,8 +47,14 @@ CLOUDS: Mapping[str, Cloud] = {
     "public": _COMMERCIAL("https://smba.trafficmanager.net/teams/"),
     "gcc": _COMMERCIAL("https://smba.infra.gcc.teams.microsoft.com/teams/"),
     "gcc-high": _US(
-        "https://smba.infra.gov.teams.microsoft.us/teams/", client="https://gov.teams.microsoft.us"
+        "https://smba.infra.gov.teams.microsoft.us/teams/",
+        client="https://gov.teams.microsoft.us",
+        sharepoint="sharepoint.us",
     ),
-    "dod": _US("https://smba.infra.dod.teams.microsoft.us/teams/", client="https://dod.teams.microsoft.us"),
+    "dod": _US(
+        "https://smba.infra.dod.teams.microsoft.us/teams/",
+        client="https://dod.teams.microsoft.us",
+        sharepoint="sharepoint-mil.us",
+    ),
 }
 PUBLIC, GCC = CLOUDS["public"], CLOUDS["gcc"]

@@ -15,6 +15,7 @@ from adapters.teams.api import Connector
 from adapters.teams.channels import Channels
 from adapters.teams.deep_links import fetch_entrance
 from adapters.teams.errors import LOST_CHAT, NO_SUCH_USER
+from adapters.teams.files import split_source
 from adapters.teams.payloads import BOT
 from adapters.teams.people import People
 from adapters.teams.reference import CHANNEL, PERSONAL, THREAD, Posted, Reference
@@ -25,6 +26,8 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Localizers
 from bot.ports import Address, ContentRejected, Deferred, Gone, Uncertain, Undelivered
+from bot.ports.files import Content
+from bot.ports.messenger import Connection
 from bot.ports.rosters import Entrance, RosterPage
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
@@ -97,6 +100,10 @@ class TeamsMessenger:
                 raise
             return True
         return False
+
+    def download(self, connection: Connection, source: str) -> Content:  # noqa: ARG002
+        _, url = split_source(source)
+        return self._connector.download(url)
 
     def make_reader(self, zone: str, place: Reference, voters: tuple[str, ...] | None = None) -> Reader:
         """The readers of a card in `place`. Outside private chats, people must mention us."""
@@ -228,7 +235,7 @@ def _read_id(answer: Mapping[str, Any]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Bots:
-    """Implements `Messenger`, `RosterReader` and `AccountReader` for all bots, by their app ids."""
+    """Implements `Messenger`, `RosterReader`, `AccountReader` and `FileSource` for all bots, by app id."""
 
     messengers: Mapping[str, TeamsMessenger]
 
@@ -250,8 +257,16 @@ class Bots:
     async def is_closed(self, address: Address) -> bool:
         return await self._find_bot(address).is_closed(address)
 
+    def download(self, connection: Connection, source: str) -> Content:
+        app_id, _ = split_source(source)
+        return self._get_bot(app_id).download(connection, source)
+
     def _find_bot(self, address: Address) -> TeamsMessenger:
-        """The bot that is in the conversation; the first one if that is unknown or no longer exists."""
-        first, *_ = self.messengers.values()
+        """The bot that is in the conversation."""
         bot = next((reference.bot for reference in _list_references(address)), "")
-        return self.messengers.get(bot.removeprefix(BOT), first)
+        return self._get_bot(bot.removeprefix(BOT))
+
+    def _get_bot(self, app_id: str) -> TeamsMessenger:
+        """The first bot if this one is unknown or no longer exists."""
+        first, *_ = self.messengers.values()
+        return self.messengers.get(app_id, first)

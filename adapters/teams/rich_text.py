@@ -9,12 +9,15 @@ from html import escape
 
 import orjson
 
+from adapters.chat.downloads import add_attached
 from adapters.chat.fields import list_at, value_at
+from adapters.teams import TeamsConnection
+from adapters.teams.files import read_document, read_picture
 from adapters.teams.html_text import Reading, read_html
 from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions, write_tag
 from adapters.text.prose import LONGEST_URL, name_file
 from bot.domain.prose import Lines, ProseLine, Run, read_plain
-from bot.requests import LONGEST_LINE, Written
+from bot.requests import LONGEST_LINE, Download, Written
 from bot.views import Prose
 
 LONGEST_HTML = 2 * LONGEST_LINE  # Teams sends messages of up to 100 KB
@@ -36,25 +39,25 @@ class Shape:
     """The lines have the same tags for mentions as the text."""
 
     lines: Lines
-    files: tuple[Run, ...]
+    files: tuple[Run | Download, ...]
     replaces_text: bool = False
     """whether the text may run cells together, lack a forwarded message or include a quoted one"""
     is_formatted: bool = False
     """whether the HTML has more than lines and mentions"""
 
 
-def read_activity_shape(raw: Json) -> Shape:
+def read_activity_shape(raw: Json, bot: TeamsConnection) -> Shape:
     """The shape of a message to us."""
     attachments = [as_object(attachment) for attachment in list_at(raw, "attachments")]
     twins = (twin.get("content") for twin in attachments if twin.get("contentType") == _HTML)
     html = next(twins, raw.get("text") if raw.get("textFormat") == "xml" else None)
     if not isinstance(html, str):
-        return Shape((), tuple(_list_files(attachments, Reading())))
+        return Shape((), tuple(_list_files(attachments, Reading(), bot)))
     tags = {re.sub("</?at>", "", tag): tag for _, tag in list_mentions(raw)}
-    return _read_shape(html, attachments, tags)
+    return _read_shape(html, attachments, tags, bot)
 
 
-def read_chosen_message(message: Json, mentioned: Iterable[str] = ()) -> Written:
+def read_chosen_message(message: Json, bot: TeamsConnection, mentioned: Iterable[str] = ()) -> Written:
     """The message whose menu somebody has used. The subject of a post becomes its heading.
 
     The `mentioned` names get the same tags as in a typed text.
@@ -63,15 +66,17 @@ def read_chosen_message(message: Json, mentioned: Iterable[str] = ()) -> Written
     content = as_text(body.get("content"), LONGEST_HTML + 1)
     attachments = [as_object(attachment) for attachment in list_at(message, "attachments")]
     if body.get("contentType") == "html":
-        shape = _read_shape(content, attachments, {name: write_tag(name) for name in mentioned})
+        shape = _read_shape(content, attachments, {name: write_tag(name) for name in mentioned}, bot)
     else:
-        shape = Shape(read_plain(content), tuple(_list_files(attachments, Reading())))
+        shape = Shape(read_plain(content), tuple(_list_files(attachments, Reading(), bot)))
     subject = " ".join(as_text(message.get("subject"), LONGEST_LINE).split())
     lines = (ProseLine((Run(subject),), is_heading=True), *shape.lines) if subject else shape.lines
-    return Written("\n".join(line.words for line in lines), lines, shape.files)
+    return add_attached(Written("\n".join(line.words for line in lines), lines), shape.files)
 
 
-def _read_shape(html: str, attachments: Sequence[Json], tags: Mapping[str, str]) -> Shape:
+def _read_shape(
+    html: str, attachments: Sequence[Json], tags: Mapping[str, str], bot: TeamsConnection
+) -> Shape:
     others = []
     for attachment in attachments:
         if forwarded := _write_forwarded(attachment):
@@ -79,11 +84,11 @@ def _read_shape(html: str, attachments: Sequence[Json], tags: Mapping[str, str])
         else:
             others.append(attachment)
     if len(html) > LONGEST_HTML or html.count("<") > MOST_TAGS:
-        return Shape((), (*_list_files(others, Reading()), Run("")))
+        return Shape((), (*_list_files(others, Reading(), bot), Run("")))
     reading = read_html(html, tags)
     return Shape(
         reading.lines,
-        tuple(_list_files(others, reading)),
+        tuple(_list_files(others, reading, bot)),
         replaces_text=_BEYOND_TEXT.search(html) is not None,
         is_formatted=_FORMATTING.search(html) is not None,
     )
@@ -114,7 +119,9 @@ def _insert_forwarded(html: str, forwarded: str, attachment_id: str) -> str:
     return html if "schema.skype.com/Forward" in html else html + forwarded
 
 
-def _list_files(attachments: Sequence[Json], reading: Reading) -> Iterator[Run]:
+def _list_files(
+    attachments: Sequence[Json], reading: Reading, bot: TeamsConnection
+) -> Iterator[Run | Download]:
     """Everything that is not in the lines. The HTML and the attachments may both have the same thing."""
     pictures = 0
     others = 0
@@ -125,17 +132,18 @@ def _list_files(attachments: Sequence[Json], reading: Reading) -> Iterator[Run]:
             continue
         pictures += kind.startswith("image/")
         others += not kind.startswith("image/")
-        yield from _name_attachment(kind, attachment)
+        picture = read_picture(attachment, pictures, bot) if kind.startswith("image/") else None
+        yield from [picture] if picture else _name_attachment(kind, attachment, bot)
     yield from [Run("")] * (max(reading.pictures - pictures, 0) + max(reading.embedded - others, 0))
     if reading.quoted_author and not reading.quoted_author.startswith(BOT):
         yield _name_quote(reading.quoted)
 
 
-def _name_attachment(kind: str, attachment: Json) -> Iterator[Run]:
-    """Pasted pictures get no link, because only we could open their addresses."""
+def _name_attachment(kind: str, attachment: Json, bot: TeamsConnection) -> Iterator[Run | Download]:
     name = as_text(attachment.get("name"))
     if kind in _FILES:
-        yield name_file(name, as_text(attachment.get("contentUrl"), LONGEST_URL + 1))
+        file = name_file(name, as_text(attachment.get("contentUrl"), LONGEST_URL + 1))
+        yield read_document(file, attachment, bot)
     elif kind == _LOOP:
         yield name_file(
             name or "Loop", as_text(_read_content(attachment).get("componentUrl"), LONGEST_URL + 1)

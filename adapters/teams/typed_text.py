@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from adapters.chat.addressing import US, replace_mentions
+from adapters.chat.downloads import add_attached
 from adapters.chat.fields import join_name, list_at, value_at
 from adapters.teams.payloads import (
     BOT,
@@ -47,7 +48,9 @@ _QUOTED_BEFORE = re.compile(
 def hash_text(arrival: Arrival) -> str:
     """Identifies a text with its shape and files, because Teams also reports edits that change neither."""
     written = read_written(arrival, {})
-    content = " ".join((*written.line.split(), *write_markdown(written.lines).split(), repr(written.files)))
+    words = (*written.line.split(), *write_markdown(written.lines).split())
+    pictures = (download.id for download in written.downloads if not download.file.url)
+    content = " ".join((*words, repr(written.files), *pictures))
     return hashlib.sha256(content.encode("utf-8", "replace")).hexdigest()[:16]
 
 
@@ -72,7 +75,7 @@ def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
 
     `known` contains Entra ids that are missing in the activity.
     """
-    shape = read_activity_shape(arrival.raw)
+    shape = read_activity_shape(arrival.raw, arrival.connection)
     lines = _name_people(shape.lines, _list_people(arrival), known)
     if shape.replaces_text:
         line = "\n".join(row.words for row in lines).strip()
@@ -83,8 +86,8 @@ def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
             line = _restore_line_breaks(line, lines)
             lines = lines if shape.is_formatted else ()  # the words may be Markdown
     if len(line) > LONGEST_SHAPE:
-        return Written(line, (), shape.files)
-    return Written(line, lines or _read_formatting(line), shape.files)
+        return add_attached(Written(line, ()), shape.files)
+    return add_attached(Written(line, lines or _read_formatting(line)), shape.files)
 
 
 def _has_same_words(text: str, lines: Lines) -> bool:
@@ -104,9 +107,9 @@ def read_chosen(arrival: Arrival, message: Json) -> Written:
     people: dict[str, list[Json]] = {}
     for name, person in mentioned:
         people.setdefault(write_tag(name), []).append(person)
-    chosen = read_chosen_message(message, (name for name, _ in mentioned))
+    chosen = read_chosen_message(message, arrival.connection, (name for name, _ in mentioned))
     lines = _name_people(chosen.lines, people, {})
-    return replace_mentions(Written("\n".join(line.words for line in lines), lines, chosen.files))
+    return replace_mentions(replace(chosen, line="\n".join(line.words for line in lines), lines=lines))
 
 
 def _list_chosen_mentions(message: Json, bot: str) -> Iterator[tuple[str, Json]]:

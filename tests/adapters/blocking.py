@@ -6,6 +6,8 @@ from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
 from bot.ports import Address, Messenger
+from bot.ports.files import FileSource
+from bot.ports.messenger import Connection
 from bot.ports.rosters import Entrance, RosterPage, RosterReader
 from bot.views import Card, Text
 from tests.rigs.background import run_on
@@ -40,3 +42,10 @@ class BlockingMessenger:
     def list_members(self, address: Address, cursor: str) -> RosterPage:
         assert isinstance(self.real, RosterReader)
         return self.run(self.real.list_members(address, cursor))
+
+    def download(self, connection: Connection, source: str) -> bytes:
+        async def read(files: FileSource) -> bytes:
+            return b"".join([piece async for piece in files.download(connection, source)])
+
+        assert isinstance(self.real, FileSource)
+        return self.run(read(self.real))

@@ -16,8 +16,10 @@ async def serve_application(application: web.Application) -> AsyncIterator[int]:
     await runner.setup()
     site = web.TCPSite(runner, "127.0.0.1", 0)
     await site.start()
-    yield runner.addresses[0][1]
-    await site.stop()
-    for _ in range(4):  # the turns of the loop until aiohttp knows an accepted connection
-        await asyncio.sleep(0)
-    await runner.cleanup()
+    try:
+        yield runner.addresses[0][1]
+    finally:
+        await site.stop()
+        for _ in range(4):  # the turns of the loop until aiohttp knows an accepted connection
+            await asyncio.sleep(0)
+        await runner.cleanup()

@@ -17,6 +17,7 @@ SCOPES = {
     "channels:read",
     "chat:write",
     "commands",
+    "files:read",
     "groups:history",
     "groups:read",
     "im:history",
@@ -53,7 +54,8 @@ def read_manifest() -> dict[str, Any]:
 
 def test_it_asks_for_these_scopes_and_no_others() -> None:
     app = read_manifest()
-    assert list(app["oauth_config"]["scopes"]) == ["bot"]
+    assert list(app["oauth_config"]["scopes"]) == ["bot", "bot_optional"]
+    assert app["oauth_config"]["scopes"]["bot_optional"] == ["files:read"]
     assert sorted(app["oauth_config"]["scopes"]["bot"]) == sorted(SCOPES)
 
 

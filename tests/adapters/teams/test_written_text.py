@@ -9,6 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from adapters.teams import TeamsConnection
 from adapters.teams.rich_text import read_chosen_message
 from adapters.text.prose import read_markdown
 from bot.domain.prose import Run, write_markdown
@@ -74,7 +75,9 @@ SHAPES = {
 
 def choose(html: str, *attachments: dict[str, Any], **more: str) -> Written:
     body = {"contentType": "html", "content": html}
-    return read_chosen_message({"body": body, "attachments": list(attachments), **more})
+    return read_chosen_message(
+        {"body": body, "attachments": list(attachments), **more}, TeamsConnection("app", "secret", "tenant")
+    )
 
 
 def attach(html: str, *others: dict[str, Any]) -> dict[str, Any]:

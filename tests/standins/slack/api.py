@@ -3,14 +3,14 @@
 import base64
 from dataclasses import dataclass, field
 
-from . import chat, people, views
+from . import chat, files, people, views
 from .budgets import SPECIAL, TIER_1, Fault
 from .method import Method, Request
 from .oauth import Installations
 from .shapes import Json
 from .world import Call, Refused, Token, World
 
-METHODS: dict[str, Method] = {**chat.METHODS, **views.METHODS, **people.METHODS}
+METHODS: dict[str, Method] = {**chat.METHODS, **views.METHODS, **people.METHODS, **files.METHODS}
 RESPONSE_URL = "response_url"
 
 

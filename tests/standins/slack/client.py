@@ -266,6 +266,8 @@ class Client:
 
     def remove_file(self, message: Message, file_id: str, **how: Unpack[How]) -> Delivery:
         """Deletes a file of their own message. A tombstone takes its place, and the text stays."""
+        if file_id in self._world.files:
+            self._world.files[file_id].deleted = True
         tombstone = {"id": file_id, "mode": "tombstone"}
         files = [tombstone if file["id"] == file_id else file for file in message.content["files"]]
         return self._send_events(message, self._edit(message, {"files": files}), ("message",), how)

@@ -13,6 +13,7 @@ from tests.rigs.waiting import PATIENCE
 from tests.standins.serving import serve_application
 
 from .api import Answer, Api
+from .files import FileServer
 from .shapes import Json
 from .sockets import Sockets
 from .world import Refused
@@ -22,7 +23,8 @@ Result = TypeVar("Result")
 
 
 class Server:
-    def __init__(self, api: Api, sockets: Sockets) -> None:
+    def __init__(self, api: Api, sockets: Sockets, files: FileServer) -> None:
+        self._files = files
         self._api, self._sockets = api, sockets
         self._running = ExitStack()
         self.port = 0
@@ -45,6 +47,8 @@ class Server:
         app.router.add_route("*", "/api/{method}", self._method)
         app.router.add_post("/actions/{name}", self._respond)
         app.router.add_get("/link", self._sockets.link)
+        app.router.add_get("/files-pri/{team}-{file}/download/{name}", self._files.download)
+        app.router.add_get("/", self._files.sign_in)
         async with serve_application(app) as port:
             yield port
 

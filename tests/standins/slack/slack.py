@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from typing import Any, Self
 
 from tests.rigs.waiting import PATIENCE
+from tests.standins.downloads import Downloads
 
-from . import reading
+from . import files, reading
 from .api import METHODS, Api
 from .budgets import Fault, Tier
 from .client import Client, OverHttp, Transport
@@ -33,7 +34,10 @@ class FakeSlack:
         self.app = self.world.app
         self._installations = Installations(self.world)
         self._sockets = Sockets(self.app.id)
-        self._server = Server(Api(self.world, self._installations), self._sockets)
+        self.downloads = Downloads()
+        self._server = Server(
+            Api(self.world, self._installations), self._sockets, files.FileServer(self.world, self.downloads)
+        )
 
     def __enter__(self) -> Self:
         self._server.start()
@@ -116,6 +120,11 @@ class FakeSlack:
         channel = Channel(channel_id, name, everybody, "private" if private else "public")
         workspace.channels[channel_id] = channel
         return channel
+
+    def upload(self, team: str, user: str, name: str | None, content: bytes) -> Json:
+        """Uploads a file; returns its file object, for the `files` of a message."""
+        with self.world.lock:
+            return files.upload(self.world, self.url, team, user, name, content)
 
     def approve(self, authorize_url: str, team: str, user: str) -> str:
         """Agrees to the installation as this person; returns the address of the redirect."""

@@ -19,6 +19,7 @@ USUAL_SCOPES = frozenset(
         "app_mentions:read",
         "chat:write",
         "commands",
+        "files:read",
         "im:history",
         "im:write",
         "users:read",
@@ -97,6 +98,16 @@ class Message:
     @property
     def metadata(self) -> Json | None:
         return self.content.get("metadata")
+
+
+@dataclass
+class File:
+    """An uploaded file. `about` is its file object."""
+
+    team: str
+    about: Json
+    content: bytes = field(repr=False)
+    deleted: bool = False
 
 
 @dataclass
@@ -219,6 +230,8 @@ class World:
         self.homes: dict[tuple[str, str], View] = {}
         self.triggers: dict[str, Trigger] = {}
         self.response_urls: dict[str, ResponseUrl] = {}
+        self.files: dict[str, File] = {}
+        self.fetches_pictures = True
         self.calls: list[Call] = []
         self.shown: list[Shown] = []
         self.violations: list[str] = []

@@ -10,6 +10,7 @@ from urllib.parse import parse_qsl
 
 from .client import Client
 from .connector import Answer, Call, Connector
+from .files import Files
 from .keys import KeyServer, SigningKey
 from .limits import CODE_OF_STATUS, STATUS_OF_CODE, Fault, Faults, Throttle
 from .login import Login
@@ -47,7 +48,9 @@ class FakeTeams:
         self._clock = clock
         self._faults = Faults()
         self._connector = Connector(self.directory, self.login, self.log, self.throttle, clock)
-        self._server = Server(self._routes, self._faults, clock, self.log.violation)
+        self.files = Files(self.login, self.log, clock, lambda: self.base_url)
+        self.downloads = self.files.downloads
+        self._server = Server(self._routes, self._faults, clock, self.log.violation, self.files)
 
     def __enter__(self) -> Self:
         self._server.start()

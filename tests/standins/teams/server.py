@@ -13,6 +13,7 @@ from tests.rigs.background import in_background
 from tests.standins.serving import serve_application
 
 from .connector import Answer, Call
+from .files import Files
 from .limits import Fault, Faults
 from .refusal import Refused
 
@@ -39,7 +40,9 @@ class Server:
         faults: Faults,
         clock: Callable[[], datetime],
         violation: Callable[[str], None],
+        files: Files,
     ) -> None:
+        self._files = files
         self._routes = routes
         self._faults = faults
         self._clock = clock
@@ -60,6 +63,8 @@ class Server:
         application = web.Application(client_max_size=4 * 1024 * 1024)
         for method, path, endpoint, work in self._routes():
             application.router.add_route(method, path, self._handler(endpoint, work))
+        application.router.add_get("/personal/{owner}/_layouts/15/download.aspx", self._files.send_document)
+        application.router.add_get("/emea/v3/attachments/{picture}/views/original", self._files.send_picture)
         application.router.add_route("*", "/{rest:.*}", self._handler("unknown", _nowhere))
         return serve_application(application)
 
