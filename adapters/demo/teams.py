@@ -15,7 +15,8 @@ from adapters.chat.asgi import Refused
 from adapters.demo.cast import ChatPerson
 from adapters.teams import NAME, TeamsConnection
 from adapters.teams.api import Connector
-from adapters.teams.handlers import Handlers, answer_invoke
+from adapters.teams.handlers import Handlers
+from adapters.teams.invokes import answer_invoke
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.payloads import Arrival, read_activity
 from adapters.teams.reference import CHANNEL, PERSONAL, Reference

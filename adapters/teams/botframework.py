@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping
+from functools import partial
 
 from botbuilder.core import ActivityHandler, BotAdapter, TurnContext
 from botbuilder.schema import Activity, ActivityTypes, ConversationReference, ResourceResponse
@@ -35,16 +36,24 @@ class SdkTurns:
     def __init__(self, handlers: Handlers) -> None:
         self._adapter = _Adapter(handlers.replies)
         self._handler = _Handler(handlers)
+        self._handlers = handlers
 
     async def process(self, arrival: Arrival) -> Answer:
-        """Runs the turn. An undelivered reply is only logged, because the request itself was successful."""
+        """A message can be slow, because its answer waits for its files."""
+        if arrival.type == ActivityTypes.message or arrival.is_edit:
+            await self._handlers.run_in_time(arrival, partial(self._run_turn, arrival))
+        else:
+            await self._run_turn(arrival)
+        return Answer()
+
+    async def _run_turn(self, arrival: Arrival) -> None:
+        """An undelivered reply is only logged, because the request itself was successful."""
         turn = TurnContext(self._adapter, _make_sdk_activity(arrival))
         turn.turn_state[ARRIVAL] = arrival
         try:
             await self._adapter.run_pipeline(turn, self._handler.on_turn)
         except Undelivered as error:
             log.warning("a reply was not delivered: %s", type(error).__name__)
-        return Answer()
 
 
 def _make_sdk_activity(arrival: Arrival) -> Activity:

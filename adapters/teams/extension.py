@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from adapters.chat.asgi import Answer, Refused
 from adapters.chat.fields import list_at
-from adapters.teams.handlers import Handlers, answer_dialog, write_dialog
+from adapters.teams.handlers import Handlers
+from adapters.teams.invokes import answer_dialog, ask_in_time, write_dialog
 from adapters.teams.lines import Block
 from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL
@@ -39,7 +41,7 @@ async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
         case "fetchTask", command if command == PUT:
             return Answer.json(await _open_form(arrival, message, handlers))
         case "fetchTask", command if command == POST:
-            reply = await handlers.offer_update(arrival, message)
+            reply = await ask_in_time(arrival, "", partial(handlers.offer_update, arrival, message), handlers)
             return Answer.json(write_dialog(arrival, reply.view, handlers))
         case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
             reply = await handlers.answer_press(arrival, value)

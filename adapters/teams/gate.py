@@ -19,7 +19,8 @@ from adapters.chat.asgi import (
 )
 from adapters.chat.rate_limits import Limits
 from adapters.teams import extension, payloads
-from adapters.teams.handlers import Handlers, answer_invoke
+from adapters.teams.handlers import Handlers
+from adapters.teams.invokes import answer_invoke
 from adapters.teams.payloads import Arrival
 from adapters.teams.tokens import Tokens, Unauthorised, Verified
 from bot.ports import Overloaded

@@ -160,10 +160,13 @@ class Replies:
         l10n = self._localizers(reply.view.language)
         return l10n.card(l10n.words("See my new message."))
 
-    async def settle(self, arrival: Arrival, step: str, reply: Reply) -> None:
-        """Edits the message of a step. Teams forgets the card in the answer to a press at the next reload."""
+    async def settle(self, arrival: Arrival, step: str, reply: Reply) -> bool:
+        """Edits the message of a step; returns whether it now shows the reply.
+
+        Teams forgets the card in the answer to a press at the next reload.
+        """
         if not (step and reply.settles):
-            return
+            return False
         self._note_answer(arrival, reply, arrival.thread, step)
         messenger = self.get_messenger(arrival)
         attempt = partial(messenger.replace_answer, arrival.thread, step, self._write(arrival, reply.view))
@@ -173,6 +176,9 @@ class Replies:
             self.run_later(send_with_retries(attempt, error))
         except Undelivered as error:  # a targeted message lasts for a day
             log.info("a pressed message was not edited: %s", type(error).__name__)
+        else:
+            return True
+        return False
 
     async def publish(self, arrival: Arrival, reply: Reply) -> None:
         """Posts a public reply to a press for the others. The person who pressed sees it anyway."""

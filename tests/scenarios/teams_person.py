@@ -89,10 +89,13 @@ class TeamsPerson:
         """The answer takes the message's place, or is a message of its own."""
         seen = len(self.chat())
         earlier = set(self.teams.log.all())
+        pressed = self.front
+        before = pressed and pressed.activity
         self.pressed = answer = self._sent(press)
         text = tidy(text_of(answer.card or {})) or str(answer.json)
         if is_note(text):
-            self._turn_to(until(lambda: self.chat()[seen:])[-1])
+            late = until(lambda: self.chat()[seen:] or (pressed and pressed.activity != before and [pressed]))
+            self._turn_to(late[-1])
         elif answer.toast:
             self.apart = until(lambda: self._find_apart(answer, earlier))
         else:
