@@ -21,7 +21,7 @@ SPANS = st.lists(
 ).map(tuple)
 ROWS = st.builds(views.OptionRow, TEXT, st.none() | st.integers(), TEXT, st.none() | st.builds(views.Button))
 ELEMENTS = st.one_of(
-    st.builds(views.Text, SPANS, TEXT, st.sampled_from(views.Style)),
+    st.builds(views.Text, SPANS, TEXT, st.sampled_from(views.Style), st.none() | st.builds(views.Picture)),
     st.builds(views.Fields, st.lists(st.tuples(TEXT, SPANS), max_size=2).map(tuple), TEXT),
     st.builds(
         views.Table, st.lists(TEXT, max_size=2).map(tuple),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable
 
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
@@ -14,6 +13,7 @@ from adapters.slack.api import call_slack
 from adapters.slack.errors import UNABLE
 from adapters.slack.files import Files
 from adapters.slack.people import parse_profile
+from adapters.slack.pictures import Send, send_content
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place, write_channel_link
 from adapters.text.card_text import mark_repeated
@@ -40,8 +40,6 @@ AMBIGUOUS = "account_inactive"
 LEFT = "channel_not_found"
 """The person may have left the workspace. Slack also says this if only the conversation is lost."""
 UNKNOWN = "user_not_found"
-
-Send = Callable[[Json], Awaitable[AsyncSlackResponse]]
 
 
 class SlackMessenger:
@@ -176,13 +174,13 @@ class SlackMessenger:
             raise Gone(str(refused), Unreachable.CLOSED) from refused
 
     async def _send_simplified(self, card: Card, zone: str, send: Send) -> AsyncSlackResponse:
-        """Sends the card. If Slack refuses it, tries again without tables and then as plain text."""
+        """If Slack refuses the card, tries without its picture, without tables, and as plain text."""
         ours = self._connection
         place = Place(ours.team, self._localizers, zone, ours.command)
         whole, worded = render_message(card, place), render_message(card, place, tables=False)
         for content in (whole, worded):
             try:
-                return await call_slack(send(content))
+                return await send_content(send, content)
             except ContentRejected as refused:
                 log.warning("a message is sent in a plainer form", extra={"reason": str(refused)})
         return await call_slack(send({"text": worded["text"], "blocks": []}))

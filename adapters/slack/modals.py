@@ -13,6 +13,7 @@ from adapters.slack.button_data import ACTION, ModalData, fits_modal, write_moda
 from adapters.slack.buttons import render_actions
 from adapters.slack.inputs import is_cut, is_offered, list_rare, predict_untouched, render_inputs
 from adapters.slack.pickers import write_missing_errors
+from adapters.slack.pictures import drop_picture
 from adapters.slack.render import render_blocks
 from adapters.slack.shortening import VIEW, Room
 from adapters.slack.spans import Json, Place, render_plain
@@ -54,7 +55,8 @@ def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
     carried = list_carried(form, lambda field: predict_untouched(field, l10n))
     carried |= {field.name: "" for field in list_rare(form, l10n)}
     data = replace(data, args=carried, needed=write_missing_errors(form.inputs, l10n))
-    return _render_modal(form, blocks, place, data) if fits_modal(data) else None
+    # *More* sends a form's blocks back to Slack, and could not replace a picture that Slack then refuses.
+    return drop_picture(_render_modal(form, blocks, place, data)) if fits_modal(data) else None
 
 
 def renew_inputs(modal: Json) -> Json:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
 import orjson
 from aiohttp import BytesPayload, ClientError, ClientSession
+from slack_sdk.web.async_slack_response import AsyncSlackResponse
 from yarl import URL
 
 from adapters.chat.background import send_with_retries
@@ -20,6 +22,7 @@ from adapters.slack.channels import DIRECT, Channels
 from adapters.slack.errors import retry_after
 from adapters.slack.modals import build_opener_card, render_home, render_modal, renew_inputs
 from adapters.slack.openers import Openers
+from adapters.slack.pictures import drop_picture, has_picture, send_content
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place
 from bot.domain.refusal import to_type
@@ -184,16 +187,15 @@ class Replies:
         await self.replace_modal(view, renew_inputs(self.render_modal(reply.view, request, step)))
 
     async def replace_modal(self, view: str, modal: Json) -> None:
-        await call_slack(self._client.views_update(view_id=view, view=modal))
+        await send_content(lambda shown: self._client.views_update(view_id=view, view=shown), modal)
 
     async def open_modal(
         self, reply: Reply, request: Request, trigger: str, response_url: str, step: str = ""
     ) -> None:
         """Opens a modal within Slack's three seconds. If that fails, posts a button to open it."""
+        modal = self.render_modal(reply.view, request, step)
         try:
-            await call_slack(
-                self._client.views_open(trigger_id=trigger, view=self.render_modal(reply.view, request, step))
-            )
+            await send_content(lambda shown: self._client.views_open(trigger_id=trigger, view=shown), modal)
         except Undelivered as error:
             log.warning("a modal did not open: %s", error)
             if response_url:
@@ -213,17 +215,19 @@ class Replies:
             await self.post(reply, request, thread)
             return
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
-        user = request.identity.user
-        await send_with_retries(lambda: call_slack(self._client.chat_postEphemeral(user=user, **message)))
+        await self._send_message(self._client.chat_postEphemeral, message | {"user": request.identity.user})
+
+    async def _send_message(
+        self, method: Callable[..., Awaitable[AsyncSlackResponse]], message: Json
+    ) -> AsyncSlackResponse:
+        return await send_with_retries(lambda: send_content(lambda fields: method(**fields), message))
 
     async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
         """Changes our answer to an edited message if this process has sent it; otherwise answers again."""
         if answer := self._answers.get(request.origin):
             with suppress(Undelivered):
-                content = self._render(reply, request)
-                await call_slack(
-                    self._client.chat_update(channel=request.conversation.id, ts=answer, **content)
-                )
+                message = {"channel": request.conversation.id, "ts": answer, **self._render(reply, request)}
+                await send_content(lambda fields: self._client.chat_update(**fields), message)
                 self.proposals.note(request.identity, reply, answer)
                 await self._note_answer(f"{request.conversation.id}:{answer}", reply, request)
                 return
@@ -233,7 +237,7 @@ class Replies:
         """Posts a public answer in the conversation in which somebody asked."""
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
         message |= {"unfurl_links": False, "unfurl_media": False}
-        posted = await send_with_retries(lambda: call_slack(self._client.chat_postMessage(**message)))
+        posted = await self._send_message(self._client.chat_postMessage, message)
         if request.origin:
             self._answers[request.origin] = posted["ts"]
         if request.conversation.personal:
@@ -243,7 +247,8 @@ class Replies:
     async def publish_home(self, view: View, request: Request) -> None:
         """Shows the view on the person's Home tab."""
         home = render_home(view, self._make_place(request))
-        await call_slack(self._client.views_publish(user_id=request.identity.user, view=home))
+        user = request.identity.user
+        await send_content(lambda shown: self._client.views_publish(user_id=user, view=shown), home)
 
     async def respond(self, url: str, content: Json) -> None:
         """Posts to a response_url and repeats this after temporary errors. Duplicates are harmless there."""
@@ -255,6 +260,7 @@ class Replies:
             pause = await self._try_respond(target, content)
             if pause is None:
                 return
+            content = drop_picture(content)  # a response_url does not say what it has refused
             if attempt + 1 < ATTEMPTS:
                 await asyncio.sleep(min(pause, LONGEST_PAUSE))
         log.error("a private answer was not delivered")
@@ -268,6 +274,8 @@ class Replies:
                     return retry_after(answer.headers)
                 if answer.status >= 500:
                     return 1.0
+                if answer.status != 200 and has_picture(content):
+                    return 0.0
                 is_gone = answer.status == 404 and "delete_original" in content  # after a reload
                 if answer.status != 200 and not is_gone:
                     log.error("a private answer was refused with %d", answer.status)

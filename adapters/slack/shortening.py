@@ -1,4 +1,4 @@
-"""Shortens cards to the size that Slack accepts, from the end. Buttons are the last to go."""
+"""Shortens cards to the size that Slack accepts, from the end. Files and buttons are the last to go."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from typing import TypeVar, assert_never
 
 from adapters.slack.button_data import write_button
 from adapters.text.card_text import cut_text
+from bot.domain.files import MOST_FILES
+from bot.files.chat_lines import find_file_link
 from bot.views import (
     Actions,
     Button,
@@ -75,13 +77,20 @@ def fit_elements(body: tuple[Element, ...], room: Room) -> tuple[tuple[Element, 
     blocks = room.blocks
     characters = room.characters
     kept: dict[int, Element] = {}
-    for at in sorted(range(len(body)), key=lambda at: not isinstance(body[at], Actions | OptionRows)):
+    for at in _order_by_need(body):
         element = _shorten(body[at], Room(blocks, characters))
         if element is not None:
             kept[at] = element
             blocks -= _count_blocks(element)
             characters -= _weigh_element(element)
     return tuple(kept[at] for at in sorted(kept)), Room(blocks, characters)
+
+
+def _order_by_need(body: Sequence[Element]) -> list[int]:
+    """The places of the buttons, of one text's files, and then of everything else."""
+    buttons = [at for at, element in enumerate(body) if isinstance(element, Actions | OptionRows)]
+    files = [at for at, element in enumerate(body) if find_file_link(element)][:MOST_FILES]
+    return list(dict.fromkeys((*buttons, *files, *range(len(body)))))
 
 
 def _measure_rest(body: Sequence[Element], room: Room) -> Room | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -18,6 +19,7 @@ from adapters.teams.errors import LOST_CHAT, NO_SUCH_USER
 from adapters.teams.files import split_source
 from adapters.teams.payloads import BOT
 from adapters.teams.people import People
+from adapters.teams.pictures import drop_picture
 from adapters.teams.reference import CHANNEL, PERSONAL, THREAD, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.spans import Reader
@@ -31,6 +33,8 @@ from bot.ports.messenger import Connection
 from bot.ports.rosters import Entrance, RosterPage
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
+
+log = logging.getLogger("plenary.teams")
 
 MOST_VOTERS = 60  # Teams automatically refreshes a card for at most 60 people
 MOST_CHATS = 10_000  # private chats that we remember, so that we create each only once
@@ -71,7 +75,7 @@ class TeamsMessenger:
         if address.person is not None:  # it was posted in their private chat with us
             target = replace(target, kind=PERSONAL, tenant=address.person.tenant)
         activity = self.write_activity(card, await self._find_reader(address, target, card))
-        await self._connector.call("PUT", target, _write_path(posted.conversation, posted.message), activity)
+        await self._send_activity("PUT", target, _write_path(posted.conversation, posted.message), activity)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
         """Returns None for “unknown”, because bots cannot read old messages in Teams."""
@@ -119,7 +123,7 @@ class TeamsMessenger:
         """Posts an activity and returns its id."""
         try:
             return _read_id(
-                await self._connector.call("POST", target, _write_path(target.conversation), activity)
+                await self._send_activity("POST", target, _write_path(target.conversation), activity)
             )
         except Gone as gone:
             if LOST_CHAT in str(gone):
@@ -129,7 +133,7 @@ class TeamsMessenger:
     async def replace_answer(self, target: Reference, message: str, activity: dict[str, Any]) -> None:
         """Replaces a message that only one person sees. Among others, that is a targeted message."""
         query = "" if target.kind == PERSONAL else "?isTargetedActivity=true"
-        await self._connector.call("PUT", target, _write_path(target.conversation, message) + query, activity)
+        await self._send_activity("PUT", target, _write_path(target.conversation, message) + query, activity)
 
     async def whisper(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
         """Posts a message in a conversation of many that only `user` sees; returns whether Teams took it.
@@ -140,7 +144,7 @@ class TeamsMessenger:
             return False
         path = f"{_write_path(target.conversation)}?isTargetedActivity=true"
         try:
-            await self._connector.call("POST", target, path, {**activity, "recipient": {"id": user}})
+            await self._send_activity("POST", target, path, {**activity, "recipient": {"id": user}})
         except ContentRejected as refused:
             if "Argument" in str(refused):  # not known there; anything else is wrong with this message only
                 self._without_targeted.add(target.tenant)
@@ -148,6 +152,19 @@ class TeamsMessenger:
         except Undelivered:
             return False
         return True
+
+    async def _send_activity(
+        self, method: str, target: Reference, path: str, activity: dict[str, Any]
+    ) -> dict[str, Any]:
+        """Sends a card, and again without its picture if Teams refuses it."""
+        try:
+            return await self._connector.call(method, target, path, activity)
+        except ContentRejected as refused:
+            plainer = drop_picture(activity)
+            if plainer is None:
+                raise
+            log.warning("a message is sent without its picture", extra={"reason": str(refused)})
+        return await self._connector.call(method, target, path, plainer)
 
     async def open_chat(self, person: IdentityKey, near: Reference, *others: Reference) -> Reference:
         """Returns the private chat with a person. Teams has only one, however often we ask for it.

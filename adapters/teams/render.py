@@ -20,11 +20,13 @@ from adapters.teams.button_data import OWN_VIEW, STEP
 from adapters.teams.inputs import render_inputs
 from adapters.teams.lines import Block, render_heading
 from adapters.teams.option_rows import render_option_rows
+from adapters.teams.pictures import render_picture
 from adapters.teams.prose import write_prose
 from adapters.teams.shortening import shorten_view
 from adapters.teams.spans import Reader, SpanWriter, is_valid_link
 from adapters.teams.tables import write_table
 from adapters.text.card_text import cut_text, cut_title
+from bot.files.chat_lines import keep_first_picture
 from bot.phrases import Localizer, Localizers
 from bot.views import (
     Actions,
@@ -112,7 +114,7 @@ class _CardRenderer:
     def render(self, view: View, *, shortened: bool) -> Block:
         elements = view.body if isinstance(view, Card) else view.intro
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
-        body = self._render_elements(elements)
+        body = self._render_elements(keep_first_picture(elements))
         if isinstance(view, Form) or view.is_headed or not elements:
             body[:0] = _render_title(cut_text(view.title, LONGEST_TITLE))
         if own and own.label:
@@ -179,7 +181,8 @@ class _CardRenderer:
     ) -> list[Block]:
         match element:
             case Text():
-                return self._render_text(element)
+                line = self._render_text(element)
+                return render_picture(element.picture, line) if element.picture else line
             case Prose():
                 return write_prose(element.lines, is_compact=self._is_compact)
             case Fields():

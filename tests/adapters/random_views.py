@@ -36,12 +36,13 @@ class RandomViews:
             )
         )
         button = st.builds(views.Button, text, st.just("vote"), _tuples(values, 3), STYLES)
+        picture = st.builds(views.Picture, ADDRESSES | text, link)
         counts = st.integers(0, 12)
         label = text | st.builds(views.Moment, INSTANTS)
         row = st.builds(views.OptionRow, label, st.none() | counts, text, st.none() | button)
         element = st.one_of(
             st.builds(views.OptionRows, _tuples(row, 12), counts, LANGUAGES, text),
-            st.builds(views.Text, spans, LANGUAGES, STYLES),
+            st.builds(views.Text, spans, LANGUAGES, STYLES, st.none() | picture),
             st.builds(views.Fields, _tuples(st.tuples(text, spans), 4), LANGUAGES),
             self.tables,
             st.builds(views.Chart, text, _tuples(st.tuples(text, st.integers(0, 10**6)), 4), LANGUAGES),

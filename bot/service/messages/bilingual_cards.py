@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import takewhile
 
+from bot.files.chat_lines import find_file_link
 from bot.views import (
     Actions,
     Button,
@@ -46,6 +47,8 @@ def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
     match left, right:
         case Text(spans=(Link() as link,)), Text(spans=(Link() as other,)) if link.url == other.url:
             return (replace(left, spans=(replace(link, text=_join_words(link.text, other.text)),)),)
+        case Text(), Text() if find_file_link(left):
+            return (left,)  # only the unit of its size differs
         case Text(), Text():
             return (left, *_find_addition(left, right))
         case Fields(), Fields() if len(left.pairs) == len(right.pairs):

@@ -6,7 +6,9 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.keys import Key, join_key, split_key
+from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
+from bot.files.chat_lines import add_slack_links
 from bot.groups.call_planning import has_missed_start
 from bot.meetings.announcements import is_too_late
 from bot.ports import ContentRejected, Missing, Transaction, Undelivered
@@ -44,6 +46,8 @@ def build_channel_message(
             raise Refusal("The message that this answers cannot be shown.")
     shown = Shown(digest_card(card))
     drawn_at = tx.now
+    if address.conversation.platform is Platform.SLACK:
+        card = add_slack_links(tx, card, slot.conversation_id, builder.localizers(card.language), builder.url)
 
     def mark_sent(tx: Transaction, reference: str) -> None:
         tx.slots.mark_sent(slot, reference, tx.now + BETWEEN_EDITS)

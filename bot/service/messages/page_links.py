@@ -79,7 +79,7 @@ class _Pages:
                     yield Actions((button,))
             case Text(spans=spans):
                 if (kept := self._change_spans(spans)) or not spans:
-                    yield replace(element, spans=kept)
+                    yield replace(element, spans=kept, picture=None)
             case Fields(pairs=pairs):
                 yield replace(element, pairs=tuple((name, self._change_spans(cell)) for name, cell in pairs))
             case Table(rows=rows):

@@ -35,6 +35,7 @@ from bot.views import (
     OptionRows,
     Paragraph,
     Person,
+    Picture,
     Ranking,
     Several,
     Strong,
@@ -100,7 +101,9 @@ option_rows = st.tuples(st.lists(option, max_size=4), st.sampled_from([1, 4, 40]
 )
 elements: st.SearchStrategy[Element] = st.one_of(
     st.builds(OptionRows, option_rows, counts, st.just("en"), said),
-    st.builds(Text, spans, st.just("en"), styles),
+    st.builds(
+        Text, spans, st.just("en"), styles, st.none() | st.builds(Picture, urls, st.builds(Link, said, urls))
+    ),
     st.builds(Fields, st.lists(st.tuples(said, spans), max_size=8).map(tuple), st.just("en")),
     tables(),
     st.builds(

@@ -26,6 +26,11 @@ def _begins_with_rich_text(element: Json, at: str) -> Iterator[str]:
         yield from RICH_TEXT(element["initial_value"], at)
 
 
+def _is_web_url(url: str, at: str) -> Iterator[str]:
+    if not url.startswith(("http://", "https://")) or " " in url:
+        yield wrong("invalid url", at)
+
+
 _EVERYWHERE: dict[str, Check] = {
     "divider": _block({}),
     "header": _block({"text": plain(150)}),
@@ -37,6 +42,7 @@ _EVERYWHERE: dict[str, Check] = {
         {"hint": plain(2000), "optional": boolean, "dispatch_action": boolean},
     ),
     "rich_text": RICH_TEXT,
+    "image": _block({"image_url": together(string(3000), _is_web_url), "alt_text": string(2000)}),
 }
 _BLOCKS = {MESSAGE: {**_EVERYWHERE, "table": TABLE}, MODAL: _EVERYWHERE, HOME: _EVERYWHERE}
 
@@ -96,6 +102,10 @@ def block_problems(blocks: Any, surface: str = MESSAGE) -> list[str]:
     least = 0 if surface == MESSAGE else 1
     problems = list(items(typed(_BLOCKS[surface]), MOST_BLOCKS[surface], least)(blocks, "/blocks"))
     return problems or [*_ids_differ(blocks), *_few_enough(blocks), *_second_opinion(blocks)]
+
+
+def list_pictures(blocks: list[Json]) -> list[Json]:
+    return [block for block in blocks if block["type"] == "image"]
 
 
 def too_much_text(blocks: list[Json]) -> bool:

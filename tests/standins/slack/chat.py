@@ -21,6 +21,7 @@ def checked(world: World, where: str, args: Json) -> Json:
     except Refused as refusal:
         world.violation(where, f"{refusal.error} {refusal.extra.get('messages', '')}".strip())
         raise
+    world.fetch_pictures(blocks or [], "invalid_blocks")
     if blocks and not text.strip():
         world.violation(where, "blocks without text: nothing for notifications and screen readers")
     content: Json = {"text": text[:MOST_TEXT]}

@@ -118,6 +118,8 @@ def _lines(blocks: list[Json], names: Mapping[str, str]) -> Iterator[str]:
                 yield from (" | ".join(_spans(c, names).strip() for c in row) for row in block["rows"])
             case "rich_text":
                 yield _spans(block, names).rstrip("\n")
+            case "image":
+                yield f"(picture: {block['alt_text']})"
             case "header":
                 yield block["text"]["text"]
             case "input":

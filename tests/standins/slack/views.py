@@ -15,6 +15,7 @@ def _checked(world: World, where: str, view: object, kind: str) -> Json:
         world.violation(where, f"invalid view {problems}")
         raise Refused("invalid_arguments", messages=[f"[ERROR] {problem}" for problem in problems])
     assert isinstance(view, dict)
+    world.fetch_pictures(view["blocks"], "invalid_arguments")
     return view
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from .blocks import interactive
+from .blocks import interactive, list_pictures
 from .budgets import Budgets, Faults
 from .shapes import Json
 
@@ -253,6 +253,11 @@ class World:
 
     def violation(self, where: str, message: str) -> None:
         self.violations.append(f"{where}: {message}")
+
+    def fetch_pictures(self, blocks: list[Json], error: str) -> None:
+        """Slack refuses a whole message or view if it cannot fetch a picture (python-slack-sdk #1782)."""
+        if list_pictures(blocks) and not self.fetches_pictures:
+            raise Refused(error, messages=["[ERROR] downloading image failed"])
 
     def trigger(self, team: str, user: str) -> str:
         name = f"{self.new_id('')}.{team}.trigger"

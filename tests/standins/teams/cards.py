@@ -127,6 +127,8 @@ class _Check:
                 self.fallback(where, item.get("fallback"))
             case "Action.OpenUrl" if not str(item.get("url")).startswith(("https://", "http://", "mailto:")):
                 self.wrong(where, f"url {item.get('url')!r}")
+            case "Image" if not str(item.get("url")).startswith(("https://", "http://")):
+                self.wrong(where, f"url {item.get('url')!r}")
             case "Input.ChoiceSet":
                 self.choices(where, item)
             case "Input.Number":

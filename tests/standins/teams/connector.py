@@ -9,6 +9,7 @@ from .limits import Throttle
 from .login import Login
 from .messages import Log, Message
 from .people import App, Channel, Conversation, Directory, Json, Team, User
+from .reading import list_pictures
 from .refusal import Refused
 
 Answer = tuple[int, Json]
@@ -173,6 +174,8 @@ class Connector:
 
     def _accept(self, call: Call, app: App, place: Conversation, activity: Json) -> None:
         require_message(activity)
+        if not self._log.takes_pictures and list_pictures(activity):
+            raise Refused(400, "Bad Argument", "The picture is not accepted.")
 
         def knows(known_as: str) -> bool:
             return known_as == app.mri or self._directory.find_in(app, place, known_as) is not None

@@ -74,6 +74,7 @@ class Log:
         self._last_id = 0
         self._lock = threading.Lock()
         self.violations: list[str] = []
+        self.takes_pictures = True
 
     def new_id(self) -> str:
         """A message id: its time in milliseconds, increased if it is already used."""

@@ -20,6 +20,10 @@ def text_of(shown: Message | Json) -> str:
     return "\n".join(part for part in (text, *map(text_of, cards_of(shown))) if part)
 
 
+def list_pictures(activity: Json) -> list[Json]:
+    return [item for card in cards_of(activity) for item in _parts(card) if item.get("type") == "Image"]
+
+
 def buttons(shown: Message | Json) -> list[str]:
     """The names of the buttons."""
     return [button.name for button in pressable(shown)]
@@ -126,6 +130,8 @@ def _lines(item: Json) -> Iterator[str]:
             yield read_on_desktop(item["text"])
         case "RichTextBlock":
             yield "".join(run if isinstance(run, str) else run["text"] for run in item["inlines"])
+        case "Image":
+            yield f"(picture: {item['altText']})"
         case "FactSet":
             for fact in item["facts"]:
                 yield f"{read_on_desktop(fact['title'])}: {read_on_desktop(fact['value'])}"

@@ -38,7 +38,16 @@ FONT = {
 }
 
 INPUTS = frozenset({"Input.Text", "Input.Number", "Input.Date", "Input.Time", "Input.ChoiceSet"})
-ELEMENTS = INPUTS | {"Container", "ColumnSet", "TextBlock", "RichTextBlock", "FactSet", "Table", "ActionSet"}
+ELEMENTS = INPUTS | {
+    "Container",
+    "ColumnSet",
+    "TextBlock",
+    "RichTextBlock",
+    "FactSet",
+    "Table",
+    "ActionSet",
+    "Image",
+}
 ACTIONS = frozenset({"Action.Execute", "Action.Submit", "Action.OpenUrl", "Action.ToggleVisibility"})
 
 # Properties of every element.
@@ -106,6 +115,7 @@ KINDS: Mapping[str, Kind] = {
         words=FONT,
         holds={"selectAction": ACTIONS},
     ),
+    "Image": Kind(required={"url": TEXT, "altText": TEXT}, holds={"selectAction": ACTIONS}),
     "FactSet": Kind(required={"facts": LIST}, holds={"facts": frozenset({"Fact"})}),
     "Fact": Kind(required={"title": TEXT, "value": TEXT}),
     "Table": Kind(

@@ -1,0 +1,52 @@
+"""How a chat shows the lines of files: one picture per message, and Slack's own link where it works."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from bot.domain.files import StoredFile
+from bot.files.cards import CLIP
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Card, Element, Link, Text
+
+
+def find_file_link(element: Element) -> Link | None:
+    """The link of a file's line; None for any other element."""
+    match element:
+        case Text(spans=(str() as start, Link() as link, *_)) if start == CLIP:
+            return link
+        case _:
+            return None
+
+
+def keep_first_picture(body: tuple[Element, ...]) -> tuple[Element, ...]:
+    """The body in which every picture but the first is only a line."""
+    pictures = [(at, part) for at, part in enumerate(body) if isinstance(part, Text) and part.picture]
+    lines = {at: replace(part, picture=None) for at, part in pictures[1:]}
+    return tuple(lines.get(at, part) for at, part in enumerate(body)) if lines else body
+
+
+def add_slack_links(tx: Transaction, card: Card, conversation_id: int, l10n: Localizer, url: str) -> Card:
+    """Adds Slack's link to each file that was shared in this conversation, because it needs no sign-in."""
+    label = l10n.words("Open in Slack")
+
+    def add_link(part: Element) -> Iterator[Element]:
+        file = _find_file(tx, part, url)
+        if not (isinstance(part, Text) and file and file.link and file.conversation_id == conversation_id):
+            yield part
+        elif part.picture:  # a picture hides its line
+            yield from (part, l10n.paragraph(Link(label, file.link)))
+        else:
+            yield replace(part, spans=(*part.spans, " · ", Link(label, file.link)))
+
+    if not any(map(find_file_link, card.body)):
+        return card
+    return replace(card, body=tuple(new for part in keep_first_picture(card.body) for new in add_link(part)))
+
+
+def _find_file(tx: Transaction, part: Element, url: str) -> StoredFile | None:
+    link = find_file_link(part)
+    number = link.url.removeprefix(f"{url}/files/") if link else ""
+    return tx.files.get(int(number)) if number.isdecimal() else None
