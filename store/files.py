@@ -57,6 +57,10 @@ class Files(Subject):
     def list_by_ids(self, file_ids: Iterable[int]) -> list[StoredFile]:
         return [file for file in map(self.get, file_ids) if file]
 
+    def list_by_member(self, member_id: int) -> list[StoredFile]:
+        """Oldest first, also those that are not kept or not posted."""
+        return self._list_by(read_file, files.c.member_id, member_id)
+
     def list_by_origin(self, member_id: int, origin: str) -> dict[str, StoredFile]:
         """The files that came with a member's chat message, by their id in that message."""
         shared = select(files).where(files.c.origin == origin, files.c.member_id == member_id)

@@ -13,6 +13,7 @@ from bot.ports.people import StoredRow
 from store.erasures import names_member
 from store.rosters import lists_accounts
 from store.schema import metadata
+from store.schema.files import files
 from store.schema.inventory import HOLDINGS, member_columns
 from store.schema.people import codes, conversations, identities, members
 from store.schema.record import events, requests
@@ -97,6 +98,8 @@ def _hide_shared(table: Table, values: Mapping[str, Any]) -> Mapping[str, Any]:
 def _hide_others(table: Table, row: Mapping[str, Any], member_id: int) -> Mapping[str, Any]:
     """The values of a row, without other people's names and texts."""
     hidden = set(HIDDEN) | {column.name for column in member_columns(table) if row[column.name] != member_id}
+    if table is files:
+        hidden.add("external")  # a platform may identify a file by its download URL
     if "member_id" in hidden:
         hidden |= {*HOLDINGS[table.name].own.split()}
     return {name: value for name, value in row.items() if name not in hidden and value not in (None, "")}

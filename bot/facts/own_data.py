@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from bot.domain.files import StoredFile
 from bot.domain.people.people import Member
 from bot.domain.people.retention import Kept
 from bot.domain.profiles import Secrecy
@@ -18,6 +19,11 @@ def collect_own_data(tx: Transaction, member: Member) -> Mapping[Kept, Sequence[
     for row in tx.personal_data.list_rows(member.id, with_shared=member.is_in_community):
         by_kind[row.kept].append(_remove_sealed_choice(tx, row))
     return {kept: rows for kept, rows in by_kind.items() if rows}
+
+
+def list_kept_files(tx: Transaction, member_id: int) -> list[StoredFile]:
+    """The files of a member whose content is stored, newest first."""
+    return [file for file in reversed(tx.files.list_by_member(member_id)) if file.is_kept]
 
 
 def _remove_sealed_choice(tx: Transaction, row: StoredRow) -> StoredRow:

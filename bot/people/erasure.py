@@ -11,8 +11,11 @@ from bot.domain.people.people import Member
 from bot.domain.people.retention import COOLING, WARNING, Kept
 from bot.facts.channel_people import leave_out_erased
 from bot.facts.minutes import plan_indexing
+from bot.facts.own_data import list_kept_files
+from bot.facts.prompts import list_secretary_ids
 from bot.files.expiry import expire_files
 from bot.people.cards.own_data import ErasurePlanned
+from bot.people.cards.own_files import FilesLeftBehind
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
 from bot.phrases import Localizers
 from bot.ports import Transaction
@@ -92,9 +95,20 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), localizers, person.id)
     tx.people.remove_roles(person.id)
     leave_out_erased(tx, person)
+    _delete_unposted_files(tx, person.id)
     tx.erasures.erase(person.id, _name_former_member(tx, localizers))
     plan_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
+    if list_kept_files(tx, person.id):
+        FilesLeftBehind(person.id).send(tx, list_secretary_ids(tx), key=join_key("files-left", person.id))
+
+
+def _delete_unposted_files(tx: Transaction, member_id: int) -> None:
+    """A removed file stays, because it is only a hash."""
+    for file in tx.files.list_by_member(member_id):
+        tx.files.lock(file.id)
+        if file.removed_at is None and not tx.files.list_subjects(file.id):
+            tx.files.delete(file.id)
 
 
 def _name_former_member(tx: Transaction, localizers: Localizers) -> str:

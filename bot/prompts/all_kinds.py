@@ -75,6 +75,7 @@ from bot.people.cards.handover import OrganisationHandover
 from bot.people.cards.leaving import AccountDetached, ActionOwnerLeft, PersonLeft
 from bot.people.cards.offices import OfficeChanged
 from bot.people.cards.own_data import ErasurePlanned
+from bot.people.cards.own_files import FilesLeftBehind
 from bot.people.cards.workspaces import (
     ClientSecretExpiring,
     ConnectionCut,
@@ -183,6 +184,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     ErasurePlanned,
     FileNotStored,
     FileRemoved,
+    FilesLeftBehind,
     FinalResultsNotice,
     GroupHandedOver,
     GroupJoined,

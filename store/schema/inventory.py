@@ -97,8 +97,8 @@ HOLDINGS: Mapping[str, Holding] = {
     # files
     "files": Holding(
         Kept.WORK,
-        own="origin external",
-        words="name link removal_reason",
+        own="origin external link",
+        words="name removal_reason",
         codes="state media_type sha256 secret problem",
     ),
     "file_chunks": Holding(),

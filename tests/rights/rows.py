@@ -88,6 +88,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "my data": {"-": Row((), EVERYONE)},
         "who read": {"-": Row((), EVERYONE)},
+        "left-files": {"-": Row((str(world.members["person"]),), frozenset({"secretary"}))},
         **{
             verb: {
                 "own": Row((), EVERYONE),

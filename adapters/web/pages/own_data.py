@@ -14,10 +14,11 @@ from starlette.routing import Route
 
 from adapters.web.downloads import attach_file
 from adapters.web.site import NoSuchPage, Site
-from adapters.web.visits import Content, Visit
+from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
-from bot.facts.own_data import collect_own_data
+from bot.facts.own_data import collect_own_data, list_kept_files
 from bot.facts.people import name_organisation
+from bot.files.cards import render_file_links
 from bot.people.cards import own_data as cards
 from bot.people.leaving import offer_forgetting
 from bot.ports import Transaction
@@ -60,6 +61,7 @@ def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Cont
             }
             for kept, rows in collect_own_data(tx, member).items()
         ],
+        "files": render_file_links(list_kept_files(tx, member.id), l10n, visit.url if is_file else HERE),
         "exports": (cards.render_exports(tx, member, l10n),),
         "forget": offer_forgetting(tx, member, l10n),
     }
@@ -133,7 +135,12 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
         }
         for kind, rows in collect_own_data(tx, member).items()
     ]
-    return json.dumps({"at": tx.now.isoformat(), "kept": sections}, ensure_ascii=False, indent=1)
+    files = [
+        {"id": file.id, "name": file.name, "url": visit.url + file.path}
+        for file in list_kept_files(tx, member.id)
+    ]
+    data = {"at": tx.now.isoformat(), "kept": sections, "files": files}
+    return json.dumps(data, ensure_ascii=False, indent=1)
 
 
 def _write_times(values: Mapping[str, Any]) -> dict[str, Any]:

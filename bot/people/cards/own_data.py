@@ -9,13 +9,14 @@ from bot.commands.access import find_actor
 from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, Kept
 from bot.domain.policy import Action
+from bot.facts.own_data import list_kept_files
 from bot.facts.people import name_organisation
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
-from bot.views import Card, Element, Fields, Moment, Spans, Style
+from bot.views import Card, Element, Fields, Moment, Spans, Style, Text
 
 _TITLES: Mapping[Kept, str] = {
     Kept.PEOPLE: gettext_noop("Who you are"),
@@ -91,6 +92,14 @@ def render_exports(tx: Transaction, member: Member, l10n: Localizer) -> Element:
     rows = tuple((Moment(read.at), tx.people.member(read.member_id).name, read.subject) for read in reads)
     header = (l10n.words("When"), l10n.words("Who"), l10n.words("What"))
     return l10n.table(header, rows)
+
+
+def render_file_consequences(tx: Transaction, member: Member, l10n: Localizer) -> list[Text]:
+    if not list_kept_files(tx, member.id):
+        return []
+    return [
+        l10n.text("Posted files stay with their content. The secretariat gets a list and can remove them.")
+    ]
 
 
 def render_consequences(l10n: Localizer) -> Fields:

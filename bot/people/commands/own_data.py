@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.command import Effect
+from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
@@ -15,6 +15,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.own_data import collect_own_data
 from bot.people.cards import leaving
 from bot.people.cards import own_data as cards
+from bot.people.cards.own_files import render_left_files, render_own_files
 from bot.people.erasure import cancel_erasure, schedule_erasure
 from bot.people.leaving import offer_forgetting, refuse_last_secretary
 from bot.phrases import gettext_noop
@@ -40,6 +41,7 @@ def show_own_data(ctx: Context) -> Reply:
     return ctx.done(
         "What is kept about you",
         cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.l10n),
+        *render_own_files(ctx.tx, ctx.member.id, ctx.l10n, ctx.url),
         ctx.l10n.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
         cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
         *(() if on_web else (ctx.button("See everything", "web", "my-data", style=Style.PRIMARY),)),
@@ -111,6 +113,7 @@ def _confirm_erasure(ctx: Context, person: Member) -> None:
     ctx.confirm(
         ctx.l10n.words("Erase the data of {person}?", person=person.name),
         cards.render_consequences(ctx.l10n),
+        *cards.render_file_consequences(ctx.tx, person, ctx.l10n),
         ctx.l10n.fields(ends) if ends else None,
         ctx.muted("This happens {at}. Until then you can undo it.", at=ctx.now + COOLING),
         ctx.button("What is kept", "my data"),
@@ -135,3 +138,20 @@ def keep(ctx: Context) -> Reply:
         gettext_noop("Nothing is erased") if was_pending else gettext_noop("Nothing was to be erased"),
         ctx.button("My to-do list", "home"),
     )
+
+
+@router.command(
+    "left-files",
+    Action.ADMINISTER,
+    effect=Effect.READS,
+    hidden=True,
+    summary="See the files that a former member has left",
+    example="left-files 2",
+    title="Files",
+    params=(
+        Param("member", Takes.NUMBER, "Person", key=True),
+        Param("before", Takes.NUMBER, "Number", optional=True, key=True),
+    ),
+)
+def show_left_files(ctx: Context) -> Reply:
+    return Reply(render_left_files(ctx.tx, ctx.number("member"), ctx.l10n, ctx.url, ctx.number("before")))
