@@ -113,6 +113,8 @@ def test_an_example_is_understood_and_accepted(
             elect_treasurer(office)
         if page == "members":
             types(office, "poll Lunch? Pizza, Curry")
+        if page == "secretariat":
+            office.do(lambda tx: tx.files.attach("update:1", tx.files.add(1, "room.jpg").id))
         if page == "club-evening":
             hold_meeting(office, is_over=line == "minutes")
 
