@@ -13,7 +13,7 @@ from bot.commands.unused_words import Watched
 from bot.domain.prose import Lines
 from bot.domain.titled_links import has_title, spell_out
 from bot.requests import Reply, Written
-from bot.views import Card, Form, Line, Paragraph, Prose, Text
+from bot.views import Card, Form, Line, Paragraph, Prose, Style, Text, join_sentences
 
 LONGEST_QUOTE = 60
 LONGEST_CARRIED = 150
@@ -37,9 +37,7 @@ def note_left_out(ctx: Context, reply: Reply) -> Reply:
     view = reply.view
     notes = tuple(_write_notes(ctx, _find_remains(ctx, _list_kept(ctx, reply)), is_refused=reply.refused))
     if _may_miss_file(ctx, reply):
-        notes += (
-            ctx.muted("I cannot see files attached in a channel or group chat. To share one, add its link."),
-        )
+        notes += (_say_files_are_hidden(ctx),)
     if not notes:
         return reply
     if isinstance(view, Card):
@@ -51,6 +49,14 @@ def _may_miss_file(ctx: Context, reply: Reply) -> bool:
     """Whether this is the receipt or preview of a text that would have kept the link to a file."""
     is_receipt = isinstance(reply.view, Card) and not (reply.refused or reply.public)
     return ctx.request.hides_files and is_receipt and any(param.shaped for param in ctx.command.params)
+
+
+def _say_files_are_hidden(ctx: Context) -> Text:
+    if ctx.stores_files and ctx.command.takes_files:
+        return ctx.muted(
+            "I cannot see documents attached in a channel or group chat. Add them after posting."
+        )
+    return ctx.muted("I cannot see files attached in a channel or group chat. To share one, add its link.")
 
 
 def carry_left_out(ctx: Context) -> dict[str, str]:
@@ -74,12 +80,28 @@ def _list_kept(ctx: Context, reply: Reply) -> Iterable[str]:
 
 def _write_notes(ctx: Context, remains: Remains, *, is_refused: bool) -> Iterator[Text]:
     if remains.linked_files and not is_refused:
-        files = ", ".join(remains.linked_files)
-        yield ctx.muted("I keep only a link to {files}. Others may need access to open it.", files=files)
-    if remains.lost_files:
+        yield _say_linked(ctx, ", ".join(remains.linked_files))
+    if remains.lost_files and ctx.stores_files:
+        yield say_left_out(ctx, remains.lost_files)
+    elif remains.lost_files:
         yield ctx.l10n.text("I store no files, so I left out {files}.", files=", ".join(remains.lost_files))
     if remains.lost_texts:
         yield say_left_out(ctx, remains.lost_texts)
+
+
+def _say_linked(ctx: Context, files: str) -> Text:
+    """If Plenary stores other files, it says why these stay links."""
+    l10n = ctx.l10n
+    linked = l10n.say("I keep only a link to {files}. Others may need access to open it.", files=files)
+    if not ctx.stores_files:
+        return l10n.paragraph(*linked, style=Style.MUTED)
+    if not ctx.command.takes_files:
+        reason = l10n.say("Files are only stored with updates, reports, outputs and papers.")
+    elif ctx.request.written and ctx.request.written.downloads and not ctx.request.file_ids:
+        reason = l10n.say("Only confirmed members can share files.")
+    else:
+        reason = l10n.say("I have no permission to download it.")
+    return l10n.paragraph(*join_sentences(linked, reason), style=Style.MUTED)
 
 
 def say_left_out(ctx: Context, parts: Iterable[str]) -> Text:

@@ -227,7 +227,17 @@ def test_a_reply_keeps_the_link(club: FileClub) -> None:
     reply = club.sends("Lee", "reply update 1 Here is the plan.", PLAN)
 
     assert "I keep only a link to plan.pdf" in read_view(reply.view)
+    assert "Files are only stored with updates, reports, outputs and papers." in read_view(reply.view)
     assert not club.host.downloaded
+
+
+def test_a_file_that_the_platform_does_not_hand_over_stays_a_link(club: FileClub) -> None:
+    message = club.write_message("Kim", f"update woodwork: {NEWS}", PLAN)
+
+    receipt = club.replies(replace(message, written=replace(message.written, downloads=())))
+
+    assert "I have no permission to download it." in read_view(receipt.view)
+    assert "https://files.example/plan.pdf" in club.do(lambda tx: tx.updates.get(1)).text
 
 
 def test_a_typed_report_has_its_file(club: FileClub) -> None:
