@@ -22,11 +22,12 @@ from bot.domain.people.people import Member
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import Content, FileNotKept
 from bot.sending import retrying_store
+from store.engine.sqlite import LARGEST_IDLE_WAL
 from store.file_contents import RESERVED_FOR
 from store.schema.files import file_chunks
 from store.schema.outgoing import writes
 from tests.rigs.sample_files import make_jpeg, make_pdf, stream
-from tests.store.scene import START, Database, connect, on_both
+from tests.store.scene import START, Database, connect, on_both, person
 
 GUIDE = make_pdf(size=3 * CHUNK + 1)
 OTHER = make_pdf("Other guide", size=len(GUIDE))
@@ -182,6 +183,22 @@ def test_a_removed_file_frees_its_part_of_the_quota(
     database.run(lambda tx: tx.files.remove(file.id, "Wrong file"))
 
     assert asyncio.run(files.find_problem(len(GUIDE))) is None
+
+
+def test_new_files_use_the_space_of_deleted_ones(sqlite: Database, tmp_path: Path) -> None:
+    member = sqlite.run(lambda tx: person(tx, "Ann"))
+    content = make_pdf("Removed guide", size=LARGEST_FILE)
+
+    for _ in range(3):
+        file = sqlite.run(lambda tx: tx.files.add(member.id, "guide"))
+        asyncio.run(DatabaseFiles(sqlite.store, LARGEST_FILE).save(file, stream(content)))
+        sqlite.run(lambda tx, file=file: tx.files.delete(file.id))
+    sqlite.run(lambda tx: person(tx, "Ben"))
+
+    stored = (tmp_path / "plenary.db").read_bytes()
+    assert len(stored) < 1.2 * LARGEST_FILE
+    assert b"Removed guide" not in stored
+    assert (tmp_path / "plenary.db-wal").stat().st_size <= LARGEST_IDLE_WAL
 
 
 def test_files_leave_room_on_the_disk(
