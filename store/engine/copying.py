@@ -11,11 +11,13 @@ from sqlalchemy import Connection, column, func, insert, inspect, select, table
 
 from store.engine.migrating import REVISIONS
 from store.schema.archive import WORDS
+from store.schema.files import file_chunks
 
 Progress = Callable[[int, int], None]
 """Receives the finished amount and the total."""
 
 ROWS_AT_ONCE = 1000
+CHUNKS_AT_ONCE = 16
 
 PAGES = 2048
 """Pages to copy between two progress reports: 8 MB."""
@@ -27,11 +29,12 @@ def copy_rows(source: Connection, target: Connection, progress: Progress) -> Non
     done = 0
     for name in rows:
         kept = table(name, *(column(stored["name"]) for stored in inspect(source).get_columns(name)))
-        result = source.execute(select(kept), execution_options={"yield_per": ROWS_AT_ONCE})
-        for some in result.mappings().partitions():
-            target.execute(insert(kept), [dict(row) for row in some])
-            done += len(some)
-            progress(done, sum(rows.values()))
+        at_once = CHUNKS_AT_ONCE if name == file_chunks.name else ROWS_AT_ONCE
+        with source.execute(select(kept), execution_options={"yield_per": at_once}) as result:
+            for some in result.mappings().partitions(at_once):
+                target.execute(insert(kept), [dict(row) for row in some])
+                done += len(some)
+                progress(done, sum(rows.values()))
 
 
 def count_rows(connection: Connection) -> Mapping[str, int]:

@@ -115,7 +115,8 @@ def _into_postgres(url: URL, file: Path, replace: bool, progress: Progress) -> N
         hide_parameters=True,
         connect_args={"application_name": "plenary-restore"},
     )
-    with TemporaryDirectory() as folder:
+    # The system's temporary folder may be in memory.
+    with TemporaryDirectory(dir=file.parent if os.access(file.parent, os.W_OK) else None) as folder:
         copy = Path(folder) / "backup"
         shutil.copyfile(file, copy)
         migrate(copy)
