@@ -10,6 +10,7 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.formats import community
 from adapters.formats.record.files import Files, find_scope, sign_files, write_record
 from adapters.program import highwater
+from adapters.program.backup_rotation import delete_old_backups, name_backup
 from adapters.program.counts import summarise_community
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
@@ -30,7 +31,7 @@ from bot.ports import Transaction
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.problems import Diagnosis
 from bot.votes.restoring import Restored, begin_epoch
-from store import DatabaseIsOlder, DatabaseUnusable, back_up
+from store import BackupRefused, DatabaseIsOlder, DatabaseUnusable, back_up
 from store.engine.copying import Progress
 
 SECRETARY_CODE = timedelta(hours=24)
@@ -119,6 +120,19 @@ class Maintenance:
             f"Wrote {file}: {sum(backup.rows.values())} rows as of {backup.made_at:%Y-%m-%d %H:%M:%S} UTC, "
             "read back and whole. It holds no keys of sealed votes."
         )
+
+    def rotate_backups(self, folder: Path, progress: Progress) -> str:
+        """Writes a backup into a folder. Only if that works, it deletes old ones there."""
+        now = Clock().now()
+        try:
+            folder.mkdir(mode=0o700, exist_ok=True)
+            written = self.backup(folder / name_backup(now), progress)
+            deleted = delete_old_backups(folder, now)
+        except OSError as error:
+            raise BackupRefused(
+                f"{folder} cannot be used as a folder for backups: {error.strerror}."
+            ) from None
+        return f"{written}\nOld backups deleted: {deleted}."
 
     def restore(self, file: Path, replace: bool, progress: Progress) -> str:
         from store.engine.restoring import restore_into  # noqa: PLC0415 - it knows both engines; a start needs one

@@ -15,6 +15,9 @@ if TYPE_CHECKING:
 
 FileArgument = Annotated[Path, typer.Argument(exists=True, dir_okay=False, readable=True)]
 ReplaceOption = Annotated[bool, typer.Option("--replace", help="Replace an existing database.")]
+RotateOption = Annotated[
+    bool, typer.Option("--rotate", help="FILE is a folder. Keep six hourly and seven daily backups there.")
+]
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
@@ -24,9 +27,10 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         typer.echo(program.migrate())
 
     @app.command()
-    def backup(file: Path) -> None:
+    def backup(file: Path, rotate: RotateOption = False) -> None:
         """Write a backup of the database to a new FILE, also while Plenary runs."""
-        typer.echo(program.backup(file, _make_progress()))
+        back_up = program.rotate_backups if rotate else program.backup
+        typer.echo(back_up(file, _make_progress()))
 
     @app.command()
     def restore(file: FileArgument, replace: ReplaceOption = False) -> None:

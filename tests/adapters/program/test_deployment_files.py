@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import configparser
-import os
 import re
-import shlex
 import shutil
 import subprocess
-import time
 from importlib.resources import files
 from pathlib import Path
 
@@ -49,25 +46,10 @@ def test_units_run_commands_that_there_are_and_hold_the_socket_of_the_service() 
     service, socket = unit("plenary.service"), unit("plenary.socket")
 
     assert service["Service"]["ExecStart"] == "/opt/plenary/.venv/bin/plenary serve"
-    assert "plenary backup" in unit("plenary-backup.service")["Service"]["ExecStart"]
+    assert "plenary backup --rotate /" in unit("plenary-backup.service")["Service"]["ExecStart"]
     assert {"serve", "backup"} <= commands()
     assert service["Unit"]["Requires"] == "plenary.socket"
     assert socket["Socket"]["ListenStream"] == "127.0.0.1:3978"
-
-
-def test_after_two_days_the_first_backup_of_each_day_is_kept(tmp_path: Path) -> None:
-    lines = (DEPLOY / "plenary-backup.service").read_text("utf-8").splitlines()
-    thins = next(line for line in lines if "sort" in line).partition("=")[2]
-    hours = [tmp_path / f"202612{day}T{hour}0000Z.plenary" for day in (17, 18, 21) for hour in (10, 11, 12)]
-    for copy in hours:
-        copy.touch()
-        changed_at = time.time() if "20261221" in copy.name else 0
-        os.utime(copy, (changed_at, changed_at))
-
-    own = thins.replace("%%", "%").replace("$$", "$").replace("/var/lib/plenary-backup", str(tmp_path))
-    subprocess.run(shlex.split(own), check=True)
-
-    assert sorted(tmp_path.iterdir()) == [hours[0], hours[3], *hours[6:]]
 
 
 def test_a_replica_differs_from_the_one_service_by_its_name_its_metrics_and_the_shared_socket() -> None:
