@@ -78,7 +78,7 @@ class Diagnosis:
     def as_text(self) -> str:
         """One line per problem."""
         lines = [f"{problem.what} {problem.remedy}" for problem in self.problems]
-        notes = [f"{note.what} {note.remedy}" for note in self.notes]
+        notes = [f"{note.what} {note.remedy}".rstrip() for note in self.notes]
         return "\n".join((*(lines or ["Everything works." if notes else "All is well."]), *notes))
 
     def as_checklist(self) -> str:

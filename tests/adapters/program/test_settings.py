@@ -236,3 +236,17 @@ def test_every_variable_is_on_the_page_about_settings() -> None:
     docs = ROOT / "docs"
     page = "".join((docs / name).read_text("utf-8") for name in ("settings.md", "slack.md", "teams.md"))
     assert [name for name in VARIABLES if f"`{name}`" not in page] == []
+
+
+def test_files_are_stored_only_with_a_quota() -> None:
+    assert read_settings({}).file_quota == 0
+    assert [read_settings({"PLENARY_FILE_QUOTA": text}).file_quota for text in ("500", "500 MB")] == [
+        500,
+        500,
+    ]
+
+
+@pytest.mark.parametrize("text", ["-1", "2 GB", "1.5", "true"])
+def test_a_quota_is_a_number_of_megabytes(text: str) -> None:
+    with pytest.raises(SettingsErrors, match="PLENARY_FILE_QUOTA: write a number of megabytes"):
+        read_settings({"PLENARY_FILE_QUOTA": text})

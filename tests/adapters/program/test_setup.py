@@ -56,8 +56,10 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     read = read_settings({"PLENARY_SETTINGS": str(file)})
     assert (read.community, read.secretaries) == ("logistics", ("web:sol@example.org",))
     assert (read.data / "plenary.sqlite").exists()
+    assert read.file_quota == 500
 
     _, again = run_setup(forker, tmp_path, SECRETARY, "--yes")
+    assert "quota" not in again  # a trial has no public URL
     assert "plenary invite-secretary NAME" in again  # the first link is shown only once
     _, elsewhere = run_setup(forker, tmp_path, SECRETARY, "--yes", "--file=other.toml")
     assert f"export PLENARY_SETTINGS={tmp_path}/other.toml; plenary serve" in elsewhere
@@ -108,6 +110,7 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
         assert operator.process.wait(PATIENCE) == 0
 
     assert settings(tmp_path) == {
+        "file_quota": "500",
         "data": f"{tmp_path}/data",
         "community": "steering",
         "secretaries": ["sol@example.org"],

@@ -1,0 +1,32 @@
+"""The checks of `plenary doctor` for members' files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from math import ceil
+
+from adapters.program.settings import Settings
+from adapters.text.addresses import is_local
+from bot.domain.files import MEGABYTE
+from bot.service.diagnosis.problems import Problem
+
+NEARLY_FULL = 0.9
+FILES_WITHOUT_URL = "files-url"
+
+
+def check_files(settings: Settings, stored_bytes: int) -> Iterator[Problem]:
+    quota = settings.file_quota
+    used = ceil(stored_bytes / MEGABYTE)
+    use = f"Members' files take {used} MB of the quota of {quota} MB."
+    if quota and stored_bytes >= NEARLY_FULL * quota * MEGABYTE:
+        remedy = "Raise PLENARY_FILE_QUOTA if the disk has room, or let a secretary remove files."
+        yield Problem("quota", "files", use, remedy)
+    elif quota and used:
+        yield Problem("files", "files", use, "")
+    elif used:
+        what = f"Members' files take {used} MB, and new files stay links."
+        yield Problem("files", "files", what, "To store them, set PLENARY_FILE_QUOTA.")
+
+    if quota and is_local(settings.url):
+        what = "There is a quota for files, but no public URL at which members could download them."
+        yield Problem("files-url", "files", what, "Set PLENARY_URL, or set PLENARY_FILE_QUOTA to 0.")
