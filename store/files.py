@@ -90,12 +90,15 @@ class Files(Subject):
         with self._sql.within(attachments, subject):
             self._sql.insert_if_new(attachments, subject=subject, file_id=file_id)
 
+    def detach(self, subject: str, file_id: int) -> None:
+        with self._sql.within(attachments, subject):
+            self._sql.execute(delete(attachments).filter_by(subject=subject, file_id=file_id))
+
     def delete_attached(self, subject: str) -> None:
         """Deletes the files of a subject, except those that another subject has too."""
         for file in self.list_attached(subject):
             self.lock(file.id)
-            with self._sql.within(attachments, subject):
-                self._sql.execute(delete(attachments).filter_by(subject=subject, file_id=file.id))
+            self.detach(subject, file.id)
             if not self.list_subjects(file.id):
                 self.delete(file.id)
 

@@ -52,6 +52,8 @@ class FileProblem(StrEnum):
     DISK_FULL = "disk-full"
     DOWNLOAD_FAILED = "download-failed"
     EXPIRED = "expired"
+    VOTE_OPENED = "vote-opened"
+    """its vote opened while it was still being downloaded"""
 
 
 @dataclass(frozen=True, slots=True)

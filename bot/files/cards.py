@@ -30,6 +30,7 @@ _REASONS = {
     FileProblem.DISK_FULL: gettext_noop("Not kept: {name}, because the server’s disk is almost full."),
     FileProblem.DOWNLOAD_FAILED: gettext_noop("Not kept: {name}, because the download failed."),
     FileProblem.EXPIRED: gettext_noop("Not kept: {name}, because it was not posted in time."),
+    FileProblem.VOTE_OPENED: gettext_noop("Not kept: {name}, because the vote opened before it arrived."),
 }
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.domain.files import StoredFile
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, Actor, is_allowed
+from bot.facts.agenda import was_on_agenda
 from bot.ports import Transaction
 from bot.votes.lookup import may_see
 
@@ -26,5 +27,6 @@ def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
         return update is not None and update.withdrawn_at is None
     if kind == Key.VOTE:
         vote = tx.votes.get(int(number))
-        return vote is not None and may_see(tx, actor, vote)
+        # The agenda and the briefing show everybody the background of a draft that was handed in.
+        return vote is not None and (may_see(tx, actor, vote) or was_on_agenda(tx, vote))
     return True

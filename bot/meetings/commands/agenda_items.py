@@ -24,6 +24,7 @@ from bot.facts.agenda import can_edit_agenda, list_agenda_items
 from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import wake_routine
+from bot.files.cards import offer_upload
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.cards.course import build_start_button
@@ -136,6 +137,7 @@ def item(ctx: Context) -> Reply:
         cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
         *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
+        offer_upload(Key.ITEM, proposed.id, l10n=ctx.l10n) if ctx.stores_files else None,
         ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 

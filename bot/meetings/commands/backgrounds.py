@@ -1,4 +1,4 @@
-"""Gives agenda items, votes and the briefing a paragraph of background and links to papers."""
+"""Gives agenda items, votes and the briefing a paragraph of background, links to papers, and files."""
 
 from __future__ import annotations
 
@@ -11,8 +11,10 @@ from bot.commands.forms import build_form, name_act, open_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
-from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background
+from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background, Paper
+from bot.domain.files import read_ids, split_extension
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, name_parameter
 from bot.domain.spelling import read_number
@@ -21,13 +23,15 @@ from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
+from bot.files.attaching import attach_offered_files, list_offered_files
+from bot.files.cards import name_file, offer_upload_to
 from bot.meetings.commands.agenda_items import add_item, refuse_closed
 from bot.meetings.item_choice import find_item
 from bot.meetings.meeting_choice import find_meeting, require_planned
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import gettext_noop
 from bot.requests import Reply
-from bot.views import Button, Form, Link, Strong, plain
+from bot.views import Button, Form, Link, Several, Strong, Style, Text, plain
 from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import authorise_vote, find_visible_vote
@@ -44,6 +48,8 @@ ACTIONS = (
 )
 SAVE = "save"
 """The field of the form that replaces text and papers, also with nothing."""
+REMOVE = "remove"
+"""The field of the form with the ids of the files to remove."""
 
 _NUMBER = Param("number", Takes.NUMBER, "Number", key=True)
 _TEXT = Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND)
@@ -53,7 +59,8 @@ _PAPERS = Param("papers", Takes.TEXT, "Papers", optional=True, hint="One per lin
 def _read_saved(ctx: Context) -> Saved:
     about, subject_id, _ = find_background_subject(ctx)
     stored = ctx.tx.backgrounds.get(about, subject_id)
-    return Saved({"text": stored.text, "papers": rules.write_papers(stored.papers)})
+    files = {REMOVE: ""} if stored.files else {}
+    return Saved({"text": stored.text, "papers": rules.write_papers(stored.papers), **files})
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -64,8 +71,23 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     text = replace(_TEXT, label=gettext_noop("A few words")) if about is About.MEETING else _TEXT
     shown = {**values, "about": about.value, "number": str(subject_id)}
     command = replace(ctx.command, params=(*keys, text, _PAPERS))
-    form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title),))
-    return replace(form, args=(*form.args, (SAVE, "yes")))
+    form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title), *_link_upload(ctx, about, subject_id)))
+    inputs = (*form.inputs, *_offer_removal(ctx, about, subject_id, values))
+    return replace(form, inputs=inputs, args=(*form.args, (SAVE, "yes")))
+
+
+def _link_upload(ctx: Context, about: About, subject_id: int) -> list[Text]:
+    """A link, because a form has no input for files, and a button would close it."""
+    upload = offer_upload_to(about.of(subject_id), ctx.l10n)
+    return [ctx.l10n.paragraph(Link(upload.label, f"{ctx.url}/{upload.page}"))] if ctx.stores_files else []
+
+
+def _offer_removal(ctx: Context, about: About, subject_id: int, values: Mapping[str, str]) -> list[Several]:
+    files = ctx.tx.backgrounds.get(about, subject_id).files
+    options = tuple((str(file.id), name_file(file, ctx.l10n)) for file in files if file.removed_at is None)
+    chosen = tuple(map(str, read_ids(values.get(REMOVE, ""))))
+    label = ctx.l10n.words("Files to remove")
+    return [Several(REMOVE, label, options, chosen, optional=True)] if options else []
 
 
 def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -98,6 +120,7 @@ def _require_changeable(ctx: Context) -> None:
     submit="Save the background",
     stored=_read_saved,
     form=_build_form,
+    takes_files=True,
     requires=_require_changeable,
 )
 def background(ctx: Context) -> Reply:
@@ -105,13 +128,17 @@ def background(ctx: Context) -> Reply:
     if SAVE in ctx.request.args.fields:
         with name_parameter("papers"):
             papers = rules.read_papers(ctx.text("papers"))
+        _remove_files(ctx, about, subject_id)
         return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
-    if not ctx.text("text"):
+    if not (ctx.text("text") or list_offered_files(ctx)):
         return Reply(open_form(ctx, ctx.words))
     stored = ctx.tx.backgrounds.get(about, subject_id)
     ctx.exact.update(about=about.value, number=str(subject_id))
-    text = ctx.l10n.prose(ctx.text("text"))
     name = ctx.l10n.paragraph(Strong(title))
+    if not ctx.text("text"):
+        ctx.propose(ctx.l10n.words("Save this background?"), name, yes=name_act(ctx.command, ctx.l10n))
+        return _save(ctx, about, subject_id, title, stored)
+    text = ctx.l10n.prose(ctx.text("text"))
     ctx.propose(ctx.l10n.words("Save this background?"), name, text, yes=name_act(ctx.command, ctx.l10n))
     if stored.text not in ("", ctx.text("text")):
         ctx.confirm(
@@ -123,6 +150,20 @@ def background(ctx: Context) -> Reply:
             yes=ctx.l10n.words("Replace the text"),
         )
     return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
+
+
+def _remove_files(ctx: Context, about: About, subject_id: int) -> None:
+    """Removes the files that the form names. A vote that this one repeats keeps its own."""
+    subject = about.of(subject_id)
+    for file_id in read_ids(ctx.request.args.fields.get(REMOVE, "")):
+        file = ctx.tx.files.lock(file_id)
+        subjects = ctx.tx.files.list_subjects(file_id)
+        if file is None or file.removed_at or subject not in subjects:
+            continue
+        if len(subjects) > 1:
+            ctx.tx.files.detach(subject, file_id)
+        else:
+            ctx.tx.files.remove(file_id, "")
 
 
 def find_background_subject(ctx: Context) -> tuple[About, int, str]:
@@ -168,16 +209,30 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
     return about, subject_id, name_item(ctx.tx, item, ctx.l10n)
 
 
-def _save(ctx: Context, about: About, subject_id: int, title: str, changed: Background) -> Reply:
+def _save(
+    ctx: Context, about: About, subject_id: int, title: str, changed: Background, note: Text | None = None
+) -> Reply:
     ctx.tx.backgrounds.set(about, subject_id, changed, ctx.member.id)
+    attach_offered_files(ctx, about.of(subject_id))
+    saved = ctx.tx.backgrounds.get(about, subject_id)
     return ctx.show(
         ctx.l10n.words("Background and papers saved"),
         ctx.l10n.paragraph(title),
-        *render_background(ctx.tx.backgrounds.get(about, subject_id), ctx.l10n, ctx.url),
-        ctx.muted("I keep only the links. Check that members can open them.") if changed.papers else None,
+        *render_background(saved, ctx.l10n, ctx.url),
+        _warn_of_links(ctx, saved),
+        note,
         _offer_way_back(ctx, about, subject_id),
+        offer_upload_to(about.of(subject_id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),
     )
+
+
+def _warn_of_links(ctx: Context, saved: Background) -> Text | None:
+    if not saved.papers:
+        return None
+    if saved.files:
+        return ctx.muted("Check that members can open the links to other sites.")
+    return ctx.muted("I keep only the links. Check that members can open them.")
 
 
 def _offer_way_back(ctx: Context, about: About, subject_id: int) -> Button:
@@ -201,11 +256,21 @@ def _list_places_for_paper(ctx: Context) -> list[tuple[str, str]]:
     return [("0", ctx.l10n.words("A new item")), *_list_own_items(ctx)]
 
 
+_PLACE = Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_places_for_paper)
+_LINK = Param("link", Takes.LINK, "Link", optional=True)
+_TITLE = Param("title", Takes.LINE, "Title", optional=True)
+
+
 def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     shown = dict(values)
     if read_number(values.get("item", "")):
         shown["item"] = str(find_item(ctx, values["item"], ctx.tx.meetings.next()).id)
-    return build_form(ctx, ctx.command, shown)
+    if not ctx.stores_files:
+        params = (_PLACE, replace(_LINK, optional=False), replace(_TITLE, optional=False))
+    else:
+        hint = gettext_noop("Leave it empty if your paper is a file.")
+        params = (_PLACE, replace(_LINK, hint=hint), _TITLE)
+    return build_form(ctx, replace(ctx.command, params=params), shown)
 
 
 def _require_next_meeting(ctx: Context) -> None:
@@ -218,35 +283,57 @@ def _require_next_meeting(ctx: Context) -> None:
     *ACTIONS,
     summary="Hand in a paper for the next meeting",
     example="paper https://files.example.org/customs.pdf “Customs delays”",
-    params=(
-        Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_places_for_paper),
-        Param("link", Takes.WORD, "Link"),
-        Param("title", Takes.LINE, "Title"),
-    ),
+    params=(_PLACE, _LINK, _TITLE),
     title="Hand in a paper",
     submit="Hand in the paper",
     form=_build_paper_form,
+    takes_files=True,
     requires=_require_next_meeting,
 )
 def paper(ctx: Context) -> Reply:
-    """Adds a paper to an item, or proposes an item for it."""
+    """Adds a link or files to an item, or proposes an item for them."""
     meeting = require_planned(ctx.tx.meetings.next())
     with name_parameter("link"):
-        handed_in = rules.check_paper(ctx.text("title"), ctx.text("link"))
-    if ctx.number("item"):
-        item = find_item(ctx, ctx.text("item"), meeting)
-        ctx.exact["item"] = str(item.id)
-    else:
-        item = add_item(ctx, meeting, check_item_title(handed_in.title), ItemKind.INFORMATION)
+        linked = rules.check_paper(ctx.text("title"), ctx.text("link"))
+    files = list_offered_files(ctx)
+    if not _is_paper_complete(ctx, linked):
+        return Reply(open_form(ctx, ctx.words))
+    file_title = split_extension(files[0].name)[0] if files else ""
+    item = _find_place(ctx, meeting, linked.title or file_title)
     about, subject_id, title = _check_item(ctx, item)
     if item.state is ItemState.PROPOSED:
         title = ctx.l10n.words("{title} (proposed for the agenda)", title=title)
     stored = ctx.tx.backgrounds.get(about, subject_id)
-    papers = rules.check_papers((*stored.papers, handed_in))
+    papers = rules.check_papers((*stored.papers, linked)) if linked.url else stored.papers
     ctx.propose(
         ctx.l10n.words("Hand in this paper for {meeting}?", meeting=meeting),
-        ctx.l10n.paragraph(Strong(handed_in.name), " ", Link(handed_in.url, handed_in.url)),
+        ctx.l10n.paragraph(Strong(linked.name), " ", Link(linked.url, linked.url)) if linked.url else None,
         ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
         yes=name_act(ctx.command, ctx.l10n),
     )
-    return _save(ctx, about, subject_id, title, replace(stored, papers=papers))
+    is_title_unused = bool(linked.title and ctx.number("item") and not linked.url)
+    note = (
+        ctx.muted("A file is shown with its own name, so I left out the title.") if is_title_unused else None
+    )
+    if linked.url or files:
+        return _save(ctx, about, subject_id, title, replace(stored, papers=papers), note)
+    upload = replace(offer_upload_to(about.of(subject_id), ctx.l10n), style=Style.PRIMARY)
+    return ctx.show(ctx.l10n.words("Now add your file"), ctx.l10n.paragraph(title), note, upload)
+
+
+def _is_paper_complete(ctx: Context, linked: Paper) -> bool:
+    """A link needs a title. A form may come without link and files, because the upload follows it."""
+    is_form = bool(ctx.request.args.fields)
+    if linked.url:
+        return bool(linked.title) or is_form
+    return bool(list_offered_files(ctx)) or (is_form and ctx.stores_files)
+
+
+def _find_place(ctx: Context, meeting: Meeting, title: str) -> Item:
+    """The item that the sender has chosen, or a new one with this title."""
+    if not ctx.number("item"):
+        with name_parameter("title"):
+            return add_item(ctx, meeting, check_item_title(title), ItemKind.INFORMATION)
+    item = find_item(ctx, ctx.text("item"), meeting)
+    ctx.exact["item"] = str(item.id)
+    return item

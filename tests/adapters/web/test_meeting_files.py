@@ -85,6 +85,7 @@ def read_word_file(browser: Browser, path: str) -> str:
 @pytest.mark.parametrize(
     ("page", "document", "first"),
     [
+        (f"/meetings/{COMING}/briefing", f"/meetings/{COMING}/briefing", 6),
         (f"/notes/{HELD}", f"/notes/{HELD}/members.en", 1),
     ],
 )
