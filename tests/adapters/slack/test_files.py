@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from adapters.program.metrics import count_messages
 from bot.domain.files import FileProblem
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
@@ -123,10 +122,8 @@ def test_a_stub_that_slack_did_not_describe_is_looked_up_for_its_download(here: 
         assert messenger.download(T1, download.source) == CONTENT
 
 
-def test_a_file_is_downloaded_through_the_metrics(slack: FakeSlack, messenger: BlockingMessenger) -> None:
-    counted = BlockingMessenger(count_messages({T1: messenger.real})[T1], messenger.loop)
-
-    assert counted.download(T1, describe(upload(slack, "état des stocks.txt")).source) == CONTENT
+def test_a_file_is_downloaded_with_the_token(slack: FakeSlack, messenger: BlockingMessenger) -> None:
+    assert messenger.download(T1, describe(upload(slack, "état des stocks.txt")).source) == CONTENT
 
 
 def test_the_sign_in_page_is_not_taken_for_the_file() -> None:
