@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from aiohttp import ClientError, ClientResponse, ClientSession, ClientTimeout
 from yarl import URL
 
-from adapters.chat.http_client import CONNECT_SECONDS, TOTAL_SECONDS, explain_outage
+from adapters.chat.http_client import explain_outage
 from bot.domain.files import KILOBYTE, LARGEST_FILE, FileProblem
 from bot.domain.prose import Run
 from bot.ports import Deferred, Uncertain
@@ -21,6 +21,8 @@ log = logging.getLogger("plenary.downloads")
 
 LONGEST_DOWNLOAD = 90.0
 """Seconds for one attempt, with all its redirects."""
+LONGEST_SILENCE = 15.0
+"""Seconds to wait for a connection, or for the next bytes."""
 MOST_REDIRECTS = 5
 PAUSE_SECONDS = 5.0
 PIECE = 64 * KILOBYTE
@@ -101,7 +103,7 @@ async def _request_file(session: ClientSession, url: URL, hosts: FileHosts, seco
     headers = {"Accept-Encoding": "identity"}
     if hosts.gets_token(url):
         headers["Authorization"] = f"Bearer {hosts.token}"
-    timeout = ClientTimeout(total=seconds, sock_connect=CONNECT_SECONDS, sock_read=TOTAL_SECONDS)
+    timeout = ClientTimeout(total=seconds, sock_connect=LONGEST_SILENCE, sock_read=LONGEST_SILENCE)
     return await session.get(url, headers=headers, timeout=timeout, allow_redirects=False)
 
 
