@@ -52,7 +52,9 @@ def attach_files(ctx: Context) -> Reply:
             "Your message reached me without its attachments.",
             remedy="To share a file, put its link in the text.",
         )
-    return ctx.show(ctx.l10n.words("Done"))
+    reply = ctx.show(ctx.l10n.words("Your files arrived after your message"))
+    is_posted = any(ctx.tx.files.list_subjects(file.id) for file in stored)
+    return reply.as_step() if stored and not is_posted else reply  # they wait with their preview
 
 
 @router.command(
@@ -127,6 +129,8 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
     if remark and remark.stands:
         links = tuple(Run(file.name or file.link, url=file.link) for file in added)
         _change_remark(ctx, remark, add_files(change(remark.markdown), links))
+        for file in () if has_changed else added:
+            ctx.tx.files.delete(file.id)
         has_changed = True
     return has_changed
 
