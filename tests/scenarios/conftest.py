@@ -127,7 +127,7 @@ def town(
             if getattr(request.module, "REAL", False)
             else ForkedServer(folder, url, given, CLOCKED, forker=forker)
         )
-        if "PLENARY_SMTP_URL" in given:
+        if "PLENARY_SMTP_URL" in given or "PLENARY_FILE_QUOTA" in given:
             server.settings = {**given, "PLENARY_URL": server.url}
         with found_town(server, slack, teams) as town:
             yield town
