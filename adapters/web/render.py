@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import count, takewhile
 from typing import Any, assert_never
+from urllib.parse import urlsplit
 
 from jinja2 import Environment
 from jinja2.filters import do_mark_safe
@@ -179,6 +180,8 @@ class Renderer:
 
     def _render_element(self, element: views.Element, level: int) -> str:
         match element:
+            case views.Text(picture=views.Picture(link=link)):
+                return self._call("picture", name=link.text, url=self._find_own_path(link.url))
             case views.Text(spans=spans, language=language, style=style):
                 name = "heading" if style in (views.Style.HEADING, views.Style.SUBHEADING) else "paragraph"
                 level = min(level + (style is views.Style.SUBHEADING), DEEPEST)
@@ -248,6 +251,10 @@ class Renderer:
 
     def _find_address(self, button: views.Button) -> str:
         return button.url or (button.page and f"{self._root}/{button.page}")
+
+    def _find_own_path(self, url: str) -> str:
+        """A page may only load pictures from the host under which it was opened."""
+        return f"{self._root}{url}" if url.startswith("/") else urlsplit(url).path
 
     def fill(self) -> str:
         """The class of a filled button for the first one that asks, because a page has only one."""

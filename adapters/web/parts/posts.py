@@ -16,7 +16,7 @@ from bot.domain.votes.remarks import Remark
 from bot.groups.cards import updates as cards
 from bot.groups.cards.update_lists import fit_content
 from bot.ports import Transaction
-from bot.views import Element, Prose, Text, plain
+from bot.views import Element, Link, Prose, Text, plain
 from bot.votes.cards.remarks import render_buttons, render_text
 
 PAGE = 6
@@ -27,7 +27,7 @@ AROUND_POST = 2000
 AROUND_REPLY = 350
 """Bytes for an update's author and buttons, and for a reply's author or one of its buttons."""
 MARKUP = 60
-"""Bytes for the tags of a paragraph."""
+"""Bytes for the tags of a paragraph, a link or a picture."""
 LATEST_REPLIES = 3
 REPLY_ROOM = 1500
 """How many replies a list shows below an update, and the bytes of each."""
@@ -114,9 +114,14 @@ def describe_reply(
 
 def weigh_html(content: Iterable[Element]) -> int:
     """About how many bytes a page needs for the texts among these elements."""
-    texts = (part for part in content if isinstance(part, Prose | Text))
-    written = (render_prose(text) if isinstance(text, Prose) else plain(text.spans) for text in texts)
-    return sum(MARKUP + len(html.encode()) for html in written)
+    return sum(_weigh_text(part) for part in content if isinstance(part, Prose | Text))
+
+
+def _weigh_text(text: Prose | Text) -> int:
+    if isinstance(text, Prose):
+        return MARKUP + len(render_prose(text).encode())
+    links = sum(MARKUP + len(span.url) for span in text.spans if isinstance(span, Link))
+    return MARKUP + links + len(plain(text.spans).encode())
 
 
 def format_age(at: datetime, now: datetime, visit: Visit) -> str:

@@ -27,6 +27,7 @@ from bot.views import (
     Moment,
     OptionRows,
     Person,
+    Picture,
     Ranking,
     Several,
     Span,
@@ -261,3 +262,14 @@ def test_a_single_checkbox_has_no_heading_that_repeats_its_label(label: str, hea
 
     assert page.text.count("Secret") == len(page.of("label")) == 1
     assert len(page.of("legend")) == headings
+
+
+@pytest.mark.parametrize("url", ["/files/7", "https://plenary.example.org/groups/files/7"])
+def test_every_picture_is_loaded_lazily_from_the_members_url_on_the_pages_own_host(url: str) -> None:
+    link = Link('"><b>tents.jpg', url)
+    line = Text((link,), "en", picture=Picture("https://plenary.example.org/pictures/secret", link))
+
+    page = written(Card("Title", (line, line), "en"), root="/groups")
+
+    assert page.of("img") == [{"src": "/groups/files/7", "alt": link.text, "loading": "lazy"}] * 2
+    assert [given["href"] for given in page.of("a")] == ["/groups/files/7"] * 2
