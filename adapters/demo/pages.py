@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
-from urllib.parse import urlencode
+from urllib.parse import urlencode, urlsplit
 
 import orjson
 from starlette.requests import Request as HttpRequest
@@ -115,7 +115,7 @@ class Demo:
 
         return await site.page(
             visit, template, people=PEOPLE, time=write_time, number_chat=number_chat,
-            markdown=teams.read_markdown, editable=slack.write_editable, **content,
+            markdown=teams.read_markdown, editable=slack.write_editable, split_url=urlsplit, **content,
         )  # fmt: skip
 
     async def _press(self, site: Site, request: HttpRequest) -> Response:
