@@ -54,6 +54,9 @@ class Files(Subject):
         row = self._sql.lock_rows(select(files).where(files.c.id == file_id)).first()
         return None if row is None else read_file(row)
 
+    def find_by_secret(self, secret: str) -> StoredFile | None:
+        return self._first(read_file, select(files).where(files.c.secret == secret))
+
     def list_by_ids(self, file_ids: Iterable[int]) -> list[StoredFile]:
         return [file for file in map(self.get, file_ids) if file]
 

@@ -11,10 +11,11 @@ from datetime import UTC, datetime
 FIELDS = ("reference", "command", "duty", "timer", "reason", "setting", "address", "version")
 _SECRET = re.compile(
     r"xox[a-z]-[\w-]+|xapp-[\w-]+|Bearer\s+\S+|eyJ[\w-]+\.[\w-]+\.[\w-]*"
-    r"|(?<=://)[^\s/@]*:[^\s/@]+(?=@)|(?<=secret=)[^\s&\"]+|(?<=password=)[^\s&\"]+",
+    r"|(?<=://)[^\s/@]*:[^\s/@]+(?=@)|(?<=secret=)[^\s&\"]+|(?<=password=)[^\s&\"]+"
+    r"|(?<=/pictures/)[0-9a-f]{16,}",
     re.IGNORECASE,
 )
-"""Tokens of the platforms, and passwords in addresses, forms and connection strings."""
+"""Tokens of the platforms, passwords in addresses, forms and connection strings, and secrets of pictures."""
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 """With these characters, somebody's text could imitate a line or control the terminal."""
 

@@ -184,6 +184,11 @@ class Settings(BaseModel):
         return tuple(key for part in self.secret_key.get_secret_value().split(",") if (key := part.strip()))
 
     @property
+    def stores_files(self) -> bool:
+        """Without a URL, nobody could download them."""
+        return bool(self.file_quota and self.url)
+
+    @property
     def mails(self) -> bool:
         return bool(self.smtp_url.get_secret_value())
 

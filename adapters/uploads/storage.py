@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import errno
 import logging
+import math
 import os
 import secrets
 import shutil
@@ -24,6 +25,7 @@ from bot.ports.files import Content, FileNotKept
 from bot.sending import RetryingStore
 
 CHUNK = 256 * KILOBYTE
+"""Reading a part of a file relies on this size, so it cannot change without a migration."""
 LEAST_FREE = 500 * MEGABYTE
 """Disk space that files leave for ballots and everything else."""
 
@@ -71,15 +73,13 @@ class DatabaseFiles:
                 async with self._writing:
                     await self._write(inspected, spool)
 
-    async def read(self, file: StoredFile) -> Content:
-        """The content of a kept file. Raises `FileGone` if it is removed before its end."""
-        left = file.size
-        number = 0
-        while left > 0:
+    async def read(self, file: StoredFile, part: range | None = None) -> Content:
+        """The content of a kept file, or a part of it. Raises `FileGone` if it is removed on the way."""
+        part = range(file.size) if part is None else part
+        for number in range(part.start // CHUNK, math.ceil(part.stop / CHUNK)):
             chunk = await self._retrying.read(partial(_read_chunk, file=file, number=number))
-            left -= len(chunk)
-            number += 1
-            yield chunk
+            offset = number * CHUNK
+            yield chunk[max(part.start - offset, 0) : part.stop - offset]
 
     async def discard_abandoned(self) -> None:
         """Deletes the chunks that a killed process has left."""

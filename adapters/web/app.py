@@ -13,11 +13,13 @@ from adapters.chat.asgi import App
 from adapters.chat.installing import Installing
 from adapters.chat.rate_limits import Limits
 from adapters.encryption.signer import Signer
+from adapters.uploads.storage import DatabaseFiles
 from adapters.web import calendars, language, live_updates, submissions
-from adapters.web.api.routes import mount_api
+from adapters.web.api.routes import Api, mount_api
 from adapters.web.live_updates import Hub
 from adapters.web.middleware import Compressed, Guard
 from adapters.web.pages import (
+    add_file,
     agenda_editor,
     answer,
     board,
@@ -27,6 +29,7 @@ from adapters.web.pages import (
     desk,
     draft,
     fewer_mails,
+    files,
     group,
     group_about,
     group_list,
@@ -64,7 +67,7 @@ PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
     profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk, agenda_editor,
-    group_about, group_people,
+    group_about, group_people, add_file,
 )  # fmt: skip
 """The modules with `routes(site)`. The first route that matches a request gets it."""
 FOR_EVER = "public, max-age=31536000, immutable"
@@ -75,6 +78,7 @@ class WebApp:
 
     `url` is the address that members use; if it starts with https, cookies only work there. `board_for` says
     who can see the board, and `mails` whether we can send links to sign in.
+    Without `stores_files`, pages offer no uploads, but earlier files can still be downloaded.
     """
 
     def __init__(
@@ -91,6 +95,8 @@ class WebApp:
         installs: Installing | None = None,
         signer: Signer | None = None,
         find_refused: FindRefused,
+        storage: DatabaseFiles | None = None,
+        stores_files: bool = False,
     ) -> None:
         self._hub = Hub()
         retrying_store = RetryingPageStore(store)
@@ -106,11 +112,15 @@ class WebApp:
             mails=mails,
             signer=signer or Signer.temporary(),
             find_refused=find_refused,
+            files=storage or DatabaseFiles(store, quota=0),
+            stores_files=stores_files,
         )
+        api = Api(site)
         routes = [
             *(demo.routes(site) if demo else ()),
-            mount_api(site),
+            mount_api(api),
             *(route for page in PAGES for route in page.routes(site)),
+            *files.routes(site, api),
             *live_updates.routes(site, self._hub),
             _route_assets(site),
             *(slack_install.routes(site, installs) if installs else ()),

@@ -28,14 +28,18 @@ def name_file(title: str, ending: str) -> str:
     return f"{beginning.rstrip('-')}-{ending}"
 
 
-def attach_file(content: bytes | memoryview, media: str, name: str) -> Response:
+def write_disposition(name: str, kind: str = "attachment") -> str:
     """Programs that only read ASCII names get one without accents and other scripts (RFC 6266)."""
     unaccented = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode()
     simple = "-".join(re.findall(r"[\w.]+", unaccented)).lstrip(".")
     whole = "" if name == simple else f"; filename*=UTF-8''{quote(name)}"
+    return f'{kind}; filename="{simple}"{whole}'
+
+
+def attach_file(content: bytes | memoryview, media: str, name: str) -> Response:
     headers = {
         "content-type": media,
-        "content-disposition": f'attachment; filename="{simple}"{whole}',
+        "content-disposition": write_disposition(name),
         "cache-control": "no-store",
     }
     return Response(content, 200, headers)

@@ -26,6 +26,7 @@ HEADERS = (
     (b"cross-origin-resource-policy", b"same-origin"),
 )
 _ONLY_DONE = re.compile(rf"({DONE}=[\w-]+)?".encode())
+_FILE = re.compile(r"(/api/v1)?/files/[0-9]+")
 
 
 class Compressed:
@@ -34,6 +35,8 @@ class Compressed:
     Answers to addresses with a query stay uncompressed. Such a page can repeat words chosen by an attacker,
     and its compressed size would reveal whether they also occur elsewhere on the page (BREACH). The name of
     an answer is never repeated.
+
+    Members' files stay uncompressed too, so that browsers know their length and can continue a download.
     """
 
     def __init__(self, app: App) -> None:
@@ -41,12 +44,13 @@ class Compressed:
         self._compressing = GZipMiddleware(app, compresslevel=6)  # 9 takes much longer and saves little
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        app = self._compressing if _ONLY_DONE.fullmatch(scope.get("query_string", b"")) else self._app
+        is_safe = _ONLY_DONE.fullmatch(scope.get("query_string", b""))
+        app = self._compressing if is_safe and not _FILE.fullmatch(scope.get("path", "")) else self._app
         await app(scope, receive, send)
 
 
 class Guard:
-    """Adds security headers to every answer, and answers if `app` fails before it has sent anything."""
+    """Adds the security headers that an answer lacks, and answers if `app` fails before it sends anything."""
 
     def __init__(self, app: App) -> None:
         self._app = app
@@ -58,7 +62,9 @@ class Guard:
             nonlocal begun
             if message["type"] == "http.response.start":
                 begun = True
-                message["headers"] = [*message.get("headers", ()), *HEADERS]
+                given = dict(message.get("headers", ()))
+                missing = (header for header in HEADERS if header[0] not in given)
+                message["headers"] = [*message.get("headers", ()), *missing]
             await send(message)
 
         try:

@@ -24,6 +24,8 @@ from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_near
 from adapters.web.live_parts import name_parts
 from bot import views
+from bot.files.cards import offer_upload_to
+from bot.home.commands.files import ADD_FILE
 from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_look
 
@@ -275,6 +277,15 @@ class Renderer:
             "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
             keys=self.keys, root=self._root, form_id=self._form_id,
         )  # fmt: skip
+
+    def upload(self, subject: str, style: str = "") -> str:
+        """Renders *Add a file* for a subject such as "update:12", unless the reader would be refused."""
+        button = views.Button("", ADD_FILE, (subject,))
+        if self.keys is None or ADD_FILE in self.unused or button in self.refused:
+            return ""
+        self.offered.add(button)
+        link = offer_upload_to(subject, self._reader.l10n)
+        return self._call("link_button", label=link.label, url=self._find_address(link), style=style)
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:
         """Wraps a template's own inputs in a form: `{% call(typed) html.send("update", group=slug) %}`.

@@ -71,6 +71,7 @@ class Visit:
     """whether the community tells endorsed work from shared work"""
     unused: frozenset[str] = frozenset()
     """the commands for which no page has a button; see `bot.facts.usage`"""
+    stores_files: bool = False
     now: datetime | None = None
     back: str = ""
     """the address to which the page's buttons lead back"""

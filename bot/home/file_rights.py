@@ -5,7 +5,8 @@ from __future__ import annotations
 from bot.domain.files import StoredFile
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, Actor, is_allowed
-from bot.facts.agenda import was_on_agenda
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.ports import Transaction
 from bot.votes.lookup import may_see
 
@@ -20,13 +21,39 @@ def may_read_file(tx: Transaction, actor: Actor, file: StoredFile) -> bool:
     return any(_may_read_subject(tx, actor, subject) for subject in subjects)
 
 
+def may_all_members_read(tx: Transaction, file: StoredFile) -> bool:
+    """Whether members without an office may, and therefore a token `as members`."""
+    return any(_is_for_all_members(tx, subject) for subject in tx.files.list_subjects(file.id))
+
+
+def is_posted(tx: Transaction, file: StoredFile) -> bool:
+    """Whether it is attached to something that has not been withdrawn."""
+    return any(not _is_withdrawn(tx, subject) for subject in tx.files.list_subjects(file.id))
+
+
 def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
+    draft = _find_draft(tx, subject)
+    return _is_for_all_members(tx, subject) or (draft is not None and may_see(tx, actor, draft))
+
+
+def _is_for_all_members(tx: Transaction, subject: str) -> bool:
+    """The briefing shows the background of a draft that is on the agenda."""
+    draft = _find_draft(tx, subject)
+    return was_on_agenda(tx, draft) if draft else not _is_withdrawn(tx, subject)
+
+
+def _find_draft(tx: Transaction, subject: str) -> Vote | None:
+    kind, number = split_key(subject)
+    vote = tx.votes.get(int(number)) if kind == Key.VOTE else None
+    return vote if vote and vote.state is VoteState.DRAFT else None
+
+
+def _is_withdrawn(tx: Transaction, subject: str) -> bool:
     kind, number = split_key(subject)
     if kind == Key.UPDATE:
         update = tx.updates.get(int(number))
-        return update is not None and update.withdrawn_at is None
+        return update is None or update.withdrawn_at is not None
     if kind == Key.VOTE:
         vote = tx.votes.get(int(number))
-        # The agenda and the briefing show everybody the background of a draft that was handed in.
-        return vote is not None and (may_see(tx, actor, vote) or was_on_agenda(tx, vote))
-    return True
+        return vote is None or was_discarded_unseen(tx, vote)
+    return False

@@ -253,6 +253,31 @@ MINUTES = (
     page("/notes/{published}/2/members.en.pdf", "Spring meeting", CONFIRMED),
 )
 
+ENDED_TOKENS = only("leavers-token", "revoked-token", "expired-token")
+PUBLIC_FILE_READERS = CONFIRMED | MEMBERS_TOKEN | (BOARD_READERS - ENDED_TOKENS)
+
+FILES = (
+    page("/files/{file}", c.FILE, CONFIRMED | MEMBERS_TOKEN),
+    page("/files/{file}/download", c.FILE_NAME, CONFIRMED),
+    page("/files/{shared_file}", c.SHARED_FILE, CONFIRMED | MEMBERS_TOKEN),
+    page("/files/{endorsed_file}", c.ENDORSED_FILE, PUBLIC_FILE_READERS),
+    page("/files/{endorsed_file}/download", "handbook.pdf", CONFIRMED | BOARD_READERS),
+    page("/files/{drafts_file}", c.DRAFTS_FILE, LEAD),
+    page("/files/{agendas_file}", "A motion", CONFIRMED | MEMBERS_TOKEN),
+    page("/files/{unposted_file}", "Unposted", LEAD),
+    page("/files/{removed_file}", "(Removed)", NOBODY),
+    page("/pictures/{picture}", "PNG", EVERYBODY),
+    page("/pictures/{unposted_picture}", "PNG", NOBODY),
+    page("/files/add/update-{update}", c.FILE_NAME, CONFIRMED),
+    part("/files/add/update-{update}", 'type="file"', only("group-member")),
+    part("/files/add/update-{update}", '"remove file"', SECRETARY),
+    page("/files/add/vote-{leads_draft}", c.DRAFTS_FILE_NAME, LEAD),
+    part("/files/add/item-{item}", 'type="file"', SECRETARY),
+    upload("/files/add/update-{update}", "tents,40\n", "Kept: list.csv", only("group-member")),
+    upload("/files/add/meeting-{next}", "tents,40\n", "Kept: list.csv", SECRETARY),
+    part("/updates/{update}", "/files/add/", only("group-member") | SECRETARY),
+)
+
 CALENDARS = (
     page("/calendar/meetings.ics", c.MEETING, UNLESS_OFF),
     part("/calendar/meetings.ics", c.MEETING_LINK, NOBODY),
@@ -297,6 +322,14 @@ API = (
     page("/api/v1/updates/{hidden_update}", c.HIDDEN_UPDATE, NOBODY),
     part("/api/v1/reports", c.REPORT, MEMBERS_TOKEN),
     page("/api/v1/reports/{report}", c.REPORT, MEMBERS_TOKEN),
+    part("/api/v1/updates/{update}", c.FILE_NAME, MEMBERS_TOKEN),
+    page("/api/v1/files/{file}", c.FILE, MEMBERS_TOKEN),
+    page("/api/v1/files/{drafts_file}", c.DRAFTS_FILE, NOBODY),
+    page("/api/v1/files/{unposted_file}", "Unposted", NOBODY),
+    page("/api/v1/files/{endorsed_file}", c.ENDORSED_FILE, MEMBERS_TOKEN | (ANY_TOKEN & IF_PUBLIC)),
+    part("/api/v1/outputs", "handbook.pdf", MEMBERS_TOKEN | (ANY_TOKEN & IF_PUBLIC)),
+    page("/api/v1/outputs/{endorsed_output}", "handbook.pdf", MEMBERS_TOKEN | (ANY_TOKEN & IF_PUBLIC)),
+    page("/api/v1/outputs/{shared_output}", c.SHARED_FILE_NAME, MEMBERS_TOKEN),
     part("/api/v1/calls", c.CALL_LINK, MEMBERS_TOKEN),
     page("/api/v1/calls/{call}", c.CALL_LINK, MEMBERS_TOKEN),
 )
@@ -312,6 +345,7 @@ ROWS = (
     *RECORD,
     *MEETINGS,
     *MINUTES,
+    *FILES,
     *CALENDARS,
     *API,
 )
@@ -330,7 +364,14 @@ SECRETS = {
     c.COMMENT: CONFIRMED,
     c.LEADS_DRAFT: LEAD,
     c.DISCARDED_DRAFT: LEAD,
-    c.SHARED_OUTPUT: CONFIRMED,
+    c.SHARED_OUTPUT: MEMBERS,
+    c.FILE_NAME: MEMBERS,
+    c.FILE: MEMBERS,
+    c.SHARED_FILE_NAME: MEMBERS,
+    c.SHARED_FILE: MEMBERS,
+    c.DRAFTS_FILE_NAME: LEAD,
+    c.DRAFTS_FILE: LEAD,
+    c.REMOVAL: CONFIRMED,
     c.AGENDA_ITEM: CONFIRMED,
     c.DRAFT_MINUTES: MEMBERS,
     c.UPDATE: MEMBERS,

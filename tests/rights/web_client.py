@@ -23,13 +23,16 @@ from adapters.demo import Demo
 from adapters.encryption.vault import Vault
 from adapters.program.readiness import Readiness
 from adapters.program.server import Front
+from adapters.uploads.storage import DatabaseFiles
 from adapters.web import session
 from adapters.web.app import WebApp
 from adapters.web.site import BoardFor
 from bot.domain.people.people import Platform
+from bot.files.downloads import FileDownloader
 from bot.sending.buckets import Rate
 from bot.service.dispatch import Dispatcher
 from store.engine.inline import InlineStore
+from tests.adapters.web.uploading import QUOTA
 from tests.rights.readers import BOARDS
 from tests.rights.web_world import Credentials
 from tests.rigs.office import REGISTRY, WORDS, Office
@@ -72,8 +75,12 @@ class Outcome:
 
 
 def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebApp:
-    """The web with all its optional routes: for links by mail, and for installing the app in Slack."""
-    dispatch = Dispatcher(office.store, office.seals, REGISTRY, WORDS, URL, lambda: None, mails=True)
+    """The web with files and all optional routes: for links by mail, and for installing the app in Slack."""
+    storage = DatabaseFiles(office.store, QUOTA)
+    downloader = FileDownloader(office.store, storage, lambda _: None)
+    dispatch = Dispatcher(
+        office.store, office.seals, REGISTRY, WORDS, URL, lambda: None, mails=True, downloader=downloader
+    )
     slack = Mock(Installer)
     slack.page.return_value = "https://slack.example.org/agree"
     installing = Installing(office.store, Vault(["secret"]), WORDS, {Platform.SLACK: slack}, {})
@@ -89,6 +96,8 @@ def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebA
         installs=installing,
         signer=office.seals.signer,
         find_refused=office.find_refused,
+        storage=storage,
+        stores_files=True,
     )
 
 

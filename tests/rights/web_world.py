@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from unittest.mock import Mock
@@ -13,6 +14,7 @@ from adapters.web.session import Session
 from adapters.web.stored_answers import Answer, keep_answer
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
+from bot.domain.files import StoredFile
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Member, Platform
 from bot.domain.votes.votes import VoteState
@@ -21,9 +23,11 @@ from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
 from bot.requests import Hints, Reply, split_command
+from tests.adapters.web.uploading import keep_file
 from tests.rights import contents
 from tests.rigs.finding import find_in
 from tests.rigs.office import WORDS, Office, add_delegate, add_person, find_group
+from tests.rigs.sample_files import make_pdf, make_png
 
 NAMES = {
     "unconfirmed": "Uma Novak",
@@ -75,6 +79,7 @@ class WebWorld:
         self._hold_meeting_without_minutes()
         self._prepare_next_meeting()
         self._work_in_group()
+        self._add_files()
         self._give_tokens()
         self.office.ticks()  # writes the ballots into the record
         self._let_somebody_leave()
@@ -207,6 +212,30 @@ class WebWorld:
         self._draft_vote("leads_draft", "lead", f"training “{contents.LEADS_DRAFT}?”")
         self._draft_vote("orphaned_draft", "left", f"training “{contents.ORPHANED_DRAFT}?”")
         self._say("unconfirmed", f"contact {contents.QUESTION_TO_SECRETARIAT}?")
+
+    def _add_files(self) -> None:
+        update = f"update:{self.places['update']}"
+        for place, subject, name, text in (
+            ("file", update, contents.FILE_NAME, contents.FILE),
+            ("removed_file", update, "removed.pdf", "Removed"),
+            (
+                "drafts_file",
+                f"vote:{self.places['leads_draft']}",
+                contents.DRAFTS_FILE_NAME,
+                contents.DRAFTS_FILE,
+            ),
+            ("agendas_file", f"vote:{self.places['handed_in_draft']}", "motion.pdf", "A motion"),
+            ("shared_file", "output:2:1", contents.SHARED_FILE_NAME, contents.SHARED_FILE),
+            ("endorsed_file", "output:1:1", "handbook.pdf", contents.ENDORSED_FILE),
+            ("unposted_file", "", "unposted.pdf", "Unposted"),
+        ):
+            self.places[place] = str(self._keep_file(subject, name, make_pdf(text)).id)
+        self.places["picture"] = self._keep_file(update, "tents.png", make_png()).secret
+        self.places["unposted_picture"] = self._keep_file("", "tents.png", make_png()).secret
+        self._say("secretary", f"remove file {self.places['removed_file']} {contents.REMOVAL}.")
+
+    def _keep_file(self, subject: str, name: str, content: bytes) -> StoredFile:
+        return asyncio.run(keep_file(self.office.store, subject, name, content, NAMES["lead"]))
 
     def _keep_report_draft(self) -> None:
         fields = {

@@ -10,10 +10,13 @@ from adapters.web.public import is_for_all, is_settled
 from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
+from bot.domain.files import StoredFile
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.groups.memberships import find_represented
+from bot.domain.groups.outputs import Output, OutputVersion
 from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
@@ -24,6 +27,7 @@ from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
+from bot.home.file_rights import may_all_members_read
 from bot.phrases import Localizer, Localizers, gettext_noop
 from bot.ports import Transaction
 
@@ -44,6 +48,7 @@ class Reader:
     localizers: Localizers
     url: str
     sees: TokenScope
+    has_public_board: bool
 
     @property
     def is_member(self) -> bool:
@@ -53,6 +58,11 @@ class Reader:
     def may_see(self, vote: Vote) -> bool:
         """Whether the token may read a vote. The rules are the same as on the pages."""
         return self.is_member or (is_settled(vote) and is_for_all(self.tx, vote))
+
+    def may_read(self, file: StoredFile) -> bool:
+        if self.is_member:
+            return may_all_members_read(self.tx, file)
+        return self.has_public_board and endorsements.is_endorsed_file(self.tx, file)
 
     def translate(self, say: Callable[[Localizer], str]) -> dict[str, str]:
         """Our own words in every language of the community."""
@@ -169,9 +179,58 @@ def describe_update(reader: Reader, update: Update) -> schemas.Update:
         state=update.state.value if update.state else None,
         request=update.request or None,
         links=list(update.links),
+        files=_describe_files(reader, Key.UPDATE.of(update.id)),
         worth=schemas.Worth.SHARED,
         notice=reader.notice(schemas.Worth.SHARED),
         url=f"{reader.url}/updates/{update.id}",
+    )
+
+
+def _describe_files(reader: Reader, subject: str) -> list[schemas.File]:
+    """The files of a subject that the token may read. One that is not kept only appears if it has a link."""
+    attached = reader.tx.files.list_attached(subject)
+    listed = (file for file in attached if file.takes_place or file.link)
+    return [_describe_file(reader, file) for file in listed if reader.may_read(file)]
+
+
+def _describe_file(reader: Reader, file: StoredFile) -> schemas.File:
+    return schemas.File(
+        name=file.name,
+        state=file.state.value,
+        size=file.size if file.is_kept else None,
+        media_type=file.media_type if file.is_kept else None,
+        sha256=file.sha256 if file.is_kept else None,
+        url=f"{reader.url}/api/v1{file.path}" if file.takes_place else file.link,
+    )
+
+
+def select_versions(reader: Reader, output: Output) -> Output | None:
+    """The output with the versions that the token may read; None if there are none."""
+    if reader.is_member:
+        return output
+    return endorsements.keep_endorsed(reader.tx, output) if reader.has_public_board else None
+
+
+def describe_output(reader: Reader, output: Output) -> schemas.Output:
+    return schemas.Output(
+        id=output.id,
+        group=reader.tx.groups.get(output.group_id).slug,
+        title=output.title,
+        versions=[_describe_version(reader, output, version) for version in reversed(output.versions)],
+        url=f"{reader.url}/outputs/{output.id}",
+    )
+
+
+def _describe_version(reader: Reader, output: Output, version: OutputVersion) -> schemas.Version:
+    endorsement = endorsements.find_endorsement(reader.tx, Subject.of_output(output, version.number))
+    worth = schemas.Worth.ENDORSED if endorsement.is_endorsed else schemas.Worth.SHARED
+    return schemas.Version(
+        worth=worth,
+        notice=reader.notice(worth),
+        version=version.number,
+        added_at=version.at,
+        link=version.url or None,
+        files=_describe_files(reader, Key.OUTPUT.of(output.id, version.number)),
     )
 
 

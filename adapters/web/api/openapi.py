@@ -60,6 +60,37 @@ def _describe_paths() -> Iterator[tuple[str, Json]]:
             f"/{resource.name}/{{id}}",
             _describe_operation(f"{resource.name}_one", f"One of them: {item}.", item, [key], refusals),
         )
+    yield "/files/{id}", _describe_download()
+
+
+def _describe_download() -> Json:
+    parameters = [
+        {"name": "id", "in": "path", "required": True, "schema": {"type": "integer"}},
+        {"name": "Range", "in": "header", "description": "One range of bytes.", "schema": {"type": "string"}},
+    ]
+    content: Json = {"*/*": {}}
+    answers = {
+        "200": {"description": "The file. Its `ETag` is its SHA-256.", "content": content},
+        "206": {"description": "The bytes that `Range` names.", "content": content},
+        "304": {"description": "The client already has the file with this `ETag`."},
+        "416": {"description": "`Range` begins after the end of the file."},
+    }
+    refusals = {
+        "403": HIDDEN,
+        "404": "There is none with this `id`, or it was not kept.",
+        "409": "The file is still arriving from a chat.",
+        "410": "The file has been removed.",
+    }
+    about = "The content of a file. A public token only gets an endorsed version's, if the board is public."
+    responses = answers | _describe_refusals(refusals)
+    return {
+        "get": {
+            "operationId": "files_one",
+            "summary": about,
+            "parameters": parameters,
+            "responses": responses,
+        }
+    }
 
 
 def _describe_operation(
@@ -69,9 +100,15 @@ def _describe_operation(
         "200": {"description": "Here it is.", "content": _refer_to("application/json", shape)},
         "304": {"description": "Nothing has changed since the answer with this `ETag`."},
     }
-    for status, why in sorted((REFUSALS | refusals).items()):
-        answers[status] = {"description": why, "content": _refer_to("application/problem+json", "Problem")}
+    answers |= _describe_refusals(refusals)
     return {"get": {"operationId": name, "summary": about, "parameters": parameters, "responses": answers}}
+
+
+def _describe_refusals(refusals: dict[str, str]) -> Json:
+    return {
+        status: {"description": why, "content": _refer_to("application/problem+json", "Problem")}
+        for status, why in sorted((REFUSALS | refusals).items())
+    }
 
 
 def _refer_to(kind: str, shape: str) -> Json:

@@ -202,6 +202,18 @@ def _get_report(reader: Reader, key: str) -> schemas.Update | None:
     return update if update and update.kind == "report" else None
 
 
+def _list_outputs(reader: Reader, params: Paging) -> Found[schemas.Output]:
+    newest_first = sorted(reader.tx.outputs.list_latest(), key=lambda output: -output.id)
+    visible = [shown for output in newest_first if (shown := converters.select_versions(reader, output))]
+    return _slice_list(reader, visible, params, converters.describe_output)
+
+
+def _get_output(reader: Reader, key: str) -> schemas.Output | None:
+    output = reader.tx.outputs.get(_read_number(key))
+    shown = converters.select_versions(reader, output) if output else None
+    return converters.describe_output(reader, shown) if shown else None
+
+
 RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "groups",
@@ -232,6 +244,11 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
         "reports",
         "Reports of groups, those for the latest meeting first. Only for members.",
         schemas.Update, schemas.Updates, Paging, _list_reports, _get_report,
+    ),
+    Resource(
+        "outputs",
+        "Outputs of groups, the newest first. A public token gets those that a public board shows.",
+        schemas.Output, schemas.Outputs, Paging, _list_outputs, _get_output,
     ),
     Resource(
         "calls",

@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache, partial
 from http import HTTPStatus
-from typing import Any
+from typing import Any, TypeVar
 
 import orjson
 from pydantic import BaseModel, ValidationError
@@ -30,7 +30,9 @@ from adapters.web.api.converters import Reader
 from adapters.web.api.openapi import HIDDEN, describe_api
 from adapters.web.api.resources import RESOURCES, Resource, Wrong
 from adapters.web.api.schemas import Problem
+from adapters.web.file_responses import STATUSES, send_file
 from adapters.web.site import Site
+from bot.domain.files import FileState, StoredFile
 from bot.domain.tools.tokens import Token
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.sending.buckets import Rate
@@ -40,22 +42,31 @@ log = logging.getLogger("plenary.api")
 TOKEN, ADDRESS = Rate(burst=60, per_second=1), Rate(burst=240, per_second=5)
 """Limits for one token, and for one address with any tokens."""
 
+_WITHOUT_CONTENT = {
+    FileState.WAITING: "this file is still arriving; ask again in a minute",
+    FileState.NOT_KEPT: "this file was not kept",
+    FileState.REMOVED: "this file has been removed",
+}
+
+T = TypeVar("T")
 Serve = Callable[[HttpRequest], Awaitable[Response]]
 Read = Callable[[HttpRequest, Reader], BaseModel]
 
 
-def mount_api(site: Site) -> Mount:
-    api = Api(site)
-    paths = [Route("/openapi.json", _serve_description(site.url))]
+def mount_api(api: Api) -> Mount:
+    # Compression is safe here: other sites cannot make a browser send the token.
+    compressed = partial(Route, middleware=[Middleware(GZipMiddleware)])
+    paths = [
+        compressed("/openapi.json", _serve_description(api.site.url)),
+        Route("/files/{number:int}", api.serve_file),
+    ]
     for resource in RESOURCES:
         paths += [
-            Route(f"/{resource.name}", api.serve_list(resource)),
-            Route(f"/{resource.name}/{{id}}", api.serve_item(resource)),
+            compressed(f"/{resource.name}", api.serve_list(resource)),
+            compressed(f"/{resource.name}/{{id}}", api.serve_item(resource)),
         ]
     errors = (Refused, Wrong, HTTPException, Overloaded, Exception)
-    # Compression is safe here: other sites cannot make a browser send the token.
-    gzip, handlers = Middleware(GZipMiddleware), dict.fromkeys(errors, _answer_error)
-    return Mount("/api/v1", Starlette(routes=paths, exception_handlers=handlers, middleware=[gzip]))
+    return Mount("/api/v1", Starlette(routes=paths, exception_handlers=dict.fromkeys(errors, _answer_error)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +81,7 @@ class Api:
             more = f"{reader.url}/api/v1/{resource.name}?{here.query}" if page.cursor else None
             return resource.part(items=page.items, next=more)
 
-        return partial(self._serve, read_part)
+        return partial(self._serve_json, read_part)
 
     def serve_item(self, resource: Resource[Any, Any]) -> Serve:
         """Serves one item. A public token does not reveal whether a hidden item exists."""
@@ -78,30 +89,50 @@ class Api:
         def read_item(request: HttpRequest, reader: Reader) -> BaseModel:
             item: BaseModel | None = resource.get_item(reader, request.path_params["id"])
             if item is None:
-                raise Refused(404, "there is none with this id") if reader.is_member else Refused(403, HIDDEN)
+                raise _refuse_missing(reader)
             return item
 
-        return partial(self._serve, read_item)
+        return partial(self._serve_json, read_item)
 
-    async def _serve(self, read: Read, request: HttpRequest) -> Response:
+    async def serve_file(self, request: HttpRequest) -> Response:
+        def find_file(reader: Reader) -> StoredFile:
+            file = reader.tx.files.get(request.path_params["number"])
+            if file is None or not reader.may_read(file):
+                raise _refuse_missing(reader)
+            if not file.is_kept:
+                raise Refused(STATUSES[file.state], _WITHOUT_CONTENT[file.state])
+            return file
+
+        return await self._serve(request, find_file, partial(send_file, request, self.site.files))
+
+    async def _serve_json(self, read: Read, request: HttpRequest) -> Response:
+        def write(reader: Reader) -> bytes:
+            return read(request, reader).model_dump_json().encode()
+
+        return await self._serve(request, write, partial(_send_content, request))
+
+    async def _serve(
+        self, request: HttpRequest, read: Callable[[Reader], T], send: Callable[[T], Response]
+    ) -> Response:
         scheme, _, secret = request.headers.get("authorization", "").partition(" ")
         if wait := self.limits.take(secret, request.client.host if request.client else ""):
             raise Refused(429, "too many requests", wait)
         if scheme.lower() != "bearer" or not secret:
             raise _refuse_token("send a token: “Authorization: Bearer plenary_…”")
 
-        def find(tx: Transaction) -> tuple[bytes, Token, bool]:
+        def find(tx: Transaction) -> tuple[T, Token, bool]:
             token = tx.tokens.find_by_secret(secret.strip())
             if token is None:
                 raise _refuse_token("this token is unknown or has ended")
             if not tx.people.member(token.member_id).is_in_community:
                 raise _refuse_token("the person responsible for this token has left; ask the secretariat")
-            answer = read(request, Reader(tx, self.site.localizers, self.site.url, token.sees))
+            site = self.site
+            content = read(Reader(tx, site.localizers, site.url, token.sees, site.board == "public"))
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
-            return answer.model_dump_json().encode(), token, used_today
+            return content, token, used_today
 
         content, token, used_today = await self.site.store.read(find)
-        response = _send_content(request, content)
+        response = send(content)
         if not used_today:  # once a day and after the answer, so that no client waits for a write
             response.background = BackgroundTask(self._note_use, token)
         return response
@@ -144,6 +175,10 @@ def _send_content(request: HttpRequest, content: bytes) -> Response:
     if known & {tag, tag.removeprefix("W/"), "*"}:
         return Response(status_code=304, headers=headers)
     return Response(content, headers=headers, media_type="application/json")
+
+
+def _refuse_missing(reader: Reader) -> Refused:
+    return Refused(404, "there is none with this id") if reader.is_member else Refused(403, HIDDEN)
 
 
 def _refuse_token(why: str) -> Refused:

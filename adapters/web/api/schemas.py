@@ -101,6 +101,19 @@ class Call(Shape):
     url: str
 
 
+class File(Shape):
+    """A file of an update, a report or a version of an output."""
+
+    name: str = Field(description="Written by a member. It may be empty if the file is not kept.")
+    state: str = Field(description="`kept`, `waiting` while it arrives from a chat, or `not-kept`.")
+    size: int | None = Field(description="In bytes. Null unless it is kept, like the next two fields.")
+    media_type: str | None
+    sha256: str | None
+    url: str = Field(
+        description="Its download. If it is `not-kept`, a link to another site: send no token there."
+    )
+
+
 class Update(Weighed):
     """An update of a group, or its report for a meeting. It names the organisation, never the person."""
 
@@ -118,6 +131,26 @@ class Update(Weighed):
     state: str | None = Field(description="Of a report: `on-track`, `needs-help` or `stalled`.")
     request: str | None = Field(description="What a report asks of the meeting.")
     links: list[str] = Field(description="The slides and papers of a report.")
+    files: list[File]
+    url: str
+
+
+class Version(Weighed):
+    """A version of an output."""
+
+    version: int
+    added_at: Instant
+    link: str | None = Field(description="Where the group has published it, if anywhere.")
+    files: list[File]
+
+
+class Output(Shape):
+    """A document that a group has produced."""
+
+    id: int
+    group: str = Field(description="The `id` of a group.")
+    title: str
+    versions: list[Version] = Field(description="The newest first. A public token only gets endorsed ones.")
     url: str
 
 
@@ -203,6 +236,10 @@ class Calls(Page[Call]):
 
 class Updates(Page[Update]):
     """A part of the updates or reports."""
+
+
+class Outputs(Page[Output]):
+    """A part of the outputs."""
 
 
 class Decisions(Page[Decision]):

@@ -26,6 +26,7 @@ log = logging.getLogger("plenary.web")
 _FAILURES = {
     403: gettext_noop("This page is too old, or not open to you. Load it again."),
     404: gettext_noop("This page does not exist."),
+    408: gettext_noop("The connection was interrupted. Nothing changed. Try again."),
     410: gettext_noop("This person is forgotten already."),
     413: gettext_noop("That was too long."),
     429: gettext_noop("Too many requests. Wait a moment, then try again."),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from functools import cache
 from urllib.parse import parse_qsl, urlencode
@@ -33,6 +34,7 @@ _list_zones = cache(available_timezones)
 
 LONGEST_CODE, LONGEST_PATH = 100, 1000
 COOKIE, LIFETIME = "plenary-answered", 600
+FILE = re.compile(r"/files/[0-9]{1,9}")
 MAILED_LINKS = Rate(burst=3, per_second=1 / 600)
 """Limit for links to sign in that go to the same mail address."""
 
@@ -49,6 +51,7 @@ def routes(site: Site) -> list[Route]:
             visit, "sign_in.html", html, code=code[:LONGEST_CODE], press=press,
             to=own_path(to), failed="failed" in answered, mailed=answered.get("mailed", "") if mails else "",
             odd=answered.get("odd"), mails=mails, kept=bool(unsent_forms.read_kept_form(request)),
+            is_for_file=bool(FILE.fullmatch(to)),
         )  # fmt: skip
 
     async def enter(request: HttpRequest) -> Response:
@@ -65,7 +68,7 @@ def routes(site: Site) -> list[Route]:
             to = f"/chat?{urlencode({'press': press})}"
         if not to and not unsent_forms.read_kept_form(request):
             to = await site.store.read(lambda tx: _find_first_page(tx, token))
-        response = site.redirect(to or "/chat")
+        response = site.redirect(f"{to}/download" if FILE.fullmatch(to) else to or "/chat")
         site.cookie.give(response, token)
         return response
 

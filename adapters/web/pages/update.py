@@ -12,8 +12,10 @@ from adapters.web.parts.posts import ROOM, describe_post, describe_reply, read_b
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
 from bot.domain.policy import Actor
 from bot.domain.spelling import read_number
+from bot.files.attaching import count_files
 from bot.groups.cards import updates as cards
 from bot.ports import Transaction
 from bot.views import Element, Prose
@@ -50,6 +52,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "slug": "" if group.id == tx.groups.plenary.id else group.slug,
         "group": group.title_in(visit.l10n.language),
         "content": content,
+        "removes_files": visit.runs and count_files(tx, Key.UPDATE.of(update.id)) > 0,
         "rest": end if everything[end:] else 0,
     }
 

@@ -30,6 +30,8 @@ _LINK_NAMES = {
     "meetings/*/briefing": gettext_noop("Open the briefing"),
     "notes/*": gettext_noop("Open the minutes"),
     "decisions": gettext_noop("Open the decisions"),
+    "files/add/*": gettext_noop("Add a file"),
+    "files/*": gettext_noop("Open the file"),
     "*.ics": gettext_noop("Add to calendar"),
     "*": gettext_noop("Open on the web"),
 }

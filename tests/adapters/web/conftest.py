@@ -21,6 +21,7 @@ from bot.ports import Transaction
 from bot.requests import Hints
 from tests.adapters.web.crowd import READER, SizedSite, add_forty_organisations, add_only_member, crowd
 from tests.adapters.web.rig import SECRETARY, Browser, Website, begins, website
+from tests.adapters.web.uploading import QUOTA
 from tests.rigs.request_limits import UNLIMITED
 from tests.scenarios.names import SOL
 
@@ -74,6 +75,13 @@ def api_site(request: pytest.FixtureRequest) -> Iterator[Website]:
         patch.setattr(routes, "TOKEN", UNLIMITED)
         patch.setattr(routes, "ADDRESS", UNLIMITED)
         yield request.getfixturevalue("prepared_site")  # a site reads the limits when it starts
+
+
+@pytest.fixture
+def file_site(story: Path) -> Iterator[Website]:
+    """The story with storage for files."""
+    with website(story, quota=QUOTA) as site:
+        yield site
 
 
 @pytest.fixture

@@ -72,6 +72,7 @@ def test_only_members_read_updates_and_reports(api_site: Website) -> None:
 def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> None:
     described = data(get(api_site, "openapi.json"))
     read = 0
+    assert "*/*" in described["paths"].pop("/files/{id}")["get"]["responses"]["200"]["content"]
     for path, methods in described["paths"].items():
         schema = methods["get"]["responses"]["200"]["content"]["application/json"]["schema"]
         name = path.split("/")[1]
@@ -81,7 +82,7 @@ def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> No
             assert list(wrong(data(get(api_site, one, sees)), schema, described)) == [], one
             read += 1
     assert read > 20
-    assert {path.split("/")[1] for path in described["paths"]} == {*LISTS, "calls"}
+    assert {path.split("/")[1] for path in described["paths"]} == {*LISTS, "calls", "outputs"}
 
 
 def test_a_list_in_small_parts_is_the_list(api_site: Website) -> None:

@@ -1,0 +1,85 @@
+"""The things that have files, with their titles and pages."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from adapters.web.visits import Visit
+from bot.domain.files import MOST_FILES
+from bot.domain.keys import Key
+from bot.domain.votes.votes import VoteState
+from bot.facts.agenda import locate_background, was_discarded_unseen
+from bot.groups.cards.updates import name_update
+from bot.minutes.cards.item_names import name_item
+from bot.ports import Transaction
+from bot.views import plain
+from bot.votes.cards.questions import say_question
+from bot.votes.lookup import may_see
+
+_KEY = re.compile(r"([a-z]+):([0-9]{1,9})(?::([0-9]{1,9}))?")
+
+
+@dataclass(frozen=True, slots=True)
+class FileSubject:
+    key: str
+    """such as "update:12". An item for a vote has the key of that vote"""
+    title: str
+    page: str
+    most: int = MOST_FILES
+
+
+def find_subject(tx: Transaction, key: str, visit: Visit) -> FileSubject | None:
+    """What a key names; None if it does not exist, or this confirmed member may not see it."""
+    found = _KEY.fullmatch(key)
+    if found is None:
+        return None
+    kind, number, version = found.groups()
+    if kind == Key.OUTPUT:
+        return _find_version(tx, int(number), int(version or 0), visit)
+    finders = {
+        Key.UPDATE: _find_update,
+        Key.ITEM: _find_item,
+        Key.VOTE: _find_vote,
+        Key.MEETING: _find_meeting,
+    }
+    return finders[Key(kind)](tx, int(number), visit) if kind in finders and not version else None
+
+
+def _find_update(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
+    update = tx.updates.get(number)
+    if update is None:
+        return None
+    return FileSubject(Key.UPDATE.of(number), name_update(tx, update, visit.l10n), f"/updates/{number}")
+
+
+def _find_version(tx: Transaction, number: int, version: int, visit: Visit) -> FileSubject | None:
+    output = tx.outputs.get(number)
+    if output is None or all(known.number != version for known in output.versions):
+        return None
+    title = visit.l10n.words("{title}, version {version}", title=output.title, version=version)
+    return FileSubject(Key.OUTPUT.of(number, version), title, f"/outputs/{number}", most=1)
+
+
+def _find_item(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
+    item = tx.agenda.get(number)
+    if item is None:
+        return None
+    about, background = locate_background(item)
+    page = f"/meetings/{item.meeting_id}"
+    return FileSubject(Key(about).of(background), name_item(tx, item, visit.l10n), page)
+
+
+def _find_vote(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
+    vote = tx.votes.get(number)
+    if vote is None or was_discarded_unseen(tx, vote) or not may_see(tx, visit.find_asker(tx), vote):
+        return None
+    page = f"/drafts/{number}" if vote.state is VoteState.DRAFT else f"/votes/{number}"
+    return FileSubject(Key.VOTE.of(number), plain(say_question(vote.rule, visit.l10n)), page)
+
+
+def _find_meeting(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
+    meeting = tx.meetings.get(number)
+    if meeting is None:
+        return None
+    return FileSubject(Key.MEETING.of(number), visit.l10n.title(meeting), f"/meetings/{number}")

@@ -1,0 +1,143 @@
+"""Reads a form with files while it arrives. Starlette would first copy every file to the disk."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import deque
+from dataclasses import dataclass
+
+from python_multipart.exceptions import FormParserError
+from python_multipart.multipart import MultipartParser, parse_options_header
+from starlette.requests import Request as HttpRequest
+
+from adapters.chat.asgi import Disconnected, Refused
+from bot.ports.files import Content
+
+STALL_SECONDS = 120.0
+"""An upload ends if nothing arrives for so long. It may take any time in all."""
+MOST_PARTS = 100
+LONGEST_FIELD = 2000
+"""Bytes of a part that is not a file."""
+_MALFORMED = "not a form with files"
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    name: str
+    filename: str | None
+    """None if the part is not a file, and empty if no file was chosen"""
+
+
+class MultipartBody:
+    """The parts of a request in their order. It refuses more than `most` bytes."""
+
+    def __init__(self, request: HttpRequest, most: int) -> None:
+        self._receive = request.receive
+        self._room = most
+        self._parser = self._make_parser(request.headers.get("content-type", ""))
+        self._events: deque[Part | bytes | None] = deque()
+        """each part, then the pieces of its content, then None"""
+        self._header_name = b""
+        self._disposition = b""
+        self._parts = 0
+        self._is_in_part = False
+        self._is_complete = False
+
+    async def read_part(self) -> Part | None:
+        """Skips the rest of the current part, and begins the next one. Returns None after the last."""
+        async for _ in self.read_content():
+            pass
+        event = await self._read_event()
+        if not isinstance(event, Part):
+            return None
+        self._is_in_part = True
+        return event
+
+    async def read_content(self) -> Content:
+        """What is left of the current part."""
+        while self._is_in_part:
+            event = await self._read_event()
+            if isinstance(event, bytes):
+                yield event
+            else:
+                self._is_in_part = False
+
+    async def read_text(self) -> str:
+        """The value of the current part, which is a field."""
+        value = b""
+        async for piece in self.read_content():
+            value += piece
+            if len(value) > LONGEST_FIELD:
+                raise Refused(400, "a field is too long")
+        return value.decode(errors="replace")
+
+    async def _read_event(self) -> Part | bytes | None:
+        while not self._events and not self._is_complete:
+            await self._parse_next_piece()
+        return self._events.popleft() if self._events else None
+
+    async def _parse_next_piece(self) -> None:
+        try:
+            async with asyncio.timeout(STALL_SECONDS):
+                message = await self._receive()
+        except TimeoutError:
+            raise Refused(408, "the upload has stalled") from None
+        if message["type"] == "http.disconnect":
+            raise Disconnected
+        piece = message.get("body", b"")
+        self._room -= len(piece)
+        if self._room < 0:
+            raise Refused(413, "too large")
+        try:
+            self._parser.write(piece)
+        except FormParserError:
+            raise Refused(400, _MALFORMED) from None
+        if not (message.get("more_body") or self._is_complete):
+            raise Refused(400, "the end of the form is missing")
+
+    def _make_parser(self, content_type: str) -> MultipartParser:
+        kind, options = parse_options_header(content_type)
+        if kind != b"multipart/form-data" or not options.get(b"boundary"):
+            raise Refused(415, _MALFORMED)
+        try:
+            return MultipartParser(
+                options[b"boundary"],
+                {
+                    "on_header_field": self._add_header_name,
+                    "on_header_value": self._add_header_value,
+                    "on_header_end": self._end_header,
+                    "on_headers_finished": self._begin_part,
+                    "on_part_data": lambda data, start, end: self._events.append(bytes(data[start:end])),
+                    "on_part_end": lambda: self._events.append(None),
+                    "on_end": self._end_body,
+                },
+            )
+        except FormParserError:
+            raise Refused(400, _MALFORMED) from None
+
+    def _add_header_name(self, data: bytes, start: int, end: int) -> None:
+        self._header_name += data[start:end]
+
+    def _add_header_value(self, data: bytes, start: int, end: int) -> None:
+        if self._header_name.lower() == b"content-disposition":
+            self._disposition += data[start:end]
+
+    def _end_header(self) -> None:
+        self._header_name = b""
+
+    def _begin_part(self) -> None:
+        self._parts += 1
+        if self._parts > MOST_PARTS:
+            raise Refused(400, "too many parts")
+        _, options = parse_options_header(self._disposition)
+        self._disposition = b""
+        filename = _decode_name(options[b"filename"]) if b"filename" in options else None
+        self._events.append(Part(_decode_name(options.get(b"name", b"")), filename))
+
+    def _end_body(self) -> None:
+        self._is_complete = True
+
+
+def _decode_name(name: bytes) -> str:
+    """Browsers send UTF-8, and escape only quotation marks and line breaks."""
+    return name.decode(errors="replace").replace("%22", '"').replace("%0D", " ").replace("%0A", " ")

@@ -1,0 +1,172 @@
+"""The page on which members add files to an update, a version of an output, or a background."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
+
+from adapters.uploads.recognition import HEAD
+from adapters.web import forms, session
+from adapters.web.answers import Answer
+from adapters.web.file_subjects import FileSubject, find_subject
+from adapters.web.multipart_body import MultipartBody
+from adapters.web.pages.answer import redirect_to_answer
+from adapters.web.site import Site
+from adapters.web.uploads import Uploads, predict_problems
+from adapters.web.visits import HERE, Visit
+from bot.domain.files import LARGEST_FILE, FileProblem, StoredFile
+from bot.files.attaching import count_files
+from bot.files.cards import name_file, render_file_links, render_outcome, say_not_kept, write_size
+from bot.home.commands.files import ADD_FILE
+from bot.phrases import Localizer, gettext_noop
+from bot.requests import Args, Reply
+from bot.views import Card, Text
+
+_NO_SPACE = {
+    FileProblem.QUOTA: gettext_noop("The storage for files is full"),
+    FileProblem.DISK_FULL: gettext_noop("The server’s disk is almost full"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Obstacle:
+    """Why nothing is uploaded."""
+
+    card: Card
+    status: int
+    keeps_form: bool = False
+    """whether another attempt may succeed"""
+
+
+def routes(site: Site) -> list[Route]:
+    show = site.for_members(partial(_show, site), confirmed=True)
+    take = partial(_take_upload, site, Uploads(site))
+    return [Route("/files/add/{subject}", show), Route("/files/add/{subject}", take, methods=["POST"])]
+
+
+async def _find_subject(site: Site, request: HttpRequest, visit: Visit) -> FileSubject:
+    key = request.path_params["subject"].replace("-", ":")
+    return await site.find(lambda tx: find_subject(tx, key, visit))
+
+
+async def _show(site: Site, request: HttpRequest, visit: Visit) -> Response:
+    subject = await _find_subject(site, request, visit)
+    obstacle = await _find_obstacle(site, visit, subject)
+    return await _render(site, visit, subject, obstacle, 200)
+
+
+async def _render(
+    site: Site, visit: Visit, subject: FileSubject, obstacle: Obstacle | None, status: int
+) -> Response:
+    l10n = visit.l10n
+    attached = await site.store.read(lambda tx: tx.files.list_attached(subject.key))
+    rows = [
+        {"file": file, "lines": render_file_links([file], l10n, HERE), "name": name_file(file, l10n)}
+        for file in attached
+        if file.is_listed
+    ]
+    return await site.page(
+        visit, "add_file.html", status=status, subject=subject, obstacle=obstacle, rows=rows,
+        largest=LARGEST_FILE, limit=write_size(LARGEST_FILE, l10n), head=HEAD, most=_say_most(subject, l10n),
+    )  # fmt: skip
+
+
+async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obstacle | None:
+    """Why the reader cannot add any file now."""
+    l10n = visit.l10n
+    question = visit.request("", ADD_FILE, Args.from_names({"subject": subject.key}))
+    reply = await site.dispatch(replace(question, is_link=True))
+    if reply.refused and isinstance(reply.view, Card):
+        return Obstacle(reply.view, 403)
+    if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.most:
+        limit = _say_most(subject, l10n)
+        return Obstacle(l10n.card(l10n.words("There is no room for another file"), limit), 409)
+    return await _check_space(site, 0, l10n)
+
+
+async def _check_space(site: Site, size: int, l10n: Localizer) -> Obstacle | None:
+    problem = await site.files.find_problem(size)
+    if problem is None:
+        return None
+    remedy = l10n.text("Share a link instead, and tell the secretariat.")
+    return Obstacle(l10n.card(l10n.words(_NO_SPACE[problem]), remedy), 413, keeps_form=size > 0)
+
+
+async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localizer) -> Obstacle | None:
+    if size <= _count_allowed_bytes(subject):
+        return await _check_space(site, size, l10n)
+    limit = l10n.text("A file can have up to {limit}.", limit=write_size(LARGEST_FILE, l10n))
+    card = l10n.card(l10n.words("This upload is too large"), limit, _say_most(subject, l10n))
+    return Obstacle(card, 413, keeps_form=True)
+
+
+def _say_most(subject: FileSubject, l10n: Localizer) -> Text:
+    return l10n.count_text(
+        "There can be {count} file in all.", "There can be {count} files in all.", subject.most
+    )
+
+
+def _count_allowed_bytes(subject: FileSubject) -> int:
+    return subject.most * LARGEST_FILE + forms.LARGEST
+
+
+def _read_size(text: str) -> int:
+    return int(text[:16]) if text.isascii() and text.isdecimal() else 0
+
+
+async def _take_upload(site: Site, uploads: Uploads, request: HttpRequest) -> Response:
+    """Takes the form with its files. With `?size=`, the script only asks whether they would be kept."""
+    visit = await site.visit(request)
+    session.refuse_foreign(request.headers, site.url)
+    if visit.session is None:
+        return site.redirect(site.path(request))
+    if not visit.sees:
+        return site.refuse(request, visit)
+    subject = await _find_subject(site, request, visit)
+    visit = replace(visit, back=visit.path)
+    l10n = visit.l10n
+    size = _read_size(request.query_params.get("size") or request.headers.get("content-length", ""))
+
+    obstacle = await _find_obstacle(site, visit, subject) or await _check_size(site, size, subject, l10n)
+    if obstacle is None and uploads.is_busy(visit):
+        title = l10n.words("You have too many uploads in progress")
+        obstacle = Obstacle(l10n.card(title, l10n.text("Wait for one to finish.")), 429, keeps_form=True)
+    if obstacle:
+        return await _render(site, visit, subject, obstacle, obstacle.status)
+
+    async with uploads.begin(visit, subject) as upload:
+        if "size" in request.query_params:
+            return JSONResponse(await predict_problems(await _open_form(request, visit, forms.LARGEST)))
+        await upload.receive(await _open_form(request, visit, _count_allowed_bytes(subject)))
+        refusal = await upload.attach()
+    reply = _write_answer(upload.files, refusal, l10n)
+    answer = Answer(reply, back=visit.path if reply.refused else subject.page)
+    return await redirect_to_answer(site, visit, answer, goes_back=True)
+
+
+async def _open_form(request: HttpRequest, visit: Visit, most: int) -> MultipartBody:
+    """Checks the form's token, which comes before the first file."""
+    body = MultipartBody(request, most)
+    first = await body.read_part()
+    token = await body.read_text() if first and first.name == "token" else ""
+    session.refuse_forged(token, visit.token)
+    return body
+
+
+def _write_answer(files: Sequence[StoredFile], refusal: Reply | None, l10n: Localizer) -> Reply:
+    """Names every file as kept or not kept."""
+    if refusal and isinstance(refusal.view, Card):
+        names = ", ".join(name_file(file, l10n) for file in files)
+        return replace(refusal, view=refusal.view.add_notes(l10n.text("Not kept: {names}.", names=names)))
+    kept = [file for file in files if file.is_kept]
+    reasons = [l10n.paragraph(*say_not_kept(file, l10n)) for file in files if not file.is_kept]
+    if not kept:
+        body = reasons or [l10n.text("Choose a file first.")]
+        return Reply(l10n.card(l10n.words("No file was added"), *body), refused=True)
+    title = l10n.count_words("{count} file added", "{count} files added", len(kept))
+    return Reply(l10n.card(title, *render_outcome(kept, l10n), *reasons))

@@ -1,0 +1,118 @@
+"""Downloads of members' files, the page about one file, and the pictures that chats fetch."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.chat.asgi import Refused
+from adapters.web.api.routes import Api
+from adapters.web.file_responses import STATUSES, send_file, send_picture
+from adapters.web.file_subjects import FileSubject, find_subject
+from adapters.web.site import NoSuchPage, Site
+from adapters.web.visits import HERE, Visit
+from bot.domain.files import FileState, StoredFile
+from bot.facts.endorsements import is_endorsed_file
+from bot.files.cards import name_file, render_files, say_not_kept
+from bot.home.file_rights import is_posted, may_read_file
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Card, Code, Style
+
+
+def routes(site: Site, api: Api) -> list[Route]:
+    return [
+        Route("/files/{number:int}", partial(_download, site, api)),
+        Route("/files/{number:int}/download", partial(_start_download, site)),
+        Route("/pictures/{secret}", partial(_serve_picture, site)),
+    ]
+
+
+async def _download(site: Site, api: Api, request: HttpRequest) -> Response:
+    if request.headers.get("authorization", "").lower().startswith("bearer "):
+        return await api.serve_file(request)
+    visit = await site.visit(request)
+    file = await _find_readable(site, request, visit)
+    if file and file.is_kept:
+        return send_file(request, site.files, file)
+    return await _show_page(site, request, visit, file)
+
+
+async def _start_download(site: Site, request: HttpRequest) -> Response:
+    """Signing in leads here. After a redirect to the file itself, the browser would still show the form."""
+    visit = await site.visit(request)
+    file = await _find_readable(site, request, visit)
+    response = await _show_page(site, request, visit, file)
+    if file and file.is_kept and not file.is_picture:
+        response.headers["refresh"] = f"0; url={site.root}{file.path}"
+    return response
+
+
+async def _find_readable(site: Site, request: HttpRequest, visit: Visit) -> StoredFile | None:
+    def read(tx: Transaction) -> StoredFile | None:
+        file = tx.files.get(request.path_params["number"])
+        if file is None:
+            return None
+        if visit.sees:
+            return file if may_read_file(tx, visit.find_asker(tx), file) else None
+        return file if site.shows_board(visit) and is_endorsed_file(tx, file) else None
+
+    return await site.store.read(read)
+
+
+async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: StoredFile | None) -> Response:
+    """A file that the reader may not see looks like one that does not exist."""
+    l10n = visit.l10n
+    if file is None and not visit.sees:
+        return site.refuse(request, visit)
+    if file is None:
+        reason = l10n.text(
+            "It may have been deleted together with its update, or the link may be incomplete."
+        )
+        card = l10n.card(l10n.words("This file is not available"), reason)
+        return await site.page(visit, "file.html", status=404, card=card, subject=None)
+    subject = await site.store.read(lambda tx: _find_first_subject(tx, file, visit)) if visit.sees else None
+    card = _describe_file(file, l10n)
+    return await site.page(visit, "file.html", status=STATUSES[file.state], card=card, subject=subject)
+
+
+def _find_first_subject(tx: Transaction, file: StoredFile, visit: Visit) -> FileSubject | None:
+    subjects = (find_subject(tx, key, visit) for key in tx.files.list_subjects(file.id))
+    return next(filter(None, subjects), None)
+
+
+def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
+    name = name_file(file, l10n)
+    lines = render_files([file], l10n, HERE)
+    match file.state:
+        case FileState.KEPT:
+            note = l10n.text("If the download does not start, open this link:")
+            return l10n.card(name, None if file.is_picture else note, *lines)
+        case FileState.WAITING:
+            return l10n.card(name, l10n.text("This file is not ready yet. Load this page again in a minute."))
+        case FileState.NOT_KEPT:
+            return l10n.card(name, l10n.paragraph(*say_not_kept(file, l10n)), *lines)
+        case FileState.REMOVED:
+            fingerprint = l10n.paragraph("SHA-256 ", Code(file.sha256), style=Style.MUTED)
+            title = l10n.words("This file has been removed")
+            return l10n.card(title, *lines, fingerprint if file.sha256 else None)
+
+
+async def _serve_picture(site: Site, request: HttpRequest) -> Response:
+    """Pictures have their own limit, so that a busy channel cannot keep visitors from signing in."""
+    host = request.client.host if request.client else ""
+    if wait := site.limits.take(("pictures", host), "pictures"):
+        raise Refused(429, "too many requests", wait)
+    secret = request.path_params["secret"]
+    if not secret.isprintable():
+        raise NoSuchPage
+    picture = await site.find(lambda tx: _find_picture(tx, secret))
+    return send_picture(request, site.files, picture)
+
+
+def _find_picture(tx: Transaction, secret: str) -> StoredFile | None:
+    file = tx.files.find_by_secret(secret)
+    return file if file and file.is_picture and is_posted(tx, file) else None

@@ -1,0 +1,316 @@
+"""The page *Add a file*, without its script."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+
+from adapters.uploads import storage
+from adapters.web import multipart_body, uploads
+from bot.domain.files import KILOBYTE, LARGEST_FILE, MOST_FILES
+from tests.adapters.web.rig import SECRETARY, Browser, Page, Website, website
+from tests.adapters.web.uploading import (
+    begin_upload,
+    count_chunks,
+    list_names,
+    post_update,
+    send_form,
+    store_file,
+    upload,
+    withdraw_update,
+    write_form,
+)
+from tests.rigs.sample_files import make_docx, make_jpeg, make_pdf, make_text
+from tests.rigs.waiting import until
+
+PAGE = "/files/add/update-5"
+
+
+@pytest.fixture
+def author(file_site: Website) -> Browser:
+    return post_update(file_site)
+
+
+def sign_in(site: Website, name: str) -> Browser:
+    browser = site.member(name)
+    browser.says("language en")
+    return browser
+
+
+def has_form(page: Page) -> bool:
+    return any(given.get("type") == "file" for given in page.elements.of("input"))
+
+
+def assert_nothing_is_stored(site: Website) -> None:
+    until(lambda: site._requests.count == 0)
+    assert (list_names(site), site.run(count_chunks)) == ([], 0)
+
+
+def test_the_page_names_its_subject_its_files_and_the_limits(file_site: Website, author: Browser) -> None:
+    store_file(file_site, "update:5", "guide.pdf", make_pdf())
+
+    page = author.get(PAGE)
+
+    assert has_form(page)
+    for words in ("Training", "guide.pdf", "PDF, Office", "up to 20 MB", "5 files"):
+        assert words in page.text
+    assert "Remove" not in page.text
+
+
+def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
+    file_site: Website, author: Browser
+) -> None:
+    guide = make_pdf(size=700 * KILOBYTE)
+    contents = {
+        "drone.mp4": b"\0\0\0\x18ftypmp42",
+        "Guía %22verde%22.pdf": guide,
+        "plan.pdf": make_docx(),
+        "huge.pdf": make_pdf(size=LARGEST_FILE + 1),
+        "C:\\photos\\tents.jpg": make_jpeg(),
+        "empty.txt": b"",
+    }
+
+    page = upload(author, "update-5", contents)
+
+    for words in (
+        "The tents have arrived.",
+        'Kept: Guía "verde".pdf, tents.jpg.',
+        "Not kept: drone.mp4, because Plenary stores no videos.",
+        "Not kept: plan.pdf, because its content does not match its name.",
+        "Not kept: huge.pdf, because it is larger than 20 MB.",
+        "Not kept: empty.txt, because it is empty.",
+    ):
+        assert words in page.text
+    assert list_names(file_site) == ['Guía "verde".pdf', "tents.jpg"]
+    assert author.get("/files/1").body == guide
+    assert [picture["alt"] for picture in page.elements.of("img")] == ["tents.jpg"]
+
+
+@pytest.mark.parametrize(
+    ("contents", "words"),
+    [({"page.html": b"<html>"}, "Not kept: page.html"), ({"": b""}, "Choose a file first")],
+)
+def test_without_a_kept_file_the_form_comes_again(
+    file_site: Website, author: Browser, contents: dict[str, bytes], words: str
+) -> None:
+    page = upload(author, "update-5", contents)
+
+    assert words in page.text
+    assert has_form(page)
+    assert_nothing_is_stored(file_site)
+
+
+def test_files_above_the_limit_are_named_and_then_the_page_has_no_form(
+    file_site: Website, author: Browser
+) -> None:
+    store_file(file_site, "update:5", "0.txt", make_text("0"))
+
+    page = upload(author, "update-5", {f"{n}.txt": make_text(str(n)) for n in range(1, MOST_FILES + 2)})
+
+    for name in ("5.txt", "6.txt"):
+        assert f"Not kept: {name}, because there are too many files." in page.text
+    assert list_names(file_site) == [f"{n}.txt" for n in range(MOST_FILES)]
+    assert "There is no room for another file" in author.get(PAGE).text
+    assert not has_form(author.get(PAGE))
+    with begin_upload(author, "update-5", 1000) as connection:
+        assert connection.getresponse().status == 409
+
+
+def test_a_file_that_is_sent_again_is_attached_once(file_site: Website, author: Browser) -> None:
+    body = write_form(author, {"guide.pdf": make_pdf(), "copy.pdf": make_pdf(), "tents.jpg": make_jpeg()})
+
+    with ThreadPoolExecutor() as pool:
+        pages = list(pool.map(lambda _: send_form(author, "update-5", body), range(uploads.AT_ONCE)))
+    pages.append(send_form(author, "update-5", body))
+
+    assert all("Kept: guide.pdf, tents.jpg." in page.text for page in pages)
+    assert sorted(list_names(file_site)) == ["guide.pdf", "tents.jpg"]
+
+
+@pytest.mark.parametrize(
+    ("name", "subject", "length", "status"),
+    [
+        ("", "update-5", 1000, 303),
+        ("Omar Haddad", "update-5", 1000, 403),
+        ("Lucia Ferrante", "update-99", 1000, 404),
+        ("Lucia Ferrante", "update-5", (MOST_FILES + 1) * LARGEST_FILE, 413),
+    ],
+)
+@pytest.mark.usefixtures("author")
+def test_an_upload_is_refused_before_its_first_byte(
+    file_site: Website, name: str, subject: str, length: int, status: int
+) -> None:
+    browser = file_site.member(name) if name else file_site.visitor()
+
+    with begin_upload(browser, subject, length) as connection:
+        assert connection.getresponse().status == status
+
+
+def test_an_upload_that_does_not_fit_the_quota_is_refused_before_its_first_byte(story: Path) -> None:
+    with website(story, quota=100 * KILOBYTE) as site:
+        author = post_update(site)
+        with begin_upload(author, "update-5", 101 * KILOBYTE) as connection:
+            assert b"The storage for files is full" in connection.getresponse().read()
+        assert has_form(author.get(PAGE))
+
+        store_file(site, "update:3", "guide.pdf", make_pdf(size=100 * KILOBYTE))
+
+        assert "The storage for files is full" in author.get(PAGE).text
+        assert not has_form(author.get(PAGE))
+
+
+def test_a_full_disk_refuses_an_upload_before_its_first_byte(
+    author: Browser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(storage, "LEAST_FREE", 2**62)
+
+    with begin_upload(author, "update-5", 1000) as connection:
+        assert "disk is almost full" in connection.getresponse().read().decode()
+
+
+def test_without_storage_the_page_says_so_and_no_page_offers_it(site: Website) -> None:
+    author = post_update(site)
+
+    assert "File storage is turned off here" in author.get(PAGE).text
+    assert not has_form(author.get(PAGE))
+    assert upload(author, "update-5", {"guide.pdf": make_pdf()}).status == 403
+    assert "/files/add" not in author.get("/updates/5").html
+    assert_nothing_is_stored(site)
+
+
+def test_a_form_from_elsewhere_is_refused(file_site: Website, author: Browser) -> None:
+    contents = {"guide.pdf": make_pdf()}
+    others = write_form(file_site.member(SECRETARY), contents)
+
+    assert (
+        send_form(author, "update-5", write_form(author, contents), sec_fetch_site="cross-site").status == 403
+    )
+    assert send_form(author, "update-5", write_form(author, contents, token="")).status == 403
+    assert send_form(author, "update-5", others).status == 403
+    assert_nothing_is_stored(file_site)
+
+
+def test_a_malformed_form_gets_a_message_and_leaves_nothing(file_site: Website, author: Browser) -> None:
+    body = write_form(author, {"guide.pdf": make_pdf(), "second.pdf": make_pdf("Second")})
+    many = write_form(author, {f"{n}.mp4": b"" for n in range(multipart_body.MOST_PARTS)})
+
+    for broken in (body[:-40], body.replace(b'Disposition: form-data; name="file"', b"\0"), many, b""):
+        assert send_form(author, "update-5", broken).status == 400
+    assert author.post(PAGE, {"token": "x"}).status == 415
+    for subject in ("update", "update-5-1", "output-1", "output-1-9", "poll-1", f"item-{'9' * 30}", "%00"):
+        assert author.get(f"/files/add/{subject}").status == 404
+    assert_nothing_is_stored(file_site)
+
+
+def test_an_aborted_upload_leaves_nothing(file_site: Website, author: Browser) -> None:
+    body = write_form(author, {"guide.pdf": make_pdf(), "second.pdf": make_pdf(size=100 * KILOBYTE)})
+
+    with begin_upload(author, "update-5", len(body)) as connection:
+        connection.send(body[:-1000])
+        until(lambda: len(list_names(file_site)) == 2)
+
+    assert_nothing_is_stored(file_site)
+
+
+def test_a_stalled_upload_ends_and_leaves_nothing(
+    file_site: Website, author: Browser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
+    with begin_upload(author, "update-5", len(body)) as connection:
+        connection.send(body[:-1000])
+        until(lambda: list_names(file_site))
+
+        monkeypatch.setattr(multipart_body, "STALL_SECONDS", 0.01)  # for the wait after the next byte
+        connection.send(body[-1000:-999])
+
+        response = connection.getresponse()
+        assert response.status == 408
+        assert b"The connection was interrupted." in response.read()
+    assert_nothing_is_stored(file_site)
+
+
+def test_a_refusal_at_the_end_of_an_upload_names_the_files_and_leaves_nothing(
+    file_site: Website, author: Browser
+) -> None:
+    body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
+    with begin_upload(author, "update-5", len(body)) as connection:
+        connection.send(body[:-1000])
+        until(lambda: list_names(file_site))
+        withdraw_update(author)
+
+        connection.send(body[-1000:])
+
+        page = author.get(connection.getresponse().headers["location"])
+    assert "Update 5 was withdrawn" in page.text
+    assert "Not kept: guide.pdf." in page.text
+    assert_nothing_is_stored(file_site)
+
+
+def test_a_member_has_only_a_few_uploads_in_progress(file_site: Website, author: Browser) -> None:
+    body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
+    with ExitStack() as stack:
+        for _ in range(uploads.AT_ONCE):
+            stack.enter_context(begin_upload(author, "update-5", len(body))).send(body[:-1000])
+        until(lambda: len(list_names(file_site)) == uploads.AT_ONCE)
+
+        assert "too many uploads in progress" in send_form(author, "update-5", body).text
+        assert "Kept: a.pdf" in upload(sign_in(file_site, SECRETARY), "meeting-2", {"a.pdf": make_pdf()}).text
+
+    until(lambda: file_site._requests.count == 0)
+    assert "Kept: guide.pdf" in send_form(author, "update-5", body).text
+
+
+def test_a_secretary_removes_a_file_although_they_cannot_add_one(file_site: Website, author: Browser) -> None:
+    upload(author, "update-5", {"guide.pdf": make_pdf()})
+    secretary = sign_in(file_site, SECRETARY)
+    assert PAGE in secretary.get("/updates/5").html
+    page = secretary.get(PAGE)
+    assert not has_form(page)
+
+    page = secretary.fills(secretary.press(page, "Remove"), "reason", reason="It names a patient.")
+
+    assert "The secretariat has removed a file: It names a patient." in page.text
+    assert author.get("/files/1").status == 410
+
+
+def find_offers(page: Page) -> list[str]:
+    return [link["href"] for link in page.elements.of("a") if link["href"].startswith("/files/add/")]
+
+
+def test_only_the_author_of_an_update_or_report_is_offered_to_add_a_file(
+    file_site: Website, author: Browser
+) -> None:
+    lead = file_site.member("Omar Haddad")
+
+    assert find_offers(author.get("/updates/5")) == [PAGE]
+    assert find_offers(author.get("/groups/training")) == [PAGE]
+    assert find_offers(lead.get("/updates/5")) == []
+    assert find_offers(lead.get("/updates/3")) == ["/files/add/update-3"]
+    assert find_offers(lead.get("/groups/service-provision/report")) == ["/files/add/update-3"]
+    assert find_offers(lead.get("/updates/1")) == []  # its meeting is over
+
+
+def test_the_proposer_of_an_item_adds_a_file_from_the_meetings_page(file_site: Website) -> None:
+    author = sign_in(file_site, "Grace Wanjiru")
+    author.says("item “Customs delays”")
+    (offer,) = find_offers(author.get("/meetings/2"))
+    assert find_offers(file_site.member("Wei Lin Tan").get("/meetings/2")) == []
+
+    page = upload(author, offer.removeprefix("/files/add/"), {"customs.pdf": make_pdf()})
+
+    assert "Kept: customs.pdf." in page.text
+    assert "with 1 paper" in page.text
+
+
+def test_the_mover_of_a_draft_adds_a_file_from_its_page(file_site: Website) -> None:
+    lead = sign_in(file_site, "Aïssa Moussa")
+    lead.says("motion training “Adopt the budget?”")
+    assert find_offers(lead.get("/drafts/6")) == ["/files/add/vote-6"]
+
+    page = upload(lead, "vote-6", {"budget.pdf": make_pdf()})
+
+    assert "Is this right?" in page.text
+    assert "/files/1" in [link["href"] for link in page.elements.of("a")]
