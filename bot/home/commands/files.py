@@ -39,7 +39,7 @@ MOST_OFFERED = 20
 
 def _find_subject(ctx: Context) -> tuple[str, str]:
     """The key and the title of the subject. Refuses unless the sender may add a file to it now."""
-    kind, number = split_key(ctx.text("subject"))
+    kind, number = split_key(ctx.text("subject").replace("-", ":"))  # as in the upload page's URL
     if kind == Key.UPDATE:
         ctx.tx.updates.lock(read_number(number))
         update = find_editable_update(ctx.with_values(update=number))
@@ -59,7 +59,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     *backgrounds.ACTIONS,
     hidden=True,
     summary="Add a file that you have sent",
-    example="add-file",
+    example="add-file update-12",
     params=(Param("subject", Takes.WORD, "What it is for"),),
     title="Add a file",
     takes_files=True,
