@@ -33,6 +33,7 @@ from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.votes.cards.questions import is_for_whole_club, name_question
 from bot.votes.cards.version_choice import build_choice_buttons, may_choose
+from bot.votes.cards.version_files import warn_of_public_file
 from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
@@ -146,16 +147,19 @@ def preview_draft(
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     who = () if isinstance(why_not, Button) else (why_not,)
+    public = warn_of_public_file(ctx.tx, vote, ctx.l10n) if ctx.has_public_board else []
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.l10n, ctx.url)
     if not ctx.is_brief:
         title = name_draft(ctx.tx, vote, ctx.l10n)
-        card = ctx.l10n.card(title, *news, *drafts.render_draft(*about), missing, *who, *buttons, discard)
+        card = ctx.l10n.card(
+            title, *news, *drafts.render_draft(*about), *public, missing, *who, *buttons, discard
+        )
     else:
         details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
         title = name_question(vote.rule, ctx.l10n)
         plan = drafts.render_plan(*about, is_short=add is not None)
-        card = ctx.l10n.card(title, *news, *plan, missing, *who, *buttons, details, discard)
+        card = ctx.l10n.card(title, *news, *plan, *public, missing, *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
 
 

@@ -205,7 +205,7 @@ def test_publishing_says_that_a_final_vote_has_endorsed(office: Office) -> None:
 
     office.confirms("clerk", "note 1 publish")
 
-    assert "The meeting endorsed “Customs guide”. | 4 for" in read(held.edition())
+    assert "The meeting endorsed “Customs guide”, version 1. | 4 for" in read(held.edition())
     assert "Endorsed, with 4 for" in read(held.edition())
     assert office.do(lambda tx: [*list_additions(tx)]) == []
 

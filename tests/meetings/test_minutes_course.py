@@ -137,12 +137,12 @@ def test_an_endorsement_is_a_statement_once_it_is_final(office: Office, question
     office.open_motion("clerk", f'plenary "{question}" as endorsement on “Customs guide”')
     for name, choice in (("Alba", "yes"), ("Beni", "yes"), ("Cora", "yes"), ("Dede", "no")):
         held.says(name, f"vote 1 {choice}")
-    assert " | Endorsement of “Customs guide” | Passed, with 3 for" in draft(held)
+    assert " | Endorsement of “Customs guide”, version 1 | Passed, with 3 for" in draft(held)
     held.passes(days=5)
     office.does("clerk", "make final 1")
 
     minutes = draft(held)
 
-    assert " | The meeting endorsed “Customs guide”. | 3 for, 1 against, 0 abstained.\n" in minutes
-    assert ". Endorsement of “Customs guide”\n" in minutes
+    assert " | The meeting endorsed “Customs guide”, version 1. | 3 for, 1 against, 0 abstained.\n" in minutes
+    assert ". Endorsement of “Customs guide”, version 1\n" in minutes
     assert (question in minutes) == ("ports" in question)

@@ -15,6 +15,7 @@ from tests.rigs.office import Office
 from tests.rigs.timely import Timely
 from tests.votes import running
 from tests.votes.endorsing import Endorsing, found_with_output
+from tests.votes.versions import found_group
 from tests.votes.voters import add_voters
 
 PLAIN = """\
@@ -120,6 +121,13 @@ def steering(tmp_path: Path) -> Iterator[Office]:
         office.member("voter")
         office.says("voter", "join maintainers")
         yield office
+
+
+@pytest.fixture
+def publishers(timely: Timely) -> Timely:
+    """Ana and Ben lead Training, and a meeting is planned."""
+    found_group(timely)
+    return timely
 
 
 @pytest.fixture

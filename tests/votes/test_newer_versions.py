@@ -23,7 +23,6 @@ from tests.votes.versions import (
     TITLE,
     ask_for_endorsement,
     attach_file,
-    found_group,
     get_vote,
     hand_in,
     open_at_meeting,
@@ -37,16 +36,10 @@ NEWER = "This vote is about version 1. A newer one exists: version 2."
 
 
 @pytest.fixture
-def group(timely: Timely) -> Timely:
-    found_group(timely)
-    return timely
-
-
-@pytest.fixture
-def planned(group: Timely) -> Timely:
+def planned(publishers: Timely) -> Timely:
     """Vote 1 about version 1 is on the agenda."""
-    ask_for_endorsement(group, publish(group, "https://example.org/draft"))
-    return group
+    ask_for_endorsement(publishers, publish(publishers, "https://example.org/draft"))
+    return publishers
 
 
 def list_questions(office: Timely, name: str) -> list[Card]:
@@ -135,22 +128,22 @@ def test_switching_keeps_the_number_the_item_and_the_background(planned: Timely)
     assert "A newer one exists" not in planned.reads("Ana", "vote 1")
 
 
-def test_a_typed_question_keeps_its_words_and_gets_the_new_number_and_link(group: Timely) -> None:
-    group.says("Ana", "output training “Kit v1” https://example.org/old")
+def test_a_typed_question_keeps_its_words_and_gets_the_new_number_and_link(publishers: Timely) -> None:
+    publishers.says("Ana", "output training “Kit v1” https://example.org/old")
     question = "Endorse Version 1 of Kit v1 for 1 year? https://example.org/old"
-    hand_in(group, group.chats("Ana", f"motion plenary “{question}” as endorsement on 1"))
-    group.says("Ana", "translate 1 fr “Approuver la version 1 pour 1 an ?”")
-    item = get_item(group)
-    group.do(lambda tx: tx.agenda.change(item.id, title="The kit, v1"))
-    group.says("Ana", "output training “Kit v1” https://example.org/new")
+    hand_in(publishers, publishers.chats("Ana", f"motion plenary “{question}” as endorsement on 1"))
+    publishers.says("Ana", "translate 1 fr “Approuver la version 1 pour 1 an ?”")
+    item = get_item(publishers)
+    publishers.do(lambda tx: tx.agenda.change(item.id, title="The kit, v1"))
+    publishers.says("Ana", "output training “Kit v1” https://example.org/new")
 
-    group.says("Ana", "switch-version 1")
+    publishers.says("Ana", "switch-version 1")
 
-    assert dict(get_vote(group).rule.question) == {
+    assert dict(get_vote(publishers).rule.question) == {
         "en": "Endorse Version 2 of Kit v1 for 1 year? https://example.org/new",
         "fr": "Approuver la version 2 pour 1 an ?",
     }
-    assert get_item(group).title == "The kit, v2"
+    assert get_item(publishers).title == "The kit, v2"
 
 
 def test_keeping_ends_the_task_until_the_next_version(planned: Timely) -> None:
@@ -305,31 +298,31 @@ def test_a_vote_is_not_switched_to_a_version_that_has_its_own(planned: Timely) -
     assert "Version 2 has its own vote on the agenda" in planned.reads("Sam", "secretariat")
 
 
-def test_only_its_mover_hears_of_a_private_draft_until_it_is_handed_in(group: Timely) -> None:
-    preview = group.presses("Ana", publish(group), "Ask for endorsement")
+def test_only_its_mover_hears_of_a_private_draft_until_it_is_handed_in(publishers: Timely) -> None:
+    preview = publishers.presses("Ana", publish(publishers), "Ask for endorsement")
 
-    receipt = publish(group, name="Ben")
+    receipt = publish(publishers, name="Ben")
 
     assert ABOUT_FIRST not in lines(receipt)
-    assert list_questions(group, "Ben") == []
-    assert "I cannot find vote 1" in group.reads("Ben", "switch-version 1")
-    assert receive_question(group).title == "Draft 1 is about version 1"
-    assert not has_task(group)
-    handed_in = group.presses("Ana", preview, "Put it on the agenda")
+    assert list_questions(publishers, "Ben") == []
+    assert "I cannot find vote 1" in publishers.reads("Ben", "switch-version 1")
+    assert receive_question(publishers).title == "Draft 1 is about version 1"
+    assert not has_task(publishers)
+    handed_in = publishers.presses("Ana", preview, "Put it on the agenda")
     assert NEWER in lines(handed_in)
     assert "Vote on version 2" in list_labels(handed_in)
-    assert ABOUT_FIRST in receive_question(group, "Ben").title
-    assert has_task(group)
+    assert ABOUT_FIRST in receive_question(publishers, "Ben").title
+    assert has_task(publishers)
 
 
-def test_an_old_request_for_endorsement_leads_to_the_new_version(group: Timely) -> None:
-    receipt = publish(group)
-    publish(group)
+def test_an_old_request_for_endorsement_leads_to_the_new_version(publishers: Timely) -> None:
+    receipt = publish(publishers)
+    publish(publishers)
 
-    answer = group.presses("Ana", receipt, "Ask for endorsement")
+    answer = publishers.presses("Ana", receipt, "Ask for endorsement")
 
     assert answer.title == "Version 2 has replaced version 1"
-    assert "version 2" in group.presses("Ana", answer, "Ask for endorsement").title
+    assert "version 2" in publishers.presses("Ana", answer, "Ask for endorsement").title
 
 
 def test_choosing_the_new_version_in_the_form_also_changes_the_question(planned: Timely) -> None:
@@ -350,13 +343,18 @@ def test_the_question_warns_if_only_the_earlier_version_has_a_file(planned: Time
     assert "no file" not in lines(redraw(planned))
 
 
-def test_a_new_mandate_asks_the_same_question(group: Timely) -> None:
-    hand_in(group, group.chats("Ana", "motion plenary “Endorse the mandate?” as endorsement on training"))
-    group.fills("Ana", "amend", {"group": "training", "objectives": "Train 100 people", "end": "2028-12-31"})
+def test_a_new_mandate_asks_the_same_question(publishers: Timely) -> None:
+    hand_in(
+        publishers,
+        publishers.chats("Ana", "motion plenary “Endorse the mandate?” as endorsement on training"),
+    )
+    publishers.fills(
+        "Ana", "amend", {"group": "training", "objectives": "Train 100 people", "end": "2028-12-31"}
+    )
 
-    assert "It is in force" in group.does("Sam", "adopt training under “Decision 4”")
+    assert "It is in force" in publishers.does("Sam", "adopt training under “Decision 4”")
 
-    question = receive_question(group)
+    question = receive_question(publishers)
     assert "Version 2 of the mandate of Training is in force." in lines(question)
-    group.presses("Ana", question, "Vote on version 2")
-    assert get_vote(group).rule.subject == "mandate:training:2"
+    publishers.presses("Ana", question, "Vote on version 2")
+    assert get_vote(publishers).rule.subject == "mandate:training:2"

@@ -60,3 +60,17 @@ def attach_file(tx: Transaction, subject: str, content: bytes | None, name: str 
         tx._sql.update(files, file.id, state=FileState.KEPT, sha256=sha256(content).hexdigest())
     tx.files.attach(subject, file.id)
     return expect(tx.files.get(file.id))
+
+
+def endorse_switched_version(office: Timely) -> None:
+    """Vote 1 switches to version 2, and passes. The version and the background have files."""
+    found_group(office)
+    ask_for_endorsement(office, publish(office))
+    publish(office)
+    office.says("Ana", "keep-version 1")
+    office.do(lambda tx: attach_file(tx, "output:1:2", b"final"))
+    office.do(lambda tx: attach_file(tx, "vote:1", b"costs", "costs.csv"))
+    office.says("Ana", "switch-version 1")
+    open_at_meeting(office)
+    office.does("Ana", "vote 1 yes")
+    office.later(days=6)

@@ -21,6 +21,7 @@ from bot.votes.cards import backgrounds, drafts, questions
 from bot.votes.cards.ballots import name_with_letter
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw
+from bot.votes.cards.version_files import warn_of_public_file
 from bot.votes.lookup import can_be_handed_in, has_right, may_change
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
 
@@ -31,12 +32,12 @@ def routes(site: Site) -> list[Route]:
         vote = await site.find(lambda tx: tx.votes.get(number))
         if vote.state is not VoteState.DRAFT:
             return site.redirect(own_path(f"/votes/{number}?{request.url.query}".rstrip("?")) or "/chat")
-        return await site.show(visit, "draft.html", lambda tx: _build_page(tx, vote, visit))
+        return await site.show(visit, "draft.html", lambda tx: _build_page(tx, vote, visit, site))
 
     return [Route("/drafts/{number:int}", site.for_members(draft))]
 
 
-def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
+def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Content | None:
     """The page of a draft; None if the reader may not change it, or its profile no longer exists."""
     l10n = visit.l10n
     reader = visit.find_asker(tx)
@@ -51,6 +52,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit) -> Content | None:
     remarks = (
         *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), l10n),
         *drafts.render_left_off(tx, vote, l10n),
+        *(warn_of_public_file(tx, vote, l10n) if site.board == "public" else ()),
     )
     return {
         "number": vote.id,

@@ -53,7 +53,7 @@ from bot.minutes.readers import find_members_version
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import VALUES
-from bot.views import Actions, Element, Style, Text
+from bot.views import Actions, Element, Style, Text, join_facts
 
 DAY = timedelta(days=1)
 WIDE = 1000
@@ -267,6 +267,7 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
         {
             "item": item,
             "title": name_item(tx, item, l10n),
+            "version": join_facts(*agenda.describe_version(tx, item, l10n, HERE)),
             "papers": read_background(tx, item).count_papers(),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,

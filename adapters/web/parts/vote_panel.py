@@ -37,6 +37,7 @@ from bot.votes.cards.remarks import render_doubts
 from bot.votes.cards.result_bars import render_running_tally
 from bot.votes.cards.results import render_outage
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy
+from bot.votes.cards.version_files import render_hashes
 from bot.votes.cards.votes import say_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
 
@@ -114,7 +115,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "is_ending": ends - tx.now <= LAST_MINUTE,
         "soon": ends - tx.now < SOON,
         "secrecy": say_secrecy(vote.rule, l10n),
-        "rules": _render_rules(vote, turnout, visit),
+        "rules": (*_render_rules(vote, turnout, visit), *render_hashes(tx, vote, l10n)),
         "typed": write_example_ballot(vote, l10n),
     }
 

@@ -104,7 +104,8 @@ def render_piece(
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
             return decisions.render_decision(tx, entry, l10n)
         case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
-            return l10n.card(output.title, *endorsements.render_output(tx, output, l10n, url))
+            lines = endorsements.render_output(tx, output, l10n, url, is_public=only_endorsed)
+            return l10n.card(output.title, *lines)
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
             return updates.render_update(tx, update, l10n, url)
         case PieceKind.CALL if call := tx.calls.get(piece.number):

@@ -39,6 +39,7 @@ from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.ballots import name_option
 from bot.votes.cards.questions import name_question, name_vote, say_question
 from bot.votes.cards.results import say_outcome
+from bot.votes.cards.version_files import find_reading_url
 
 WORDS_A_MINUTE = 200
 MOST_NAMED = 3
@@ -142,6 +143,7 @@ def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic
         background = replace(background, papers=(paper, *background.papers))
     if rule.subject:
         notes.append(endorsements.render_endorsement(tx, Subject.parse(rule.subject), l10n, url))
+        notes += endorsements.render_cautions(tx, vote, l10n)
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
         notes.append(l10n.text("To choose from: {options}", options=options))
@@ -165,8 +167,7 @@ def _find_paper(tx: Transaction, subject: Subject, l10n: Localizer, url: str) ->
     )
     if subject.kind is SubjectKind.MANDATE:
         return Paper(f"{url}/groups/{subject.key}", title)
-    output = tx.outputs.get(int(subject.key))
-    address = output.version(subject.version).url if output else ""
+    address = find_reading_url(tx, subject, url)
     return Paper(address, title) if address else None
 
 

@@ -12,9 +12,11 @@ from bot.domain.backgrounds import About
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.votes.endorsements import Subject
 from bot.facts.agenda import locate_background
 from bot.facts.minutes import list_minuted_votes
 from bot.facts.reports import list_attached
+from bot.facts.votes import read_vote
 from bot.files.cards import render_file_links
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.parts import list_minuted_items, list_other_reports
@@ -22,6 +24,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Link, Strong, Style, Text, plain
 from bot.votes.cards.questions import say_question
+from bot.votes.cards.version_files import render_version_file
 
 MOST_OF_UPDATES = 10
 """Files of the updates that are attached to one report. The report's page has all of them."""
@@ -44,7 +47,9 @@ def _list_topics(
     """The briefing's opening words, the items, and then the votes and reports that have no item."""
 
     def link_files(about: About, subject_id: int) -> list[Text]:
-        return render_file_links(tx.files.list_attached(about.of(subject_id)), l10n, url)
+        own = render_file_links(tx.files.list_attached(about.of(subject_id)), l10n, url)
+        voted = read_vote(tx, subject_id).rule.subject if about is About.VOTE else ""
+        return [*render_version_file(tx, Subject.parse(voted), l10n, url), *own] if voted else own
 
     yield l10n.words("From the secretariat"), link_files(About.MEETING, meeting.id)
     items = list_minuted_items(tx, meeting)

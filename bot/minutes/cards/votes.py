@@ -61,7 +61,7 @@ def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if not _seeks_endorsement(vote):
         return question
     usual = endorsements.write_endorsement_question(tx, Subject.parse(vote.rule.subject), l10n)
-    return name_topic(tx, vote, l10n) if question == usual else question
+    return name_topic(tx, vote, l10n) if (l10n.language, usual) in vote.rule.question else question
 
 
 def _seeks_endorsement(vote: Vote) -> bool:
@@ -73,9 +73,7 @@ def _name_subject(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     name = endorsements.name_subject(tx, subject, l10n)
     if subject.kind is SubjectKind.MANDATE:
         return l10n.words("the {mandate}", mandate=name)
-    if subject.version > 1:
-        return l10n.words("“{title}”, version {version}", title=name, version=subject.version)
-    return l10n.words("“{title}”", title=name)
+    return l10n.words("“{title}”, version {version}", title=name, version=subject.version)
 
 
 def say_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:

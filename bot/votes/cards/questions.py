@@ -20,7 +20,10 @@ from bot.votes.two_thirds import needs_two_thirds
 
 
 def say_question(rule: Rule, l10n: Localizer) -> Spans:
-    """The question in the reader's language, or the original with a note that it is not translated."""
+    """The question in the reader's language, or the original with a note that it is not translated.
+
+    An endorsement always names its version.
+    """
     question, note = _find_question(rule, l10n)
     return (Strong(question), *note)
 
@@ -34,10 +37,12 @@ def name_question(rule: Rule, l10n: Localizer) -> str:
 def _find_question(rule: Rule, l10n: Localizer) -> tuple[str, Spans]:
     for language, text in rule.question:
         if language == l10n.language:
-            return text, ()
+            return text, endorsements.say_missing_version(rule, text, l10n)
     if not rule.question:
         return "", ()
-    return rule.question[0][1], (" ", *l10n.say("(not translated; the original counts)"))
+    original = rule.question[0][1]
+    version = endorsements.say_missing_version(rule, original, l10n)
+    return original, (*version, " ", *l10n.say("(not translated; the original counts)"))
 
 
 def say_numbered_question(vote: Vote, l10n: Localizer) -> Spans:

@@ -22,6 +22,7 @@ from bot.requests import Reply
 from bot.views import Button
 from bot.votes.cards.questions import name_question, quote_question
 from bot.votes.cards.version_choice import KEEP, SWITCH, may_choose, name_choice
+from bot.votes.cards.version_files import warn_of_public_file
 from bot.votes.lookup import find_visible_vote, find_vote, is_private, offer_vote
 from bot.votes.switching import find_switch_obstacle, switch_item_title, switch_rule
 from bot.votes.version_requests import MOST_UNOPENED
@@ -114,6 +115,7 @@ def switch_version(ctx: Context) -> Reply:
     return ctx.show(
         name_choice(ctx.tx, switched, ctx.l10n),
         quote_question(switched, ctx.l10n),
+        *(warn_of_public_file(ctx.tx, switched, ctx.l10n) if ctx.has_public_board else ()),
         _offer_place(ctx, switched),
     )
 

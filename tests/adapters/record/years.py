@@ -14,6 +14,7 @@ from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.ports import Transaction
 from bot.requests import Args
 from tests.elections.electing import Harbour
+from tests.rigs.office import Office
 from tests.rigs.server import ROOT
 
 YEARS = str(ROOT / "tests" / "fixtures" / "communities" / "years.yaml")
@@ -132,9 +133,13 @@ class Years(Harbour):
         return (vote for vote in known.votes if vote.state not in LIVE_STATES)
 
     def exported(self, what: str = "community", number: int = 0) -> dict[str, bytes]:
-        def written(tx: Transaction) -> files.Files:
-            found = files.find_scope(tx, what, number)
-            assert found
-            return files.write_record(tx, found, SIGNER.public_key)
+        return export_record(self, what, number)
 
-        return dict(files.sign_files(self.do(written), SIGNER))
+
+def export_record(office: Office, what: str, number: int) -> dict[str, bytes]:
+    def written(tx: Transaction) -> files.Files:
+        found = files.find_scope(tx, what, number)
+        assert found
+        return files.write_record(tx, found, SIGNER.public_key)
+
+    return dict(files.sign_files(office.do(written), SIGNER))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+from hashlib import sha256
 from html import unescape
 from pathlib import Path
 
@@ -9,11 +11,12 @@ import pytest
 
 from bot.domain.profiles import ElectionRules
 from bot.domain.votes.history import StepKind
-from bot.domain.votes.votes import VoteState
+from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
 from tests.adapters.web.rig import Page, Website, website
 from tests.adapters.web.story import CAST, ORGANISATIONS
 from tests.rigs.finding import find_in
+from tests.votes.versions import attach_file
 
 BADGE = "Endorsed by the global meeting: vote 1 of 26 Apr 2026"
 SHARED = "Shared, not endorsed."
@@ -156,3 +159,36 @@ def test_a_groups_page_leads_to_the_outputs_that_it_does_not_show(site: Website)
     link = find_in(lead.get("/groups/service-provision/about").html, r'href="([^"]+)">All outputs')
 
     assert "Standard portfolio" in lead.get(unescape(link)).text
+
+
+def attach_files(site: Website) -> None:
+    """Output 1 has two versions, and vote 1 is about the second."""
+    for subject, name in (("output:1:1", "draft.pdf"), ("output:1:2", "final.pdf"), ("vote:1", "costs.csv")):
+        site.run(partial(attach_file, subject=subject, content=name.encode(), name=name))
+
+
+def test_visitors_see_only_the_file_of_the_endorsed_version(site: Website) -> None:
+    attach_files(site)
+    certify(site, 1)
+
+    for path in ("/votes/1", "/outputs/1"):
+        page = site.visitor().get(path)
+
+        assert {link for link in links(page) if link.startswith("/files/")} == {"/files/2"}
+        assert "draft.pdf" not in page.text
+        assert "costs.csv" not in page.text
+    assert sha256(b"final.pdf").hexdigest() in site.visitor().get("/votes/1").text
+    assert sha256(b"costs.csv").hexdigest() in site.member("Omar Haddad").get("/votes/1").text
+
+
+def test_visitors_see_no_file_of_a_rejected_version(site: Website) -> None:
+    attach_files(site)
+    certify(site, 1)
+    site.run(lambda tx: tx.votes.set_state(1, VoteState.CERTIFIED, Result.NOT_PASSED))
+
+    page = site.visitor().get("/votes/1")
+
+    assert "version 2" in page.text
+    assert "final.pdf" not in page.text
+    assert "/files/" not in page.html
+    assert "/files/2" in links(site.member("Omar Haddad").get("/votes/1"))

@@ -62,6 +62,16 @@ def test_the_screen_opens_with_a_welcome_until_the_room_is_asked(hall: Website) 
     assert "Welcome" not in hall.member("Helena Brandt").get(SCREEN).text
 
 
+def test_the_screen_names_the_version_and_says_that_a_newer_one_exists(hall: Website) -> None:
+    chair = hall.member("Helena Brandt")
+    assert "“The first 72 hours”? (version 1)" in chair.get(SCREEN).text.replace(" ?", "?")
+
+    hall.member("Aïssa Moussa").says("output training “The first 72 hours”")
+
+    assert "A newer one exists: version 2." in chair.get(SCREEN).text
+    assert "une version plus récente existe" in hall.member("Aïssa Moussa").get(PAGE).text
+
+
 def test_the_screen_shows_the_options_of_a_secret_vote(hall: Website) -> None:
     chair = hall.member("Helena Brandt")
     cities = "Dakar, Lima, Oslo, Quito, Rome, Suva, Tunis"

@@ -1,0 +1,31 @@
+"""The files that a vote is about: that of its version, and those of its background."""
+
+from __future__ import annotations
+
+from bot.domain.files import StoredFile
+from bot.domain.keys import Key
+from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.votes import Vote
+from bot.facts.endorsements import find_subject_file
+from bot.ports import Transaction
+
+
+def find_voted_file(tx: Transaction, vote: Vote) -> StoredFile | None:
+    """The file of the vote's version, if it has a hash. That stays when the file is removed."""
+    file = find_subject_file(tx, Subject.parse(vote.rule.subject)) if vote.rule.subject else None
+    return file if file and file.sha256 else None
+
+
+def list_background_files(tx: Transaction, vote: Vote) -> list[StoredFile]:
+    """The files that were kept when the vote opened, even if they have been removed since."""
+    attached = tx.files.list_attached(Key.VOTE.of(vote.id))
+    return [file for file in attached if file.is_kept or _was_removed_later(file, vote)]
+
+
+def _was_removed_later(file: StoredFile, vote: Vote) -> bool:
+    return bool(file.sha256 and file.removed_at and vote.opened_at and vote.opened_at <= file.removed_at)
+
+
+def list_vote_files(tx: Transaction, vote: Vote) -> list[StoredFile]:
+    voted = find_voted_file(tx, vote)
+    return [*([voted] if voted else ()), *list_background_files(tx, vote)]

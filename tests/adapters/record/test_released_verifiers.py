@@ -1,0 +1,73 @@
+"""The verifiers that people have downloaded from released versions accept a record with hashes of files."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser
+
+from adapters.files import write_zip
+from tests.adapters.record.years import export_record
+from tests.released.versions import NEWEST, OLDER
+from tests.rigs.server import ROOT
+from tests.rigs.timely import Timely
+from tests.votes.versions import endorse_switched_version
+
+Exported = dict[str, bytes]
+RELEASES = (*OLDER[1:], NEWEST)
+"""The first one had no verifier."""
+
+
+@pytest.fixture(scope="session", autouse=True)
+def endorsement(tmp_path_factory: pytest.TempPathFactory) -> Exported:
+    """Every test asks for it, so it exists before the browser's event loop runs."""
+    with Timely(tmp_path_factory.mktemp("endorsement")) as office:
+        assert isinstance(office, Timely)
+        endorse_switched_version(office)
+        office.do(lambda tx: tx.log.sequence(1000))
+        exported = export_record(office, "vote", 1)
+    for word in (b'"file":', b'"papers":', b"version-kept", b"version-switched", b"vote-closed"):
+        assert word in exported["log.jsonl"]
+    return exported
+
+
+def read_released(commit: str, path: str) -> str:
+    shown = subprocess.run(
+        ["git", "show", f"{commit}:{path}"], cwd=ROOT, capture_output=True, encoding="utf-8", check=False
+    )
+    if shown.returncode:
+        pytest.skip(f"This checkout has no history with the commit {commit}.")
+    return shown.stdout
+
+
+@pytest.mark.parametrize("commit", RELEASES)
+def test_a_released_program_accepts_it(endorsement: Exported, commit: str, tmp_path: Path) -> None:
+    program = tmp_path / "verify.py"
+    program.write_text(read_released(commit, "manifest/verify.py"), "utf-8")
+    record = tmp_path / "vote-1.zip"
+    record.write_bytes(write_zip(endorsement))
+
+    done = subprocess.run(
+        [sys.executable, "-I", program, record], capture_output=True, text=True, check=False
+    )
+
+    assert (done.returncode, done.stderr) == (0, ""), done.stdout
+
+
+@pytest.mark.lab
+@pytest.mark.parametrize("commit", [*RELEASES, "HEAD"])
+def test_a_released_page_accepts_it(endorsement: Exported, commit: str, chromium: Browser) -> None:
+    with chromium.new_context() as context:
+        page = context.new_page()
+        page.route(
+            "http://localhost/", lambda route: route.fulfill(body="<!doctype html>", content_type="text/html")
+        )
+        page.goto("http://localhost/")
+        page.add_script_tag(content=read_released(commit, "adapters/web/static/check.js"))
+
+        answer = page.evaluate("(files) => check(files)", {k: v.decode() for k, v in endorsement.items()})
+
+    assert answer["wrong"] == []
