@@ -37,8 +37,9 @@ _LED_GROUPS = """
     GROUP BY slug HAVING max(role = 'lead') AND count(*) > 3"""
 _COLLEAGUES = f"SELECT id FROM members WHERE organisation_id AND id NOT IN ({_VOTERS})"
 _ROLES = ("secretary", "chair", "lead", "member", "delegate", "candidate", "colleague", "newcomer", "visitor")
-_NUMBERED = {"remarks": "remark", "quick_polls": "poll"}
+_NUMBERED = {"remarks": "remark", "quick_polls": "poll", "files": "file"}
 """Tables whose new rows people call by a number that no event has as its subject."""
+_WITH_FILE = "+ a file"
 _CODE = re.compile(r"\b[0-9A-Z]{4,5}(?:-[0-9A-Z]{4,5})+\b")
 
 
@@ -206,6 +207,8 @@ class Errands:
             return sitting.go_on(errand.answers[person])
         if line.startswith("/"):
             act = sitting.open(line)
+        elif line.endswith(_WITH_FILE):
+            act = sitting.share(line.removesuffix(_WITH_FILE).strip())
         elif line.startswith("["):
             act = _press(sitting, errand.answers.get(person), line.strip("[]"))
         else:

@@ -14,7 +14,7 @@ from tests.crowd.writing import find_places
 Reasons = Iterator[tuple[str, str]]
 """Words, each with the reason why it must not be read."""
 
-PRIVATE = ("updates", "remarks", "minutes", "minute_texts", "backgrounds", "enquiries")
+PRIVATE = ("updates", "remarks", "minutes", "minute_texts", "backgrounds", "enquiries", "files")
 """The tables of texts that no outsider may read, unless published minutes have them."""
 _STANDS = "withdrawn_at IS NULL AND coalesce(hidden, '') = ''"
 _STANDING = f"""
@@ -22,6 +22,7 @@ _STANDING = f"""
     UNION ALL SELECT text FROM remarks
         WHERE {_STANDS} AND (update_id IS NULL OR update_id IN (SELECT id FROM updates WHERE {_STANDS}))
     UNION ALL SELECT question || options FROM quick_polls
+    UNION ALL SELECT name FROM files
     UNION ALL SELECT name FROM members"""
 _STRUCK = "struck from the minutes"
 _DRAFTED = "removed after a version of the minutes"
@@ -65,6 +66,8 @@ class Ledger:
         is_removed = any(new.get(column) and not old.get(column) for column in ("hidden", "withdrawn_at"))
         if is_removed and change.table != "actions":  # its owner must learn which action was withdrawn
             yield from ((place, self._name_removal(place, change.table)) for place in find_places(old))
+        if change.table == "files" and not new.get("name"):
+            yield from ((place, "deleted file") for place in find_places(old.get("name")))
         if change.table == "note_versions" and not old:
             again = (place for place in find_places(new) if self._gone.get(place) == _DRAFTED)
             yield from ((place, "removed, and drafted again") for place in again)

@@ -222,6 +222,15 @@ def write_news(sitting: Sitting) -> Act:
     return sitting.type(sitting.writer.write(NEWS), _choose_channel(sitting, 0.3), is_command=False)
 
 
+def share_file(sitting: Sitting) -> Act:
+    """Sends a file with news, with a command that takes files, or without words."""
+    usable = _list_usable(sitting.crowd, sitting.person)
+    commands = [one for one in REGISTRY.commands.values() if one.takes_files and one.name in usable]
+    lines = [sitting.writer.write_command(one) for one in commands if not one.hidden]
+    line = sitting.dice.choice(["", sitting.writer.write(NEWS), *lines])
+    return sitting.share(line, sitting.dice.choice(("pdf", "pdf", "png", "mp4")))
+
+
 def ask_question(sitting: Sitting) -> Act:
     line = sitting.writer.write_command(_choose_command(sitting)).rstrip(".?")
     return sitting.type(f"{line[0].upper()}{line[1:]}?", _choose_channel(sitting, 0.01), is_command=False)
@@ -275,3 +284,4 @@ def list_beginnings(sitting: Sitting, *, is_meeting: bool) -> Iterator[tuple[flo
         yield 4, answer_in_thread
         yield 2, change_own_message
         yield 1, use_menu
+        yield 6, share_file

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 
 from bot.commands.proposals import CONFIRMED
 from bot.views import Style
+from tests.crowd.chat import DirectChat
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.dice import Dice, blur
-from tests.crowd.screens import Look, Offer, Person
+from tests.crowd.screens import CHANNELS, Look, Offer, Person
 from tests.crowd.writing import Writer, find_places
 
 LONGEST_SITTING = 6
@@ -52,6 +54,15 @@ class Sitting:
             return self.act(verb, line, lambda: send(person, line, channel), places=find_places(line))
         typed = f"/wg {line}" if is_command else line
         return self.act(verb, line, lambda: self.crowd.browser.type(person, typed), places=find_places(line))
+
+    def share(self, line: str, extension: str = "pdf") -> Act:
+        """Sends a line with a file whose name is a new place. Only the direct chat has files."""
+        chat = self.crowd.chat
+        if self.person.platform == "mail" or self.person.only_channel or not isinstance(chat, DirectChat):
+            return self.type(line, CHANNELS[0] if self.person.only_channel else "")
+        name = f"{self.writer.invent_place()}.{extension}"
+        send = partial(chat.share, self.person, line, name)
+        return self.act("sends", f"{line} + {name}", send, places=find_places(line, name))
 
     def take(self, cause: Act, offer: Offer, touched: Mapping[str, str] | None = None) -> Act:
         """Presses a button of what an act has shown. A text that waits for this press goes along."""

@@ -29,7 +29,7 @@ from bot.service.messages import redrawing
 from bot.views import Button
 from bot.votes.cards import results
 from bot.votes.commands import motions
-from store import voters
+from store import update_drafts, voters
 from store.calls import Calls
 from store.statements.sql import Sql
 from store.updates import Updates
@@ -62,6 +62,17 @@ def edit_update(lead: Sitting) -> None:
 def withdraw_update(lead: Sitting) -> None:
     post_update(lead)
     assert lead.agree(lead.type("withdraw 1")).facts
+
+
+def post_file_after_preview(lead: Sitting) -> None:
+    assert lead.agree(lead.share(f"We trained 20 people in {lead.writer.invent_place()} last week.")).facts
+    lead.crowd.world.rest()
+
+
+def remove_file(lead: Sitting) -> None:
+    post_file_after_preview(lead)
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    assert secretary.agree(secretary.type("remove file 1 It is private.")).facts
 
 
 def press_first_button(lead: Sitting) -> None:
@@ -192,6 +203,10 @@ def cut_text_of_form(patch: pytest.MonkeyPatch) -> None:
 
 def carry_no_deadline(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(motions, "_carry_question", partial(motions._carry_question, closes=""))
+
+
+def forget_files_of_draft(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(update_drafts, "write_ids", lambda _: "")
 
 
 def forget_office(patch: pytest.MonkeyPatch) -> None:
@@ -328,9 +343,11 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (4, start_vote_as_member, carry_no_deadline),
     (4, name_office, forget_office),
     (4, post_after_signing_in_again, offer_no_sending),
+    (4, post_file_after_preview, forget_files_of_draft),
     (5, edit_update, cut_text_of_form),
     (6, ask_question, overlook_question_mark),
     (7, withdraw_update, edit_no_message),
+    (7, remove_file, edit_no_message),
     (7, read_after_leaving, let_anybody_read),
     (8, plan_call, list_calls_late),
     (8, plan_call, show_no_hours),
