@@ -82,7 +82,9 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
     question = visit.request("", ADD_FILE, Args.from_names({"subject": subject.key}))
     reply = await site.dispatch(replace(question, is_link=True))
     if reply.refused and isinstance(reply.view, Card):
-        return Obstacle(reply.view, 403)
+        cause = l10n.paragraph(reply.view.title)
+        details = (part for part in reply.view.body if isinstance(part, Text))
+        return Obstacle(l10n.card(l10n.words("You cannot add a file here"), cause, *details), 403)
     if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.most:
         limit = _say_most(subject, l10n)
         return Obstacle(l10n.card(l10n.words("There is no room for another file"), limit), 409)
@@ -106,9 +108,7 @@ async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localiz
 
 
 def _say_most(subject: FileSubject, l10n: Localizer) -> Text:
-    return l10n.count_text(
-        "There can be {count} file in all.", "There can be {count} files in all.", subject.most
-    )
+    return l10n.count_text("The limit is {count} file.", "The limit is {count} files.", subject.most)
 
 
 def _count_allowed_bytes(subject: FileSubject) -> int:
