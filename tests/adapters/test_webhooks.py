@@ -20,6 +20,7 @@ from bot.ports.webhooks import CallFailed
 from bot.tools.webhook_calls import WebhookCaller
 from tests.rigs.office import Office
 from tests.rigs.room import Room
+from tests.rigs.stored_files import attach_file
 from tests.rigs.waiting import comes
 from tests.standins.tool import Receiver, receiving
 
@@ -119,6 +120,19 @@ def test_updates_and_reports_are_news_without_their_text(office: Office) -> None
     ]
     assert tool.heard[-1]["data"]["api_url"] == "https://x.test/api/v1/updates/2"
     assert "We met" not in str(tool.heard)
+
+
+def test_news_of_an_update_has_no_name_of_its_files(office: Office) -> None:
+    with receiving(Receiver()) as tool:
+        room, tools = Room(office), Tools(office, tool)
+        room.says("ana", "update We met in Dakar.")
+        office.do(lambda tx: attach_file(tx, "update:1", "attendance.pdf", "ana"))
+        room.says("ana", "edit 1 We met in Goma.")
+        tools.happens()
+        tools.round()
+
+    assert [news["type"] for news in tool.heard] == ["update.posted", "update.edited"]
+    assert "attendance" not in str(tool.requests)
 
 
 def test_each_hears_only_what_was_chosen_for_it_and_its_own_tests(office: Office) -> None:

@@ -21,8 +21,9 @@ from bot.ports import Transaction
 from bot.requests import Hints
 from tests.adapters.web.crowd import READER, SizedSite, add_forty_organisations, add_only_member, crowd
 from tests.adapters.web.rig import SECRETARY, Browser, Website, begins, website
-from tests.adapters.web.uploading import QUOTA
+from tests.adapters.web.uploading import QUOTA, store_file
 from tests.rigs.request_limits import UNLIMITED
+from tests.rigs.sample_files import make_pdf, make_png
 from tests.scenarios.names import SOL
 
 
@@ -105,7 +106,9 @@ def sized_site(
     file = tmp_path_factory.mktemp(size) / "plenary.sqlite"
     if size != "empty":
         shutil.copy(request.getfixturevalue("played"), file)
-    with website(file) as site:
+    with website(file, quota=QUOTA) as site:
+        if size != "empty":
+            _add_files(site)
         if size == "empty":
             site.run(add_only_member)
             yield SizedSite(size, site, "Nim Sok")
@@ -119,3 +122,15 @@ def sized_site(
             site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))
             site.wait(site.jobs.tick())
             yield SizedSite(size, site, READER)
+
+
+def _add_files(site: Website) -> None:
+    """A picture, a removed file and a document with a long name, on update 3 and meeting 2."""
+    for name, content in (
+        ("wide.png", make_png(2000, 300)),
+        ("old.pdf", make_pdf()),
+        (f"{'W' * 100}.pdf", make_pdf()),
+    ):
+        file = store_file(site, "update:3", name, content)
+        site.run(lambda tx, file=file: tx.files.attach("meeting:2", file.id))  # type: ignore[misc]
+    site.run(lambda tx: tx.files.remove(2, "It names a patient."))

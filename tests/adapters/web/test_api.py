@@ -11,12 +11,15 @@ from typing import Any
 import pytest
 
 from adapters.web.api import routes
+from bot.domain.files import FileProblem
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.tools.tokens import TokenScope
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
 from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Page, Website, website
+from tests.adapters.web.uploading import store_file
 from tests.rigs.digest import digest
+from tests.rigs.sample_files import make_pdf
 from tests.rigs.schema import wrong
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
@@ -300,3 +303,57 @@ def test_a_withdrawn_decision_is_neither_listed_nor_found(site: Website) -> None
 
     assert key not in [one["id"] for one in every(site, "decisions", limit=50)]
     assert get(site, f"decisions/{key}").status == 404
+
+
+def test_an_update_lists_its_files_and_a_token_downloads_them(api_site: Website) -> None:
+    content = make_pdf(size=5000)
+    kept = store_file(api_site, "update:3", "guide.pdf", content)
+    removed = store_file(api_site, "update:3", "removed.pdf", content)
+
+    def add_others(tx: Transaction) -> None:
+        tx.files.remove(removed.id, "It names a patient.")
+        for name, link in (("drone.mp4", "https://files.example/drone"), ("lost.mp4", "")):
+            video = tx.files.add(kept.member_id, name, link=link)
+            tx.files.refuse(video.id, FileProblem.VIDEO)
+            tx.files.attach("update:3", video.id)
+        tx.files.attach("update:3", tx.files.add(kept.member_id, "late.pdf").id)
+
+    api_site.run(add_others)
+
+    report = data(get(api_site, "reports/3"))
+    assert [tuple(file.values()) for file in report["files"]] == [
+        ("guide.pdf", "kept", 5000, "application/pdf", kept.sha256, "http://127.0.0.1/api/v1/files/1"),
+        ("drone.mp4", "not-kept", None, None, None, "https://files.example/drone"),
+        ("late.pdf", "waiting", None, None, None, "http://127.0.0.1/api/v1/files/5"),
+    ]
+    shown = re.findall(r"```json\n(.*?)```", (ROOT / "docs" / "api.md").read_text("utf-8"), re.DOTALL)[1]
+    assert list(json.loads(shown)) == list(report["files"][0])
+    download = get(api_site, "files/1")
+    assert (download.body, download.headers["content-length"]) == (content, "5000")
+    assert get(api_site, "files/1", range="bytes=4000-").body == content[4000:]
+    assert [get(api_site, f"files/{number}").status for number in (2, 3, 5, 9)] == [410, 404, 409, 404]
+    assert {get(api_site, f"files/{number}", "public").status for number in (1, 2, 3, 5, 9)} == {403}
+
+
+def test_a_public_token_gets_only_the_endorsed_version_of_an_output(api_site: Website) -> None:
+    for subject, name in (
+        ("output:1:1", "draft.pdf"),
+        ("output:1:2", "final.pdf"),
+        ("output:2:1", "new.pdf"),
+    ):
+        store_file(api_site, subject, name, make_pdf(name))
+
+    def list_files(sees: str) -> list[tuple[str, str]]:
+        versions = (
+            version for output in every(api_site, "outputs", sees, 1) for version in output["versions"]
+        )
+        return [(file["name"], version["worth"]) for version in versions for file in version["files"]]
+
+    endorsed = ("final.pdf", "endorsed-by-global-meeting")
+    assert list_files("public") == [endorsed]
+    assert list_files("members") == [
+        ("new.pdf", "shared-not-endorsed"),
+        endorsed,
+        ("draft.pdf", "shared-not-endorsed"),
+    ]
+    assert [get(api_site, f"files/{number}", "public").status for number in (1, 2, 3)] == [403, 200, 403]

@@ -38,6 +38,7 @@ ALWAYS = (
     "/record",
     "/receipts?code=3NP5-P4NY-E5MJ",
     "/nothing",
+    "/files/99",
 )
 IN_USE = (
     "/votes/1",  # a closed vote
@@ -50,6 +51,10 @@ IN_USE = (
     "/decisions?q=zebra&kind=vote",  # no results
     "/updates/3",
     "/outputs/1",
+    "/files/1/download",
+    "/files/2",  # a removed file
+    "/files/add/update-3",
+    "/files/add/meeting-2",
 )
 FULL = (
     "/votes/6",
@@ -63,7 +68,7 @@ FULL = (
     "/desk",
 )
 PAGES = {"empty": ALWAYS, "usual": (*ALWAYS, *IN_USE), "full": (*ALWAYS, *IN_USE, *FULL)}
-VISITORS = ("/", "/sign-in", "/meetings/1")
+VISITORS = ("/", "/sign-in", "/meetings/1", "/files/3")
 NARROWEST = (928, 481, 320)
 """The narrowest width of each layout in style.css."""
 WIDTHS = (1280, 768, 360, *NARROWEST)

@@ -1,0 +1,48 @@
+"""The names of files are for members: no public page or feed has them, except an endorsed version's."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from bot.ports import Transaction
+from tests.adapters.web.rig import Browser, Website
+from tests.adapters.web.uploading import AUTHOR, store_file
+from tests.rigs.finding import find_in
+from tests.rigs.sample_files import make_png
+
+ENDORSED = "output:1:2"
+UNLINKED = ("/calendar/meetings.ics", "/calendar/meetings/2.ics", "/meetings/1", "/meetings/2", "/votes/2")
+
+
+def list_subjects(tx: Transaction) -> list[str]:
+    items = [f"item:{item.id}" for meeting in (1, 2) for item in tx.agenda.of_meeting(meeting)]
+    numbered = [
+        f"{kind}:{n}"
+        for kind, last in (("update", 4), ("vote", 5), ("meeting", 2))
+        for n in range(1, last + 1)
+    ]
+    return [*items, *numbered, "output:1:1", ENDORSED, "output:2:1"]
+
+
+def crawl(browser: Browser, *paths: str) -> Iterator[str]:
+    """The content of these pages, and of all that can be reached from them."""
+    seen, waiting = set(paths), list(paths)
+    while waiting:
+        content = browser.get(waiting.pop()).body.decode(errors="replace")
+        linked = set(re.findall(r'href="(/(?!static/)[^"?#]*)', content)) - seen
+        seen |= linked
+        waiting += linked
+        yield content
+
+
+def test_visitors_and_calendars_only_learn_of_the_endorsed_file(site: Website) -> None:
+    files = {key: store_file(site, key, f"zebra {key}.png", make_png()) for key in site.run(list_subjects)}
+    feed = find_in(site.member(AUTHOR).says("calendar new").html, r"/calendar/own/[\w-]+\.ics")
+
+    public = "".join(crawl(site.visitor(), "/", feed, *UNLINKED))
+
+    assert "BEGIN:VCALENDAR" in public
+    assert set(re.findall(r"zebra ([\w:]+)", public)) <= {ENDORSED}
+    assert set(re.findall(r"/files/\d+", public)) <= {files[ENDORSED].path}
+    assert "/pictures/" not in public
