@@ -14,7 +14,7 @@ from typing import Any
 
 import uvloop
 
-from bench import announcing, growth, hall, pages, presses, redrawing, starting, storm
+from bench import announcing, files, growth, hall, pages, presses, redrawing, starting, storm
 from bench.bench import VOTERS, Bench, Figure, format_table
 from bench.processes import ROOT
 
@@ -30,6 +30,7 @@ FAMILIES: dict[str, Callable[[Bench], Coroutine[Any, Any, list[Figure]]]] = {
     "redrawing": redrawing.measure,
     "pages": pages.measure,
     "hall": hall.measure,
+    "files": files.measure,
     "starting": starting.measure,
 }
 

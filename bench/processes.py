@@ -54,8 +54,7 @@ class Server:
 
     def read_memory(self, field: str) -> float:
         """Megabytes of memory: "VmRSS" now, or "VmHWM" at the peak."""
-        status = Path(f"/proc/{self.pid}/status").read_text()
-        return int(status.partition(f"{field}:")[2].split()[0]) / 1024
+        return read_memory(self.pid, field)
 
     async def settle(self, seconds: float = 20.0) -> None:
         """Waits until the server is nearly idle, so that all remaining work is done."""
@@ -113,6 +112,11 @@ class Server:
         if self._process and self._process.poll() is None:
             os.killpg(self._process.pid, signal.SIGKILL)
             self._process.wait()
+
+
+def read_memory(pid: int, field: str) -> float:
+    status = Path(f"/proc/{pid}/status").read_text()
+    return int(status.partition(f"{field}:")[2].split()[0]) / 1024
 
 
 def cpu_seconds(pid: int) -> float:
