@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from sqlalchemy import delete, func, select, union_all, update
+from sqlalchemy import delete, exists, func, select, union_all, update
 
 from bot.domain.files import FileState, StoredFile
 from store.schema.files import file_chunks, file_downloads, file_reservations, files
@@ -13,6 +13,12 @@ from store.statements.subject import Subject
 QUOTA = 0x66696C65  # the advisory lock for reservations
 RESERVED_FOR = timedelta(minutes=1)
 """Each chunk renews a reservation. After this time without one, its process counts as dead."""
+DELETED_AT_ONCE = 16
+"""Chunks of a file that one transaction deletes. SQLite overwrites them, and ballots wait for that."""
+
+_IS_IN_USE = exists().where(
+    files.c.id == file_chunks.c.file_id, files.c.state.in_((FileState.KEPT, FileState.WAITING))
+)
 
 
 class FileContents(Subject):
@@ -58,7 +64,19 @@ class FileContents(Subject):
 
     def read_chunk(self, file_id: int, number: int) -> bytes | None:
         chunk = select(file_chunks.c.content).filter_by(file_id=file_id, number=number)
-        return self._first(lambda row: row.content, chunk)
+        return self._first(lambda row: row.content, chunk.where(_IS_IN_USE))
+
+    def delete_first_chunks(self, file_id: int) -> None:
+        """Deletes all chunks of a small file. Of a large one, `find_leftover` finds the rest."""
+        own = file_chunks.c.file_id == file_id
+        first = select(file_chunks.c.number).where(own).order_by(file_chunks.c.number).limit(DELETED_AT_ONCE)
+        if numbers := self._sql.execute(first).scalars().all():
+            with self._sql.unnoticed():
+                self._sql.execute(delete(file_chunks).where(own, file_chunks.c.number.in_(numbers)))
+
+    def find_leftover(self) -> int | None:
+        """A file that was deleted, removed or refused, and still has chunks."""
+        return self._first(lambda row: row.file_id, select(file_chunks.c.file_id).where(~_IS_IN_USE).limit(1))
 
     def discard(self, file_id: int) -> None:
         """Deletes the reservation and the chunks of a waiting file."""

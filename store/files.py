@@ -9,7 +9,8 @@ from typing import Any
 from sqlalchemy import delete, exists, select
 
 from bot.domain.files import FileProblem, FileState, StoredFile
-from store.schema.files import attachments, file_chunks, file_downloads, file_reservations, files
+from store.file_contents import FileContents
+from store.schema.files import attachments, file_downloads, file_reservations, files
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
@@ -124,8 +125,9 @@ class Files(Subject):
         self._delete_content(file_id)
 
     def _delete_content(self, file_id: int) -> None:
-        for table in (file_downloads, file_reservations, file_chunks):
+        for table in (file_downloads, file_reservations):
             self._sql.execute(delete(table).where(table.c.file_id == file_id))
+        FileContents(self._sql).delete_first_chunks(file_id)
 
 
 def read_file(row: Any) -> StoredFile:  # noqa: ANN401 - a row

@@ -28,6 +28,8 @@ CHUNK = 256 * KILOBYTE
 """Reading a part of a file relies on this size, so it cannot change without a migration."""
 LEAST_FREE = 500 * MEGABYTE
 """Disk space that files leave for ballots and everything else."""
+DISCARD_EVERY = 10.0
+"""Seconds between two calls of `discard_abandoned`."""
 
 _log = logging.getLogger(__name__)
 
@@ -82,9 +84,12 @@ class DatabaseFiles:
             yield chunk[max(part.start - offset, 0) : part.stop - offset]
 
     async def discard_abandoned(self) -> None:
-        """Deletes the chunks that a killed process has left."""
+        """Deletes the chunks that a killed process has left, and the rest of deleted large files."""
         for file_id, attempt in await self._store.read(lambda tx: tx.file_contents.list_expired()):
             await self._store.run(partial(_discard, file_id=file_id, attempt=attempt))
+        while await self._store.read(lambda tx: tx.file_contents.find_leftover()):
+            async with self._writing:
+                await self._store.run(_delete_leftover)
 
     def _has_disk_space(self, size: int) -> bool:
         return self._folder is None or shutil.disk_usage(self._folder).free - size >= LEAST_FREE
@@ -176,6 +181,11 @@ def _discard(tx: Transaction, file_id: int, attempt: str) -> None:
     tx.files.lock(file_id)
     if tx.file_contents.find_attempt(file_id) == attempt:
         tx.file_contents.discard(file_id)
+
+
+def _delete_leftover(tx: Transaction) -> None:
+    if file_id := tx.file_contents.find_leftover():
+        tx.file_contents.delete_first_chunks(file_id)
 
 
 def _read_chunk(tx: Transaction, file: StoredFile, number: int) -> bytes:

@@ -34,11 +34,14 @@ partial_index("ix_files_removed", files.c.id, where=REMOVED_FILE)
 
 file_chunks = table(
     "file_chunks",
-    Column("file_id", Id, ForeignKey("files.id"), primary_key=True),
+    Column("file_id", Id, primary_key=True),
     Column("number", Integer, primary_key=True),
     Column("content", LargeBinary, nullable=False),
 )
-"""The content in pieces, so that neither memory nor a transaction has to hold a whole file."""
+"""The content in pieces, so that neither memory nor a transaction has to hold a whole file.
+
+There is no foreign key, because the chunks of a large file are deleted some seconds after the file.
+"""
 
 file_reservations = table(
     "file_reservations",

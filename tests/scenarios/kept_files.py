@@ -13,7 +13,11 @@ QUOTA = {"PLENARY_FILE_QUOTA": "500"}
 
 def read_kept(town: Town) -> dict[str, bytes]:
     """The content of each kept file, by its name."""
-    chunks = select(files.c.name, file_chunks.c.content).join(file_chunks).where(files.c.state == "kept")
+    chunks = (
+        select(files.c.name, file_chunks.c.content)
+        .join(file_chunks, file_chunks.c.file_id == files.c.id)
+        .where(files.c.state == "kept")
+    )
     kept: dict[str, bytes] = {}
     with create_engine(town.server.database_url, poolclass=NullPool).connect() as connection:
         for name, content in connection.execute(chunks.order_by(*file_chunks.primary_key)):

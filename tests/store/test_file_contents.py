@@ -23,7 +23,7 @@ from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import Content, FileNotKept
 from bot.sending import retrying_store
 from store.engine.sqlite import LARGEST_IDLE_WAL
-from store.file_contents import RESERVED_FOR
+from store.file_contents import DELETED_AT_ONCE, RESERVED_FOR
 from store.schema.files import file_chunks
 from store.schema.outgoing import writes
 from tests.rigs.sample_files import make_jpeg, make_pdf, stream
@@ -193,12 +193,27 @@ def test_new_files_use_the_space_of_deleted_ones(sqlite: Database, tmp_path: Pat
         file = sqlite.run(lambda tx: tx.files.add(member.id, "guide"))
         asyncio.run(DatabaseFiles(sqlite.store, LARGEST_FILE).save(file, stream(content)))
         sqlite.run(lambda tx, file=file: tx.files.delete(file.id))
+        asyncio.run(DatabaseFiles(sqlite.store, 0).discard_abandoned())
     sqlite.run(lambda tx: person(tx, "Ben"))
 
     stored = (tmp_path / "plenary.db").read_bytes()
     assert len(stored) < 1.2 * LARGEST_FILE
     assert b"Removed guide" not in stored
-    assert (tmp_path / "plenary.db-wal").stat().st_size <= LARGEST_IDLE_WAL
+
+
+def test_the_wal_shrinks_after_a_backup_has_made_it_grow(sqlite: Database, tmp_path: Path) -> None:
+    file = sqlite.run(lambda tx: tx.files.add(person(tx, "Ann").id, "guide"))
+    wal = tmp_path / "plenary.db-wal"
+    with connect(sqlite.url) as backup:
+        backup.exec_driver_sql("BEGIN")
+        backup.scalar(select(func.count()).select_from(file_chunks))
+        asyncio.run(DatabaseFiles(sqlite.store, LARGEST_FILE).save(file, stream(make_pdf(size=LARGEST_FILE))))
+        assert wal.stat().st_size > LARGEST_IDLE_WAL
+
+    sqlite.run(lambda tx: person(tx, "Ben"))
+    sqlite.run(lambda tx: person(tx, "Cy"))
+
+    assert wal.stat().st_size <= LARGEST_IDLE_WAL
 
 
 def test_files_leave_room_on_the_disk(
@@ -247,6 +262,27 @@ def test_a_file_that_stops_waiting_gets_no_content(
 
     assert getattr(reload(database, file), "state", None) is state
     assert count_use(database) == (0, 0)
+
+
+@on_both
+@pytest.mark.parametrize("state", CHANGES)
+def test_the_rest_of_a_large_file_cannot_be_read_and_is_deleted_in_the_background(
+    database: Database, ann: Member, file: StoredFile, state: FileState | None
+) -> None:
+    files = DatabaseFiles(database.store, LARGEST_FILE)
+    other = database.run(lambda tx: tx.files.add(ann.id, "other"))
+    size = (2 * DELETED_AT_ONCE + 1) * CHUNK
+    asyncio.run(files.save(other, stream(OTHER)))
+    asyncio.run(files.save(file, stream(make_pdf(size=size))))
+    rest = files.read(reload(database, file), range(size - 1, size))
+
+    database.run(lambda tx: CHANGES[state](tx, file))
+
+    assert count_use(database) == (4 + DELETED_AT_ONCE + 1, len(OTHER))
+    with pytest.raises(FileGone):
+        asyncio.run(anext(rest))
+    asyncio.run(files.discard_abandoned())
+    assert count_use(database) == (4, len(OTHER))
 
 
 @pytest.mark.parametrize("error", [RuntimeError, asyncio.CancelledError])

@@ -15,7 +15,7 @@ def upgrade() -> None:
     _create_files()
     op.create_table(
         "file_chunks",
-        sa.Column("file_id", big, sa.ForeignKey("files.id"), primary_key=True),
+        sa.Column("file_id", big, primary_key=True),
         sa.Column("number", sa.Integer, primary_key=True),
         sa.Column("content", sa.LargeBinary, nullable=False),
         sqlite_strict=True,
