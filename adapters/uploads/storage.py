@@ -57,6 +57,7 @@ class DatabaseFiles:
         self._spool_folder = folder if folder and os.access(folder, os.W_OK) else None
         self._inspector = ThreadPoolExecutor(1, "file-inspector")  # one decoded picture in memory
         self._writing = asyncio.Lock()  # a ballot waits for one chunk at most
+        self._reading = asyncio.Semaphore(2)  # downloads leave the store's other readers free
 
     async def find_problem(self, size: int) -> FileProblem | None:
         """Why there is no room for this many bytes, so that they need not be transferred."""
@@ -79,7 +80,8 @@ class DatabaseFiles:
         """The content of a kept file, or a part of it. Raises `FileGone` if it is removed on the way."""
         part = range(file.size) if part is None else part
         for number in range(part.start // CHUNK, math.ceil(part.stop / CHUNK)):
-            chunk = await self._retrying.read(partial(_read_chunk, file=file, number=number))
+            async with self._reading:
+                chunk = await self._retrying.read(partial(_read_chunk, file=file, number=number))
             offset = number * CHUNK
             yield chunk[max(part.start - offset, 0) : part.stop - offset]
 
