@@ -21,7 +21,7 @@ from adapters.uploads.storage import CHUNK, DatabaseFiles
 from adapters.web import session
 from bench import load
 from bench.ballots import TEAM, Press, SlackBallots, name_voter
-from bench.bench import Bench, Figure, require, reserve_core
+from bench.bench import VOTERS, Bench, Figure, require, reserve_core
 from bench.processes import ROOT, Server, read_memory
 from bench.product import build_server, count_rows, find_database
 from bench.seeding import OpenVote, opened, render_notice, seed_slack
@@ -68,10 +68,10 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     settings = {
         "PLENARY_DATA": str(folder),
         "PLENARY_DATABASE_URL": url,
-        "PLENARY_FILE_QUOTA": str(quota),
+        "PLENARY_FILE_QUOTA": str(quota + 1),  # a form is a little larger than its file
         "PLENARY_URL": "http://plenary.example.org",
     }
-    voters = max(bench.voters, stored + uploads)
+    voters = max(bench.voters, VOTERS)  # fewer would reach the limit on presses per person
     bench.say(f"Files on {name}: seeding")
     (vote,) = (await seed_slack(url, folder, voters, 1)).votes
     authors, files = await _prepare(url, voters, stored)
