@@ -2,7 +2,7 @@
 # Two replicas over a PostgreSQL of yours. Make the secret from a file with what docs/settings.md lists, one NAME=value a line:
 #   kubectl create secret generic plenary --from-env-file=plenary.env
 # It needs PLENARY_DATABASE_URL, PLENARY_URL and the platforms' credentials. TLS ends in your ingress.
-# With PLENARY_FILE_QUOTA, the ingress must accept requests of 21 MB.
+# With PLENARY_FILE_QUOTA, the ingress must accept requests of 101 MB under /files/.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
