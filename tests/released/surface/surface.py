@@ -250,8 +250,8 @@ def served(environment: Mapping[str, str], work: Callable[..., Awaitable[T]]) ->
     found: list[T] = []
     clock, compose, dispatchers = startup.Clock(), startup.Dispatcher, []
 
-    def composed(*parts: Any) -> Any:
-        dispatchers.append(compose(*parts))
+    def composed(*parts: Any, **options: Any) -> Any:
+        dispatchers.append(compose(*parts, **options))
         return dispatchers[0]
 
     async def serve(front: Any, *_: Any) -> None:
