@@ -14,6 +14,7 @@ from bot.commands.alignment import align, cut_shape, list_additions, split_at_li
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.values import replace_mentions
+from bot.domain.files import split_extension
 from bot.domain.prose import ProseLine, Run, mend_paste, write_markdown
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import replace_ids
@@ -109,8 +110,16 @@ def _find_untyped(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
         return {text.name: add_files(added, written.files)} if added else {}
     if {"title", "link"} <= {param.name for param in params}:
         links = [*find_links(raw["link"])] if "link" in raw else [file for file in written.files if file.url]
-        return {"title": links[0].text, "link": links[0].url} if len(links) == 1 else {}
+        return {"title": links[0].text, "link": links[0].url} if len(links) == 1 else _name_after_file(ctx)
     return {}
+
+
+def _name_after_file(ctx: Context) -> dict[str, str]:
+    """A required title from the name of the first file that is stored, or else of any other."""
+    if all(param.name != "title" for param in ctx.command.required):
+        return {}
+    files = sorted(ctx.tx.files.list_by_ids(ctx.request.file_ids), key=lambda file: not file.takes_place)
+    return {"title": split_extension(files[0].name)[0]} if files and files[0].name else {}
 
 
 def shape_words(ctx: Context, words: str) -> str:

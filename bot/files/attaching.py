@@ -87,8 +87,7 @@ def carry_files(ctx: Context, reply: Reply) -> Reply:
         return reply
     carried = write_file_ids(file_ids)
     form = replace(form, args=tuple((dict(form.args) | carried).items()))
-    only_opens = {EDIT: "yes"} if reply.refused or ctx.request.is_guess else {}
-    opener = Args.from_names({**ctx.words, **carried, **only_opens}).to_button()
+    opener = Args.from_names({**ctx.words, **carried, EDIT: "yes"}).to_button()
     return replace(
         reply, view=form, opens=(ctx.command.name, *opener) if ctx.request.written else reply.opens
     )

@@ -127,7 +127,8 @@ class CallFollowUp(cards.CallNotification, Reminder):
         tx = ctx.tx
         if call := tx.calls.get(ctx.deadline.subject_id):
             leads = list_lead_ids(tx, call.group_id)
-            authors = {update.member_id for update in tx.updates.since(call.starts_at, [call.group_id])}
+            posted = tx.updates.since(call.starts_at, [call.group_id])
+            authors = {update.member_id for update in posted if not update.is_publication}
             if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
                 yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
 

@@ -7,10 +7,12 @@ from collections.abc import Collection, Sequence
 from bot.commands.context import AGAIN, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE, Group
+from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import TROUBLED, SavedReport, discards
 from bot.domain.groups.updates import ReportContent, Update, UpdateContent, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.prose import quote_plain
 from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.spelling import hash_text
 from bot.facts.agenda import suggest_items
@@ -22,6 +24,7 @@ from bot.facts.reports import list_groups_without_report
 from bot.files.attaching import attach_files, list_attached_ids, list_offered_ids
 from bot.groups.cards.report_messages import ReportReminder, TroubleReported, UpdateCopied
 from bot.groups.cards.reports import render_content, render_saved
+from bot.groups.cards.versions import name_publication
 from bot.groups.chat_updates import UpdateDeleted, plan_file_deletion
 from bot.groups.lifecycle import wake_group
 from bot.groups.report_drafts import has_copying_draft, list_copied, list_copying_reports, list_saved
@@ -57,6 +60,18 @@ def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str |
     attach_files(ctx.tx, Key.UPDATE.of(update.id), content.file_ids)
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
+
+
+def post_publication(ctx: Context, output: Output) -> None:
+    """Tells the group about the latest version. Earlier releases show the stored text."""
+    tx = ctx.tx
+    news = name_publication(tx, output, output.latest.number, ctx.localizers(tx.community.languages[0]))
+    text = quote_plain(f"{news}\n{output.latest.url}".strip())
+    # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
+    home = ctx.member.organisation_id or next((one.id for one in tx.organisations.all()), None)
+    if home is not None:  # without any organisation, the group has nobody to tell
+        update = tx.updates.add_publication(output, home, text)
+        show_in_channels(tx, Key.UPDATE.of(update.id), update.group_id)
 
 
 def edit_update(ctx: Context, update: Update, content: UpdateContent) -> Update:

@@ -180,8 +180,9 @@ is withdrawn only because that message was deleted.
 An update with an `output_id` says that a version was published. Its kind is "news", because earlier releases
 fail on an unknown kind."""
 
-IS_ACTIVITY = updates.c.kind != "announcement"
-"""An announcement counts as nobody's news or activity."""
+IS_GROUP_NEWS = updates.c.kind != "announcement"
+IS_ACTIVITY = IS_GROUP_NEWS & updates.c.output_id.is_(None)
+"""An announcement or a published version counts as nobody's news or activity."""
 REMOVED_UPDATE = text("withdrawn_at IS NOT NULL")
 partial_index("ix_updates_removed", updates.c.id, updates.c.hidden, where=REMOVED_UPDATE)
 

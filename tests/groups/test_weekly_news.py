@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.groups.steps import pass_week
+from tests.rigs.office import find_group
 from tests.rigs.timely import Timely
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("quiet_week")]
@@ -44,7 +45,17 @@ def test_an_output_is_news(timely: Timely) -> None:
     ((name, text),) = pass_week(timely)
 
     assert name == "ben"
-    assert text.startswith("Training this week\nPublished: Common glossary")
+    assert "Training has published “Common glossary”, version 1" in text
+
+
+def test_an_output_of_an_earlier_release_is_news_without_an_update(timely: Timely) -> None:
+    timely.do(
+        lambda tx: tx.outputs.add(find_group(tx).id, "Glossary", "", tx.people.find_by_name("ana")[0].id)
+    )
+
+    ((_, text),) = pass_week(timely)
+
+    assert text.startswith("Training this week\nPublished: Glossary")
 
 
 def test_fewer_messages_ends_the_news(timely: Timely) -> None:

@@ -1,10 +1,11 @@
-"""A group publishes a new version while the meeting is asked to endorse an earlier one."""
+"""A published version reaches its group, and the lead hears if the meeting has an earlier one."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.rigs.waiting import until
+from tests.scenarios.circle import GROUP, Circle
 from tests.scenarios.people import Person, do
 from tests.scenarios.town import Town
 
@@ -34,3 +35,26 @@ def test_the_lead_hears_that_the_agenda_still_has_the_old_version(town: Town, pl
     until(lambda: any("You have just published version 2" in text for text in lead.reads()))
     lead.presses("Vote on version 2")
     assert "Endorse “Green tender guide”, version 2?" in lead.says("agenda")
+
+
+def test_a_draft_standard_reaches_a_member_in_the_channel_within_a_week(town: Town, circle: Circle) -> None:
+    assert "published" in do(circle.teams, f"output {GROUP} “Storage standard” https://files.example/a.docx")
+
+    for _ in range(8):
+        town.later(days=1)
+    town.rests()
+
+    assert any("Storage standard" in text for text in circle.web.reads())
+    assert any("Storage standard" in text for text in town.read_channel())
+    assert circle.in_teams("Storage standard")
+
+
+def test_a_reply_in_the_thread_of_a_version_reaches_the_other_platforms(circle: Circle) -> None:
+    do(circle.teams, f"output {GROUP} “Storage standard” https://files.example/a.docx")
+    news = "has published “Storage standard”, version 1"
+    until(lambda: circle.in_slack(news) and circle.in_teams(news))
+
+    circle.says_in_thread("slack", news, "Chapter 3 needs a table.")
+
+    until(lambda: circle.in_teams("Chapter 3 needs a table."))
+    assert "Chapter 3 needs a table." in circle.web.opens("/updates/1").whole.text

@@ -14,13 +14,15 @@ from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import ENDED_STATES, Group, can_have_outputs
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
+from bot.domain.groups.outputs import Output
 from bot.domain.votes.endorsements import Subject
 from bot.facts.usage import uses_outputs
 from bot.groups.cards import lifecycle
 from bot.groups.cards.mandates import choose_text
+from bot.groups.output_files import offer_version_file
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import plain
+from bot.views import Button, plain
 from bot.votes.cards import endorsements
 from bot.votes.endorsements import build_endorsement_buttons
 
@@ -66,15 +68,20 @@ def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, runs: bool) ->
     """The latest outputs. Those who run the group can ask for their endorsement."""
     outputs = tx.outputs.list_latest(group.id)
     l10n = visit.l10n
-    reader = visit.find_asker(tx)
     rows = [
         {
             "content": endorsements.render_output(tx, output, l10n, HERE),
-            "buttons": build_endorsement_buttons(tx, reader, Subject.of_output(output), l10n) if runs else (),
+            "buttons": _offer_next_steps(tx, output, visit) if runs else (),
         }
         for output in outputs[:MOST_OUTPUTS]
     ]
     return {"rows": rows, "has_more": len(outputs) > MOST_OUTPUTS}
+
+
+def _offer_next_steps(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
+    reader = visit.find_asker(tx)
+    upload = offer_version_file(tx, reader, output, visit.l10n) if visit.stores_files else ()
+    return (*upload, *build_endorsement_buttons(tx, reader, Subject.of_output(output), visit.l10n))
 
 
 def _measure_mandate(tx: Transaction, mandate: Mandate, l10n: Localizer) -> list[Measure]:

@@ -72,6 +72,7 @@ def describe_post(
     l10n = visit.l10n
     is_shown = update.withdrawn_at is None
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
+    runs_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
     about = (
         cards.name_source(tx, update, l10n),
         tx.groups.get(update.group_id).name_in(l10n.language)
@@ -86,8 +87,8 @@ def describe_post(
         "author": tx.people.member(update.member_id).name,
         "about": " · ".join(filter(None, about)),
         "is_shown": is_shown,
-        "is_own": is_own,
-        "hides": not is_own and is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id)),
+        "is_own": is_own and not update.is_publication,
+        "hides": runs_group and not (is_own or update.is_publication),
     }
 
 

@@ -64,6 +64,13 @@ class Update:
     """the updates that are not attached to a report"""
     is_deleted: bool = False
     """whether it is withdrawn only because its chat message was deleted, which its author can undo"""
+    output_id: int | None = None
+    output_version: int | None = None
+    """the version whose publication it announces. Its text is then Plenary's, for short quotations"""
+
+    @property
+    def is_publication(self) -> bool:
+        return self.output_id is not None
 
     @property
     def is_report(self) -> bool:
@@ -80,8 +87,9 @@ class Update:
 
     @property
     def author_organisation_id(self) -> int | None:
-        """None for an entered report or an announcement. Its stored organisation did not write it."""
-        return None if self.kind in (UpdateKind.ENTERED, UpdateKind.ANNOUNCEMENT) else self.organisation_id
+        """None for an entered report, an announcement or a publication, which no organisation has written."""
+        has_none = self.is_publication or self.kind in (UpdateKind.ENTERED, UpdateKind.ANNOUNCEMENT)
+        return None if has_none else self.organisation_id
 
     @property
     def is_markdown(self) -> bool:

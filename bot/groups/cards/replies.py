@@ -74,6 +74,11 @@ def name_subject(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     group = tx.groups.get(update.group_id)
     if update.is_report:
         return l10n.text("About {group}’s report", Style.MUTED, group=group)
+    if output := tx.outputs.get(update.output_id) if update.output_id else None:
+        version = expect(update.output_version)
+        return l10n.text(
+            "About “{title}”, version {version}", Style.MUTED, title=output.title, version=version
+        )
     person = tx.people.member(update.member_id).name
     if update.is_announcement:
         return l10n.text("About {person}’s announcement", Style.MUTED, person=person)
@@ -82,7 +87,8 @@ def name_subject(tx: Transaction, update: Update, l10n: Localizer) -> Text:
 
 def quote_update(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     """How an update begins. A report may have no text, and a withdrawn update is not quoted."""
-    words = "" if update.withdrawn_at else l10n.prose(update.markdown).excerpt(FIRST_WORDS)
+    is_quoted = not (update.withdrawn_at or update.is_publication)
+    words = l10n.prose(update.markdown).excerpt(FIRST_WORDS) if is_quoted else ""
     return l10n.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, l10n)
 
 
@@ -165,8 +171,9 @@ class UpdateReplied(Notification):
 
 
 def list_author_ids(tx: Transaction, update: Update) -> set[int]:
-    """The person who posted it. For a report, all leads of the group count as authors too."""
-    return {update.member_id, *(list_lead_ids(tx, update.group_id) if update.is_report else ())}
+    """The person who posted it. For a report or an output, all leads of the group count as authors too."""
+    is_of_group = update.is_report or update.is_publication
+    return {update.member_id, *(list_lead_ids(tx, update.group_id) if is_of_group else ())}
 
 
 def _say_who_replied(
@@ -174,7 +181,7 @@ def _say_who_replied(
 ) -> str:
     count = len({reply.member_id for reply in replies})
     who = l10n.join_some([tx.people.member(replies[0].member_id).name], count)
-    if reader.id not in list_author_ids(tx, update):
+    if update.is_publication or reader.id not in list_author_ids(tx, update):
         group = tx.groups.get(update.group_id)
         return l10n.count_words(
             "{person} replied in {group}", "{person} replied in {group}", count, person=who, group=group

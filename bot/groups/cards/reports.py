@@ -11,6 +11,7 @@ from bot.domain.groups.updates import ReportContent, ReportState, Update, Update
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.votes.endorsements import Subject
 from bot.facts.people import name_in_document, name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
 from bot.files.cards import render_files
@@ -20,6 +21,7 @@ from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
 from bot.votes.cards.questions import name_question
 from bot.votes.cards.results import say_outcome
+from bot.votes.cards.version_files import find_reading_url
 
 LINES = 4
 """Lines of “In short” that a channel shows, so that the message fits a phone."""
@@ -204,7 +206,7 @@ def name_period(tx: Transaction, facts: GroupFacts, l10n: Localizer) -> str:
 def describe_facts(tx: Transaction, facts: GroupFacts, l10n: Localizer, url: str) -> Iterator[Spans]:
     """One line for each thing that a group has done, or is late with."""
     for output in facts.outputs:
-        address = output.latest.url
+        address = find_reading_url(tx, Subject.of_output(output), url)
         yield l10n.say("Published: {title}", title=Link(output.title, address) if address else output.title)
     for vote in facts.decisions:
         question = Link(name_question(vote.rule, l10n), f"{url}/votes/{vote.id}")

@@ -284,7 +284,7 @@ def begin_report(ctx: Context) -> Reply:
     number = ctx.number("update")
     draft = find_draft(ctx, ctx.text("number")) if ctx.text("number") and not number else None
     update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)
-    if update and update.text and update.withdrawn_at is None:
+    if update and update.text and update.withdrawn_at is None and not update.is_publication:
         form = open_report_form(ctx, group, update.markdown, used=update.id)
         return Reply(form, file_ids=list_attached_ids(ctx.tx, Key.UPDATE.of(update.id)))
     content = draft.content if draft else UpdateContent()

@@ -65,7 +65,8 @@ def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
         for group in groups
         for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, with_news=True, with_announcements=True)
     )
-    shown = sorted((u for u in latest if u.withdrawn_at is None), key=lambda update: -update.id)
+    hideable = (u for u in latest if u.withdrawn_at is None and not u.is_publication)
+    shown = sorted(hideable, key=lambda update: -update.id)
     return _describe_updates(ctx, shown[:MOST_OFFERED])
 
 
@@ -245,7 +246,17 @@ def _find_own_draft(ctx: Context) -> Vote | None:
 def _find_hideable(ctx: Context) -> Update:
     update = find_update(ctx)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=update.group_id))
+    _refuse_publication(ctx, update)
     return update
+
+
+def _refuse_publication(ctx: Context, update: Update) -> None:
+    """People may have read the version, or voted on it."""
+    if update.is_publication:
+        raise Refusal(
+            "A published version cannot be edited, withdrawn or hidden.",
+            remedy="Publish a new version to replace it. The secretariat can remove its file.",
+        ).offer("Outputs", "outputs", ctx.tx.groups.get(update.group_id).slug)
 
 
 def _warn_of_hiding(ctx: Context, update: Update) -> tuple[Element, ...]:
@@ -305,4 +316,5 @@ def hide_update(ctx: Context) -> Reply:
 def _find_own_update(ctx: Context) -> Update:
     update = find_update(ctx)
     ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
+    _refuse_publication(ctx, update)
     return update

@@ -9,10 +9,10 @@ from datetime import timedelta
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.proposals import CONFIRMED, EDIT, SURE
 from bot.commands.registry import Router
 from bot.domain.backgrounds import About
-from bot.domain.files import StoredFile
+from bot.domain.files import MOST_FILES, StoredFile, split_extension
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
@@ -22,7 +22,7 @@ from bot.files.attaching import attach_offered_files, list_offered_files, list_o
 from bot.files.cards import join_names, name_file, render_files
 from bot.files.notices import FileRemoved
 from bot.groups.cards.updates import name_update
-from bot.groups.commands.outputs import offer_publishing
+from bot.groups.commands.outputs import find_version_for_file, offer_publishing
 from bot.groups.commands.update_changes import find_editable_update
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
@@ -44,6 +44,8 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
         ctx.tx.updates.lock(read_number(number))
         update = find_editable_update(ctx.with_values(update=number))
         return Key.UPDATE.of(update.id), name_update(ctx.tx, update, ctx.l10n)
+    if kind == Key.OUTPUT:
+        return find_version_for_file(ctx, ctx.text("subject"))
     if kind in tuple(About):
         about, subject_id, title = backgrounds.find_background_subject(
             ctx.with_values(about=kind, number=number)
@@ -74,7 +76,7 @@ def add_file(ctx: Context) -> Reply:
         raise Refusal("File storage is turned off here.", remedy="To share a file, put its link in the text.")
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
-    attach_offered_files(ctx, subject)
+    attach_offered_files(ctx, subject, most=1 if split_key(subject)[0] == Key.OUTPUT else MOST_FILES)
     return ctx.show(title)
 
 
@@ -105,7 +107,9 @@ def _offer_places(ctx: Context) -> Iterator[Button]:
             adding = Args.from_names({"subject": Key.UPDATE.of(latest.id), **carried}).to_button()
             yield ctx.button("Add to my update", ADD_FILE, *adding)
     if offer_publishing(ctx, ctx.tx.groups.all()):
-        yield ctx.button("Publish an output", "output", *args, form=True)
+        title = split_extension(list_offered_files(ctx)[0].name)[0]
+        titled = Args.from_names({"title": title, **carried, EDIT: "yes"}).to_button()
+        yield ctx.button("Publish an output", "output", *titled, form=True)
 
 
 def _list_removable(ctx: Context) -> list[tuple[str, str]]:

@@ -165,5 +165,6 @@ class Sentence:
         if vote := find_likely_vote(self.line):
             values["vote"] = self.labels["number"] = str(vote.id)
         latest = ctx.tx.updates.list_latest(None, _LATEST_UPDATES, with_announcements=True)
-        if updates := [u for u in latest if u.member_id == ctx.member.id and u.text and not u.withdrawn_at]:
+        written = (u for u in latest if u.member_id == ctx.member.id and not u.is_publication)
+        if updates := [u for u in written if u.text and not u.withdrawn_at]:
             values["update"] = str(updates[0].id)

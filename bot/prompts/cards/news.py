@@ -87,7 +87,8 @@ def render_week(
 ) -> Card | None:
     """What others have done in a group; None if nothing."""
     updates = [update for update in week.updates if update.member_id != reader.id]
-    outputs = [output for output in week.outputs if output.latest.member_id != reader.id]
+    posted = {update.output_id for update in week.updates}  # earlier releases posted no update for an output
+    outputs = [one for one in week.outputs if one.id not in posted and one.latest.member_id != reader.id]
     is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()  # they get each result
     closed = [vote for vote in week.closed if not is_mailed and not _has_result(tx, vote, reader)]
     if not (updates or outputs or closed):

@@ -16,12 +16,12 @@ from bot.domain.files import MOST_FILES, FileProblem, StoredFile, clean_name, pr
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.facts.people import find_account
-from bot.files.attaching import allow_download
+from bot.files.attaching import allow_download, write_file_ids
 from bot.files.cards import join_names, render_outcome
-from bot.requests import Download, Reply, Request
+from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
 from bot.service.messages.live_answers import add_slot
-from bot.views import Card, Form, Text
+from bot.views import Button, Card, Form, Text
 
 
 async def register_files(service: Service, request: Request, command: Command) -> Request:
@@ -82,6 +82,16 @@ def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, ha
     else:
         ctx.tx.file_downloads.add(file.id, (here.platform, here.tenant), download.source)
     return expect(ctx.tx.files.get(file.id))
+
+
+def pass_files_on(service: Service, request: Request, alternative: Button) -> Button:
+    """The button for another meaning of a message, with the message's files if its command keeps them."""
+    values = Args.from_button(*alternative.args).by_name
+    command = service.registry.commands.get(alternative.command)
+    if not (request.file_ids and values and command and command.takes_files):
+        return alternative
+    args = Args.from_names({**values, **write_file_ids(request.file_ids)})
+    return replace(alternative, args=args.to_button())
 
 
 async def download_files(service: Service, request: Request, reply: Reply) -> Reply:

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from bot.commands.context import Context
+from bot.commands.proposals import EDIT
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.typed_words import split_texts
 from bot.domain.votes import stamps
+from bot.groups.commands.outputs import offer_publishing
 from bot.home.commands.files import OFFER_FILES
 from bot.meetings.course import lead_on
 from bot.meetings.room_questions import carries_question
@@ -76,7 +79,25 @@ def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent 
         keeps_files = command.takes_files or any(param.shaped for param in command.params)
         if meaning.is_certain or keeps_files:
             return meaning
-    return Intent("preview-update", Args.from_names({"text": line}))
+    posting = Intent("preview-update", Args.from_names({"text": line}))
+    likeliest = next(iter(meaning.view.buttons), None) if isinstance(meaning, Reply) else None
+    return (
+        _read_as_output(ctx, likeliest, posting) if likeliest and likeliest.command == "output" else posting
+    )
+
+
+def _read_as_output(ctx: Context, suggestion: Button, posting: Intent) -> Intent:
+    """Offers both meanings. The output needs its form if the group is unknown, so it then comes second."""
+    suggested = Args.from_button(*suggestion.args).by_name
+    values = {name: suggested[name] for name in ("group", "title", "link") if name in suggested}
+    publishing = offer_publishing(ctx, ctx.tx.groups.all())
+    if publishing and publishing.args:
+        values.setdefault("group", publishing.args[0])
+    if "group" not in values:
+        form = replace(suggestion, args=Args.from_names({**values, EDIT: "yes"}).to_button())
+        return replace(posting, others=(form,))
+    update = ctx.button("Post as update", posting.command, *posting.args.to_button())
+    return Intent("output", Args.from_names(values), others=(update,))
 
 
 def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
 from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import Vote
@@ -16,22 +17,19 @@ from bot.views import Code, Style, Text
 def render_version_file(
     tx: Transaction, subject: Subject, l10n: Localizer, url: str, *, is_public: bool = False
 ) -> list[Text]:
-    """The file, or else the links to files that were not kept. Visitors only get an endorsed file."""
-    if subject.kind is SubjectKind.MANDATE:
-        return []
-    file = find_subject_file(tx, subject)
-    if is_public and not (file and is_endorsed_file(tx, file)):
-        return []
-    return render_file_links([file] if file else tx.files.list_attached(str(subject)), l10n, url)
+    """The file, and the links to files that were not kept. Visitors only get an endorsed file."""
+    attached = tx.files.list_attached(str(subject)) if subject.kind is SubjectKind.OUTPUT else []
+    return render_file_links([f for f in attached if not is_public or is_endorsed_file(tx, f)], l10n, url)
 
 
 def find_reading_url(tx: Transaction, subject: Subject, url: str) -> str:
-    """Where members read a version of an output: its file, or else its link. It is empty without both."""
+    """Where members read a version of an output: its file, or else a link. It is empty without both."""
     file = find_subject_file(tx, subject)
     if file and file.takes_place:
         return f"{url}{file.path}"
     output = tx.outputs.get(int(subject.key))
-    return output.version(subject.version).url if output else ""
+    not_kept = (file.link for file in tx.files.list_attached(str(subject)) if file.link)
+    return expect(output).version(subject.version).url or next(not_kept, "")
 
 
 def warn_of_public_file(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
@@ -62,7 +60,8 @@ def list_members_lines(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -
     """The lines about a vote's version and hashes that visitors must not see."""
     files = (file for file in list_vote_files(tx, vote) if not is_endorsed_file(tx, file))
     lines = [_render_hash(file, l10n) for file in files]
-    subject = Subject.parse(vote.rule.subject) if vote.rule.subject else None
-    if subject and not render_version_file(tx, subject, l10n, url, is_public=True):
-        lines += render_version_file(tx, subject, l10n, url)
+    if vote.rule.subject:
+        subject = Subject.parse(vote.rule.subject)
+        public = render_version_file(tx, subject, l10n, url, is_public=True)
+        lines += (line for line in render_version_file(tx, subject, l10n, url) if line not in public)
     return lines

@@ -131,6 +131,6 @@ def _add_files(site: Website) -> None:
         ("old.pdf", make_pdf()),
         (f"{'W' * 100}.pdf", make_pdf()),
     ):
-        file = store_file(site, "update:3", name, content)
+        file = store_file(site, "update:5", name, content)
         site.run(lambda tx, file=file: tx.files.attach("meeting:2", file.id))  # type: ignore[misc]
     site.run(lambda tx: tx.files.remove(2, "It names a patient."))

@@ -307,20 +307,20 @@ def test_a_withdrawn_decision_is_neither_listed_nor_found(site: Website) -> None
 
 def test_an_update_lists_its_files_and_a_token_downloads_them(api_site: Website) -> None:
     content = make_pdf(size=5000)
-    kept = store_file(api_site, "update:3", "guide.pdf", content)
-    removed = store_file(api_site, "update:3", "removed.pdf", content)
+    kept = store_file(api_site, "update:5", "guide.pdf", content)
+    removed = store_file(api_site, "update:5", "removed.pdf", content)
 
     def add_others(tx: Transaction) -> None:
         tx.files.remove(removed.id, "It names a patient.")
         for name, link in (("drone.mp4", "https://files.example/drone"), ("lost.mp4", "")):
             video = tx.files.add(kept.member_id, name, link=link)
             tx.files.refuse(video.id, FileProblem.VIDEO)
-            tx.files.attach("update:3", video.id)
-        tx.files.attach("update:3", tx.files.add(kept.member_id, "late.pdf").id)
+            tx.files.attach("update:5", video.id)
+        tx.files.attach("update:5", tx.files.add(kept.member_id, "late.pdf").id)
 
     api_site.run(add_others)
 
-    report = data(get(api_site, "reports/3"))
+    report = data(get(api_site, "reports/5"))
     assert [tuple(file.values()) for file in report["files"]] == [
         ("guide.pdf", "kept", 5000, "application/pdf", kept.sha256, "http://127.0.0.1/api/v1/files/1"),
         ("drone.mp4", "not-kept", None, None, None, "https://files.example/drone"),

@@ -57,8 +57,8 @@ def test_each_filter_has_an_address(prepared_site: Website) -> None:
     assert links(ana.get("/decisions?kind=decision")) == ["/decisions/1"]
     assert links(ana.get("/decisions?endorsed=yes&kind=vote")) == ["/votes/1"]
     assert set(links(ana.get("/decisions?group=service-provision&kind=update"))) == {
-        "/updates/1",
         "/updates/3",
+        "/updates/5",
     }
     assert "/decisions/1" in links(ana.get("/decisions?group=global-meeting"))
     assert links(ana.get("/decisions?when=m1&kind=decision")) == ["/decisions/1"]

@@ -29,7 +29,7 @@ ENGLISH = WORDS("en")
 
 def test_a_document_is_sent_whole_as_an_attachment_that_cannot_run(site: Website) -> None:
     content = make_text("Tents: 40\n" * 1000)
-    file = store_file(site, "update:3", 'Отчёт "é"; x.txt', content)
+    file = store_file(site, "update:5", 'Отчёт "é"; x.txt', content)
 
     page = site.member(READER).get(file.path)
 
@@ -49,7 +49,7 @@ def test_a_document_is_sent_whole_as_an_attachment_that_cannot_run(site: Website
 
 
 def test_a_rewritten_picture_is_shown_and_head_has_only_its_headers(site: Website) -> None:
-    file = store_file(site, "update:3", "tents.jpg", make_jpeg())
+    file = store_file(site, "update:5", "tents.jpg", make_jpeg())
 
     page = site.member(READER).request("HEAD", file.path, None, {})
 
@@ -60,7 +60,7 @@ def test_a_rewritten_picture_is_shown_and_head_has_only_its_headers(site: Websit
 
 def test_a_download_continues_at_any_byte(site: Website) -> None:
     content = make_pdf(size=SIZE)
-    file = store_file(site, "update:3", "guide.pdf", content)
+    file = store_file(site, "update:5", "guide.pdf", content)
     reader = site.member(READER)
     parts = {
         "0-0": range(1),
@@ -85,7 +85,7 @@ def test_a_download_continues_at_any_byte(site: Website) -> None:
 
 def test_a_browsers_copy_is_only_confirmed_while_its_reader_has_the_right(site: Website) -> None:
     author = post_update(site)
-    file = store_file(site, "update:5", "guide.pdf", make_pdf())
+    file = store_file(site, "update:8", "guide.pdf", make_pdf())
     tag = author.get(file.path).headers["etag"]
     assert author.get(file.path, if_none_match=tag).status == 304
     assert "Sign in" in site.visitor().get(file.path, if_none_match=tag).text
@@ -98,12 +98,12 @@ def test_a_browsers_copy_is_only_confirmed_while_its_reader_has_the_right(site: 
 
 
 def test_a_file_without_content_gets_a_page_that_says_why(site: Website) -> None:
-    removed = store_file(site, "update:3", "list.pdf", make_pdf())
+    removed = store_file(site, "update:5", "list.pdf", make_pdf())
     site.run(lambda tx: tx.files.remove(removed.id, "It names a patient."))
     waiting = site.run(lambda tx: tx.files.add(removed.member_id, "late.pdf"))
     video = site.run(lambda tx: tx.files.add(removed.member_id, "drone.mp4", link="https://files.example/d"))
     site.run(lambda tx: tx.files.refuse(video.id, FileProblem.VIDEO))
-    site.run(lambda tx: [tx.files.attach("update:3", file.id) for file in (waiting, video)])
+    site.run(lambda tx: [tx.files.attach("update:5", file.id) for file in (waiting, video)])
     reader = site.member(READER)
     reader.says("language en")
     expected = {
@@ -121,7 +121,7 @@ def test_a_file_without_content_gets_a_page_that_says_why(site: Website) -> None
 
 
 def test_a_visitor_cannot_tell_a_members_file_from_a_missing_one(site: Website) -> None:
-    file = store_file(site, "update:3", "guide.pdf", make_pdf())
+    file = store_file(site, "update:5", "guide.pdf", make_pdf())
 
     def ask(path: str) -> tuple[int, str, bytes]:
         page = site.visitor().request("GET", path, None, {}, follow=False)
@@ -132,11 +132,11 @@ def test_a_visitor_cannot_tell_a_members_file_from_a_missing_one(site: Website) 
 
 def assert_starts_download(page: Page, path: str) -> None:
     assert page.headers["refresh"] == f"0; url={path}"
-    assert {path, "/updates/3"} <= {link["href"] for link in page.elements.of("a")}
+    assert {path, "/updates/5"} <= {link["href"] for link in page.elements.of("a")}
 
 
 def test_after_signing_in_a_page_names_the_file_and_starts_its_download(site: Website) -> None:
-    file = store_file(site, "update:3", "guide.pdf", make_pdf())
+    file = store_file(site, "update:5", "guide.pdf", make_pdf())
     browser = site.visitor()
 
     page = browser.get(file.path)
@@ -150,7 +150,7 @@ def test_after_signing_in_a_page_names_the_file_and_starts_its_download(site: We
 
 
 def test_a_private_link_leads_to_a_file(site: Website) -> None:
-    file = store_file(site, "update:3", "guide.pdf", make_pdf())
+    file = store_file(site, "update:5", "guide.pdf", make_pdf())
     answer = post_update(site).says("web files/1")
     assert "Open the file" in answer.text
     browser = site.visitor()
@@ -162,7 +162,7 @@ def test_a_private_link_leads_to_a_file(site: Website) -> None:
 
 def test_files_can_still_be_downloaded_after_storage_is_turned_off(story: Path) -> None:
     with website(story, quota=0) as site:
-        file = store_file(site, "update:3", "guide.pdf", make_pdf())
+        file = store_file(site, "update:5", "guide.pdf", make_pdf())
 
         assert site.member(READER).get(file.path).body == make_pdf()
 
@@ -170,7 +170,7 @@ def test_files_can_still_be_downloaded_after_storage_is_turned_off(story: Path) 
 def test_slow_downloads_read_only_as_much_as_they_can_send(
     site: Website, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file = store_file(site, "update:3", "guide.pdf", make_pdf(size=LARGEST_FILE))
+    file = store_file(site, "update:5", "guide.pdf", make_pdf(size=LARGEST_FILE))
     reader = site.member(READER)
     numbers: list[int] = []
     read_chunk = FileContents.read_chunk
@@ -194,7 +194,7 @@ def test_slow_downloads_read_only_as_much_as_they_can_send(
 
 
 def test_a_download_of_a_file_that_is_removed_on_the_way_is_visibly_incomplete(site: Website) -> None:
-    file = store_file(site, "update:3", "guide.pdf", make_pdf(size=LARGEST_FILE))
+    file = store_file(site, "update:5", "guide.pdf", make_pdf(size=LARGEST_FILE))
     with closing(connect(site.member(READER), "GET", file.path)) as connection:
         response = connection.getresponse()
 
@@ -206,7 +206,7 @@ def test_a_download_of_a_file_that_is_removed_on_the_way_is_visibly_incomplete(s
 
 def test_a_chat_gets_a_picture_without_its_name_until_it_is_withdrawn(site: Website) -> None:
     author = post_update(site)
-    picture = store_file(site, "update:5", "tents.png", make_png())
+    picture = store_file(site, "update:8", "tents.png", make_png())
 
     page = site.visitor().get(picture.picture_path)
 
@@ -219,7 +219,7 @@ def test_a_chat_gets_a_picture_without_its_name_until_it_is_withdrawn(site: Webs
 
 def test_a_picture_that_is_not_posted_or_is_removed_has_no_public_url(site: Website) -> None:
     unposted = store_file(site, "", "tents.png", make_png())
-    removed = store_file(site, "update:3", "tents.png", make_png())
+    removed = store_file(site, "update:5", "tents.png", make_png())
     site.run(lambda tx: tx.files.remove(removed.id, "It shows a child."))
 
     for path in (unposted.picture_path, removed.picture_path, "/pictures/%00", "/pictures/%ff"):
@@ -239,7 +239,7 @@ def test_the_log_never_has_the_secret_of_a_picture(site: Website, caplog: pytest
 
 
 def test_an_email_links_to_a_picture_and_has_no_secret(site: Website) -> None:
-    picture = store_file(site, "update:3", "tents.png", make_png())
+    picture = store_file(site, "update:5", "tents.png", make_png())
     card = ENGLISH.card("Update", *render_files([picture], ENGLISH, "https://x.test"))
 
     mail = Writer(WORDS, "https://x.test", "UTC").write_mail(card)

@@ -26,7 +26,7 @@ from tests.adapters.web.uploading import (
 from tests.rigs.sample_files import make_docx, make_jpeg, make_pdf, make_text
 from tests.rigs.waiting import until
 
-PAGE = "/files/add/update-5"
+PAGE = "/files/add/update-8"
 
 
 @pytest.fixture
@@ -50,7 +50,7 @@ def assert_nothing_is_stored(site: Website) -> None:
 
 
 def test_the_page_names_its_subject_its_files_and_the_limits(file_site: Website, author: Browser) -> None:
-    store_file(file_site, "update:5", "guide.pdf", make_pdf())
+    store_file(file_site, "update:8", "guide.pdf", make_pdf())
 
     page = author.get(PAGE)
 
@@ -73,7 +73,7 @@ def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
         "empty.txt": b"",
     }
 
-    page = upload(author, "update-5", contents)
+    page = upload(author, "update-8", contents)
 
     for words in (
         "The tents have arrived.",
@@ -96,7 +96,7 @@ def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
 def test_without_a_kept_file_the_form_comes_again(
     file_site: Website, author: Browser, contents: dict[str, bytes], words: str
 ) -> None:
-    page = upload(author, "update-5", contents)
+    page = upload(author, "update-8", contents)
 
     assert words in page.text
     assert has_form(page)
@@ -106,16 +106,16 @@ def test_without_a_kept_file_the_form_comes_again(
 def test_files_above_the_limit_are_named_and_then_the_page_has_no_form(
     file_site: Website, author: Browser
 ) -> None:
-    store_file(file_site, "update:5", "0.txt", make_text("0"))
+    store_file(file_site, "update:8", "0.txt", make_text("0"))
 
-    page = upload(author, "update-5", {f"{n}.txt": make_text(str(n)) for n in range(1, MOST_FILES + 2)})
+    page = upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(1, MOST_FILES + 2)})
 
     for name in ("5.txt", "6.txt"):
         assert f"Not kept: {name}, because there are too many files." in page.text
     assert list_names(file_site) == [f"{n}.txt" for n in range(MOST_FILES)]
     assert "There is no room for another file" in author.get(PAGE).text
     assert not has_form(author.get(PAGE))
-    with begin_upload(author, "update-5", 1000) as connection:
+    with begin_upload(author, "update-8", 1000) as connection:
         assert connection.getresponse().status == 409
 
 
@@ -123,8 +123,8 @@ def test_a_file_that_is_sent_again_is_attached_once(file_site: Website, author: 
     body = write_form(author, {"guide.pdf": make_pdf(), "copy.pdf": make_pdf(), "tents.jpg": make_jpeg()})
 
     with ThreadPoolExecutor() as pool:
-        pages = list(pool.map(lambda _: send_form(author, "update-5", body), range(uploads.AT_ONCE)))
-    pages.append(send_form(author, "update-5", body))
+        pages = list(pool.map(lambda _: send_form(author, "update-8", body), range(uploads.AT_ONCE)))
+    pages.append(send_form(author, "update-8", body))
 
     assert all("Kept: guide.pdf, tents.jpg." in page.text for page in pages)
     assert sorted(list_names(file_site)) == ["guide.pdf", "tents.jpg"]
@@ -133,10 +133,10 @@ def test_a_file_that_is_sent_again_is_attached_once(file_site: Website, author: 
 @pytest.mark.parametrize(
     ("name", "subject", "length", "status"),
     [
-        ("", "update-5", 1000, 303),
-        ("Omar Haddad", "update-5", 1000, 403),
+        ("", "update-8", 1000, 303),
+        ("Omar Haddad", "update-8", 1000, 403),
         ("Lucia Ferrante", "update-99", 1000, 404),
-        ("Lucia Ferrante", "update-5", (MOST_FILES + 1) * LARGEST_FILE, 413),
+        ("Lucia Ferrante", "update-8", (MOST_FILES + 1) * LARGEST_FILE, 413),
     ],
 )
 @pytest.mark.usefixtures("author")
@@ -152,11 +152,11 @@ def test_an_upload_is_refused_before_its_first_byte(
 def test_an_upload_that_does_not_fit_the_quota_is_refused_before_its_first_byte(story: Path) -> None:
     with website(story, quota=100 * KILOBYTE) as site:
         author = post_update(site)
-        with begin_upload(author, "update-5", 101 * KILOBYTE) as connection:
+        with begin_upload(author, "update-8", 101 * KILOBYTE) as connection:
             assert b"The storage for files is full" in connection.getresponse().read()
         assert has_form(author.get(PAGE))
 
-        store_file(site, "update:3", "guide.pdf", make_pdf(size=100 * KILOBYTE))
+        store_file(site, "update:5", "guide.pdf", make_pdf(size=100 * KILOBYTE))
 
         assert "The storage for files is full" in author.get(PAGE).text
         assert not has_form(author.get(PAGE))
@@ -167,7 +167,7 @@ def test_a_full_disk_refuses_an_upload_before_its_first_byte(
 ) -> None:
     monkeypatch.setattr(storage, "LEAST_FREE", 2**62)
 
-    with begin_upload(author, "update-5", 1000) as connection:
+    with begin_upload(author, "update-8", 1000) as connection:
         assert "disk is almost full" in connection.getresponse().read().decode()
 
 
@@ -176,8 +176,8 @@ def test_without_storage_the_page_says_so_and_no_page_offers_it(site: Website) -
 
     assert "File storage is turned off here" in author.get(PAGE).text
     assert not has_form(author.get(PAGE))
-    assert upload(author, "update-5", {"guide.pdf": make_pdf()}).status == 403
-    assert "/files/add" not in author.get("/updates/5").html
+    assert upload(author, "update-8", {"guide.pdf": make_pdf()}).status == 403
+    assert "/files/add" not in author.get("/updates/8").html
     assert_nothing_is_stored(site)
 
 
@@ -186,10 +186,10 @@ def test_a_form_from_elsewhere_is_refused(file_site: Website, author: Browser) -
     others = write_form(file_site.member(SECRETARY), contents)
 
     assert (
-        send_form(author, "update-5", write_form(author, contents), sec_fetch_site="cross-site").status == 403
+        send_form(author, "update-8", write_form(author, contents), sec_fetch_site="cross-site").status == 403
     )
-    assert send_form(author, "update-5", write_form(author, contents, token="")).status == 403
-    assert send_form(author, "update-5", others).status == 403
+    assert send_form(author, "update-8", write_form(author, contents, token="")).status == 403
+    assert send_form(author, "update-8", others).status == 403
     assert_nothing_is_stored(file_site)
 
 
@@ -198,9 +198,9 @@ def test_a_malformed_form_gets_a_message_and_leaves_nothing(file_site: Website, 
     many = write_form(author, {f"{n}.mp4": b"" for n in range(multipart_body.MOST_PARTS)})
 
     for broken in (body[:-40], body.replace(b'Disposition: form-data; name="file"', b"\0"), many, b""):
-        assert send_form(author, "update-5", broken).status == 400
+        assert send_form(author, "update-8", broken).status == 400
     assert author.post(PAGE, {"token": "x"}).status == 415
-    for subject in ("update", "update-5-1", "output-1", "output-1-9", "poll-1", f"item-{'9' * 30}", "%00"):
+    for subject in ("update", "update-8-1", "output-1", "output-1-9", "poll-1", f"item-{'9' * 30}", "%00"):
         assert author.get(f"/files/add/{subject}").status == 404
     assert_nothing_is_stored(file_site)
 
@@ -208,7 +208,7 @@ def test_a_malformed_form_gets_a_message_and_leaves_nothing(file_site: Website, 
 def test_an_aborted_upload_leaves_nothing(file_site: Website, author: Browser) -> None:
     body = write_form(author, {"guide.pdf": make_pdf(), "second.pdf": make_pdf(size=100 * KILOBYTE)})
 
-    with begin_upload(author, "update-5", len(body)) as connection:
+    with begin_upload(author, "update-8", len(body)) as connection:
         connection.send(body[:-1000])
         until(lambda: len(list_names(file_site)) == 2)
 
@@ -219,7 +219,7 @@ def test_a_stalled_upload_ends_and_leaves_nothing(
     file_site: Website, author: Browser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
-    with begin_upload(author, "update-5", len(body)) as connection:
+    with begin_upload(author, "update-8", len(body)) as connection:
         connection.send(body[:-1000])
         until(lambda: list_names(file_site))
 
@@ -236,7 +236,7 @@ def test_a_refusal_at_the_end_of_an_upload_names_the_files_and_leaves_nothing(
     file_site: Website, author: Browser
 ) -> None:
     body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
-    with begin_upload(author, "update-5", len(body)) as connection:
+    with begin_upload(author, "update-8", len(body)) as connection:
         connection.send(body[:-1000])
         until(lambda: list_names(file_site))
         withdraw_update(author)
@@ -244,7 +244,7 @@ def test_a_refusal_at_the_end_of_an_upload_names_the_files_and_leaves_nothing(
         connection.send(body[-1000:])
 
         page = author.get(connection.getresponse().headers["location"])
-    assert "Update 5 was withdrawn" in page.text
+    assert "Update 8 was withdrawn" in page.text
     assert "Not kept: guide.pdf." in page.text
     assert_nothing_is_stored(file_site)
 
@@ -253,20 +253,20 @@ def test_a_member_has_only_a_few_uploads_in_progress(file_site: Website, author:
     body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
     with ExitStack() as stack:
         for _ in range(uploads.AT_ONCE):
-            stack.enter_context(begin_upload(author, "update-5", len(body))).send(body[:-1000])
+            stack.enter_context(begin_upload(author, "update-8", len(body))).send(body[:-1000])
         until(lambda: len(list_names(file_site)) == uploads.AT_ONCE)
 
-        assert "too many uploads in progress" in send_form(author, "update-5", body).text
+        assert "too many uploads in progress" in send_form(author, "update-8", body).text
         assert "Kept: a.pdf" in upload(sign_in(file_site, SECRETARY), "meeting-2", {"a.pdf": make_pdf()}).text
 
     until(lambda: file_site._requests.count == 0)
-    assert "Kept: guide.pdf" in send_form(author, "update-5", body).text
+    assert "Kept: guide.pdf" in send_form(author, "update-8", body).text
 
 
 def test_a_secretary_removes_a_file_although_they_cannot_add_one(file_site: Website, author: Browser) -> None:
-    upload(author, "update-5", {"guide.pdf": make_pdf()})
+    upload(author, "update-8", {"guide.pdf": make_pdf()})
     secretary = sign_in(file_site, SECRETARY)
-    assert PAGE in secretary.get("/updates/5").html
+    assert PAGE in secretary.get("/updates/8").html
     page = secretary.get(PAGE)
     assert not has_form(page)
 
@@ -285,12 +285,12 @@ def test_only_the_author_of_an_update_or_report_is_offered_to_add_a_file(
 ) -> None:
     lead = file_site.member("Omar Haddad")
 
-    assert find_offers(author.get("/updates/5")) == [PAGE]
+    assert find_offers(author.get("/updates/8")) == [PAGE]
     assert find_offers(author.get("/groups/training")) == [PAGE]
-    assert find_offers(lead.get("/updates/5")) == []
-    assert find_offers(lead.get("/updates/3")) == ["/files/add/update-3"]
-    assert find_offers(lead.get("/groups/service-provision/report")) == ["/files/add/update-3"]
-    assert find_offers(lead.get("/updates/1")) == []  # its meeting is over
+    assert find_offers(lead.get("/updates/8")) == []
+    assert find_offers(lead.get("/updates/5")) == ["/files/add/update-5"]
+    assert find_offers(lead.get("/groups/service-provision/report")) == ["/files/add/update-5"]
+    assert find_offers(lead.get("/updates/3")) == []  # its meeting is over
 
 
 def test_the_proposer_of_an_item_adds_a_file_from_the_meetings_page(file_site: Website) -> None:
@@ -314,3 +314,20 @@ def test_the_mover_of_a_draft_adds_a_file_from_its_page(file_site: Website) -> N
 
     assert "Is this right?" in page.text
     assert "/files/1" in [link["href"] for link in page.elements.of("a")]
+
+
+def test_a_lead_adds_the_file_of_a_version_once(file_site: Website) -> None:
+    lead = file_site.member("Omar Haddad")
+    page = "/files/add/output-3-1"
+    lead.says("output service-provision “Fleet guide”")
+    assert find_offers(lead.get("/groups/service-provision/about")) == [page]
+
+    answer = upload(lead, "output-3-1", {"fleet.pdf": make_pdf(), "annex.pdf": make_pdf("Annex")})
+
+    assert "Kept: fleet.pdf. Not kept: annex.pdf" in answer.text
+    assert "A file has already been added to version 1" in lead.get(page).text
+    for path in ("/groups/service-provision/about", "/groups/service-provision"):
+        assert "fleet.pdf" in lead.get(path).text
+        assert page not in find_offers(lead.get(path))
+        assert "fleet.pdf" not in file_site.visitor().get(path).text
+    assert "Withdraw" not in lead.get("/updates/8").text

@@ -28,9 +28,9 @@ def page(file_site: Website, chromium: Browser) -> Iterator[Page]:
     post_update(file_site)
     with context(chromium, "en", viewport=PHONE) as phone:
         page = signed_in(file_site, phone, AUTHOR)
-        page.goto(f"{file_site.url}/updates/5")
+        page.goto(f"{file_site.url}/updates/8")
         page.get_by_role("link", name="Add a file").click()
-        page.wait_for_url("**/files/add/update-5")
+        page.wait_for_url("**/files/add/update-8")
         yield page
 
 
@@ -59,7 +59,7 @@ def test_a_slow_upload_shows_its_progress_and_leads_back_to_the_update(
 
     until(lambda: page.evaluate(IS_UNDER_WAY))
     assert "%" in page.inner_text("#sending")
-    page.wait_for_url("**/updates/5*")
+    page.wait_for_url("**/updates/8*")
     assert "Kept: guide.pdf, tents.jpg." in page.inner_text("#answer")
     picture = page.get_by_alt_text("tents.jpg")
     picture.scroll_into_view_if_needed()
@@ -84,7 +84,7 @@ def test_a_file_that_would_be_refused_is_named_without_being_sent(
         page, {"huge.pdf": bytes(LARGEST_FILE + 1), "plan.docx": make_pdf(size=MEGABYTE), "a.pdf": make_pdf()}
     )
 
-    page.wait_for_url("**/updates/5*")
+    page.wait_for_url("**/updates/8*")
     answer = page.inner_text("#answer")
     assert "Not kept: huge.pdf, because it is larger than 20 MB." in answer
     assert "Not kept: plan.docx, because its content does not match its name." in answer
@@ -103,13 +103,13 @@ def test_an_upload_can_be_cancelled(file_site: Website, page: Page) -> None:
 
 
 def test_after_an_interruption_the_same_button_sends_the_file_again(file_site: Website, page: Page) -> None:
-    page.route("**/files/add/update-5", lambda route: route.abort(), times=1)
+    page.route("**/files/add/update-8", lambda route: route.abort(), times=1)
     send(page, {"guide.pdf": make_pdf()})
     page.locator("#failure", has_text="The upload was interrupted.").wait_for()
 
     page.get_by_role("button", name="Upload").click()
 
-    page.wait_for_url("**/updates/5*")
+    page.wait_for_url("**/updates/8*")
     assert list_names(file_site) == ["guide.pdf"]
 
 
@@ -117,7 +117,7 @@ def test_a_refusal_appears_above_the_form_also_that_of_a_proxy(file_site: Websit
     def refuse(route: Route) -> None:
         route.fulfill(status=413, content_type="text/html", body="<h1>413 Request Entity Too Large</h1>")
 
-    page.route("**/files/add/update-5", refuse, times=1)
+    page.route("**/files/add/update-8", refuse, times=1)
     send(page, {"guide.pdf": make_pdf()})
     page.locator("#failure", has_text="Try one file at a time").wait_for()
     withdraw_update(file_site.member(AUTHOR))
@@ -131,7 +131,7 @@ def test_the_form_works_without_scripts(file_site: Website, chromium: Browser) -
     post_update(file_site)
     with context(chromium, "en", java_script_enabled=False) as plain:
         page = signed_in(file_site, plain, AUTHOR)
-        page.goto(f"{file_site.url}/files/add/update-5")
+        page.goto(f"{file_site.url}/files/add/update-8")
 
         send(page, {'Guía "verde".pdf': make_pdf(), "page.html": b"<html>"})
 
@@ -142,8 +142,8 @@ def test_the_form_works_without_scripts(file_site: Website, chromium: Browser) -
 def test_signing_in_for_a_file_downloads_it_and_stays_on_a_page_about_it(
     site: Website, chromium: Browser
 ) -> None:
-    document = store_file(site, "update:3", "Guía verde.pdf", make_pdf())
-    picture = store_file(site, "update:3", "tents.jpg", make_jpeg())
+    document = store_file(site, "update:5", "Guía verde.pdf", make_pdf())
+    picture = store_file(site, "update:5", "tents.jpg", make_jpeg())
     with context(chromium, "en") as visitor:
         page = visitor.new_page()
         page.goto(site.url + document.path)

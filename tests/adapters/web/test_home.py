@@ -57,6 +57,8 @@ def test_that_nothing_waits_is_said_only_when_nothing_does(site: Website) -> Non
     assert heading(wei) == "1 thing to do"
     wei.says("vote 5 B")
 
+    assert heading(wei) == "Home"  # it begins with the news of Training's output
+    site.run(lambda tx: [tx.updates.withdraw(news.id) for news in tx.updates.list_of_groups(range(99), 99)])
     assert heading(wei) == "Nothing to do"
     assert "You voted No" in wei.get("/chat").text
 

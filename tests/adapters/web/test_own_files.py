@@ -18,12 +18,12 @@ DOWNLOAD = "https://files.test/download?tempauth=opensesame"
 
 def add_files(tx: Transaction) -> StoredFile:
     """A picture, a video that is not kept, a pasted picture that waits, and somebody else's file."""
-    picture = attach_file(tx, "update:1", "tents.png", ANA)
+    picture = attach_file(tx, "update:3", "tents.png", ANA)
     tx.files.refuse(tx.files.add(picture.member_id, "drone.mp4").id, FileProblem.VIDEO)
     waiting = tx.files.add(picture.member_id, "pasted.png", origin="teams:1", external=DOWNLOAD)
     source = {"platform": "teams", "tenant": "T1", "source": DOWNLOAD, "attempts": 0}
     tx._sql.execute(insert(file_downloads).values(file_id=waiting.id, **source))
-    attach_file(tx, "update:1", "other.pdf", "Omar Haddad")
+    attach_file(tx, "update:3", "other.pdf", "Omar Haddad")
     return picture
 
 

@@ -49,11 +49,11 @@ IN_USE = (
     "/meetings/2/briefing",
     "/meetings/2/screen",
     "/decisions?q=zebra&kind=vote",  # no results
-    "/updates/3",
+    "/updates/5",
     "/outputs/1",
     "/files/1/download",
     "/files/2",  # a removed file
-    "/files/add/update-3",
+    "/files/add/update-5",
     "/files/add/meeting-2",
 )
 FULL = (

@@ -24,16 +24,16 @@ MULTIPART = "multipart/form-data; boundary=x7part"
 
 
 def post_update(site: Website) -> Browser:
-    """Lets `AUTHOR` post update 5."""
+    """Lets `AUTHOR` post update 8."""
     author = site.member(AUTHOR)
     author.says("language en")
     author.says("update training: The tents have arrived.")
-    assert "The tents have arrived." in author.get("/updates/5").text
+    assert "The tents have arrived." in author.get("/updates/8").text
     return author
 
 
 def withdraw_update(author: Browser) -> None:
-    author.press(author.says("withdraw 5"), "Yes, withdraw it")
+    author.press(author.says("withdraw 8"), "Yes, withdraw it")
 
 
 def write_form(browser: Browser, contents: Mapping[str, bytes], token: str | None = None) -> bytes:

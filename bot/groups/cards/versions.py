@@ -1,0 +1,78 @@
+"""The update that tells a group about a published version of an output."""
+
+from __future__ import annotations
+
+from urllib.parse import urlsplit
+
+from bot.domain.expecting import expect
+from bot.domain.groups.outputs import Output
+from bot.domain.groups.updates import Update
+from bot.domain.votes.endorsements import Subject
+from bot.facts.endorsements import find_endorsement
+from bot.groups.cards.replies import offer_reply
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_facts
+from bot.votes.cards.endorsements import say_endorsement, say_shared
+from bot.votes.cards.version_files import render_version_file
+
+
+def read_published(tx: Transaction, update: Update) -> tuple[Output, Subject]:
+    output = expect(tx.outputs.get(expect(update.output_id)))
+    return output, Subject.of_output(output, expect(update.output_version))
+
+
+def name_publication(tx: Transaction, output: Output, version: int, l10n: Localizer) -> str:
+    group = tx.groups.get(output.group_id)
+    return l10n.words(
+        "{group} has published “{title}”, version {version}", group=group, title=output.title, version=version
+    )
+
+
+def render_version_notice(tx: Transaction, update: Update, l10n: Localizer, url: str) -> Card:
+    """The message in a channel."""
+    output, subject = read_published(tx, update)
+    state = _drop_full_stop(_say_state(tx, subject, l10n, url))
+    byline = join_facts(state, (tx.people.member(update.member_id).name,))
+    return l10n.card(
+        name_publication(tx, output, subject.version, l10n),
+        *_render_sources(tx, output, subject, l10n, url),
+        l10n.paragraph(*byline, style=Style.MUTED),
+        offer_reply(update, l10n),
+    )
+
+
+def render_version(tx: Transaction, update: Update, l10n: Localizer, url: str) -> list[Element]:
+    """The same below the name of its publisher, in a list or on a page."""
+    output, subject = read_published(tx, update)
+    state = _say_state(tx, subject, l10n, url)
+    return [
+        l10n.paragraph(Strong(name_publication(tx, output, subject.version, l10n))),
+        *_render_sources(tx, output, subject, l10n, url),
+        *([l10n.paragraph(*state, style=Style.MUTED)] if state else []),
+    ]
+
+
+def _render_sources(
+    tx: Transaction, output: Output, subject: Subject, l10n: Localizer, url: str
+) -> list[Text]:
+    lines = render_version_file(tx, subject, l10n, url)
+    if link := output.version(subject.version).url:
+        lines.append(l10n.paragraph(Link(l10n.words("Read it"), link), f" · {urlsplit(link).hostname}"))
+    return lines
+
+
+def _say_state(tx: Transaction, subject: Subject, l10n: Localizer, url: str) -> Spans:
+    """It changes when the version is endorsed, but not with each step of a vote."""
+    endorsement = find_endorsement(tx, subject)
+    if endorsement.is_endorsed:
+        return say_endorsement(tx, endorsement, l10n, url)
+    return say_shared(tx, l10n)
+
+
+def _drop_full_stop(spans: Spans) -> Spans:
+    match spans:
+        case (*start, str() as end):
+            return tuple(filter(None, (*start, end.removesuffix("."))))
+        case _:
+            return spans
