@@ -18,14 +18,17 @@ from adapters.web.public import Numbers, list_endorsed_pieces, list_public_piece
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
+from bot.domain.groups.outputs import Output
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
+from bot.facts.endorsements import find_version_file
 from bot.facts.usage import uses_outputs
+from bot.groups.output_files import offer_version_file
 from bot.home.cards import search
 from bot.minutes.cards import minutes
 from bot.minutes.search import EDITIONS
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Card
+from bot.views import Actions, Button, Card
 
 AT_ONCE = 10
 MOST_PAGES = 1000
@@ -195,7 +198,20 @@ def _build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) ->
     """The card of one piece; None if it does not exist or the reader may not see it."""
     if not visit.sees and not (board and piece.number in list_public_pieces(tx).get(piece.kind, ())):
         return None
-    return search.render_piece(tx, piece, visit.member, visit.l10n, HERE, only_endorsed=not visit.sees)
+    card = search.render_piece(tx, piece, visit.member, visit.l10n, HERE, only_endorsed=not visit.sees)
+    output = tx.outputs.get(piece.number) if piece.kind is PieceKind.OUTPUT and visit.sees else None
+    if card and output and (buttons := _offer_file_changes(tx, output, visit)):
+        return replace(card, body=(*card.body, Actions(buttons)))
+    return card
+
+
+def _offer_file_changes(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
+    """The buttons for the file of the latest version."""
+    l10n = visit.l10n
+    adding = offer_version_file(tx, visit.find_asker(tx), output, l10n) if visit.stores_files else ()
+    latest = find_version_file(tx, output.id, output.latest.number) if visit.runs else None
+    removing = [l10n.button("Remove a file", "remove file", str(latest.id))] if latest else []
+    return (*adding, *removing)
 
 
 def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:

@@ -331,3 +331,23 @@ def test_a_lead_adds_the_file_of_a_version_once(file_site: Website) -> None:
         assert page not in find_offers(lead.get(path))
         assert "fleet.pdf" not in file_site.visitor().get(path).text
     assert "Withdraw" not in lead.get("/updates/8").text
+
+
+def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: Website) -> None:
+    lead = sign_in(file_site, "Omar Haddad")
+    assert find_offers(lead.get("/outputs/1")) == []  # it is endorsed
+    lead.says("output service-provision “Storage standard” https://example.org/storage")
+    assert find_offers(lead.get("/outputs/3")) == ["/files/add/output-3-1"]
+    assert find_offers(file_site.member("Wei Lin Tan").get("/outputs/3")) == []
+
+    page = upload(lead, "output-3-1", {"standard.pdf": make_pdf(), "annex.pdf": make_pdf("Annex")})
+
+    assert "Kept: standard.pdf. Not kept: annex.pdf, because there are too many files." in page.text
+    assert "/files/1" in [link["href"] for link in page.elements.of("a")]
+    assert find_offers(page) == []
+    assert "already been added to version 1" in lead.get("/files/add/output-3-1").text
+    secretary = sign_in(file_site, SECRETARY)
+    secretary.fills(
+        secretary.press(secretary.get("/outputs/3"), "Remove a file"), "reason", reason="It is wrong."
+    )
+    assert lead.get("/files/1").status == 410
