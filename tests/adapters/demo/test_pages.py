@@ -14,7 +14,9 @@ from adapters.demo.story import PRESENT
 from bot.people import erasure
 from store.engine.inline import BEGINNING, set_aside
 from tests.adapters.web.rig import Browser, Page, Website, events, website
+from tests.adapters.web.uploading import QUOTA, upload
 from tests.rigs.office import WORDS
+from tests.rigs.sample_files import make_png
 from tests.rigs.waiting import PATIENCE, until
 
 LARGEST = 50_000
@@ -343,3 +345,20 @@ def test_a_voter_still_sees_their_choice_after_a_poll_is_redrawn(demo: Website, 
     assert "1 answer" in other.get(CHANNEL + program).text
     assert "You chose" not in other.get(CHANNEL + program).text
     assert "You chose Rice" in browser.get(CHANNEL + program).text
+
+
+@pytest.mark.parametrize("program", ["slack", "teams"])
+def test_a_chat_shows_the_first_picture_of_an_update(demo_file: Path, program: str) -> None:
+    with website(demo_file, demo=True, quota=QUOTA) as demo:
+        lead, _ = become(demo, 3)
+        lead.says("update training: The tents have arrived.")
+        update = demo.run(lambda tx: tx.updates.list_latest(None, 1)[0])
+        upload(lead, f"update-{update.id}", {"tents.png": make_png(), "roof.png": make_png(colour="red")})
+        demo.wait(demo.jobs.tick())
+
+        page = lead.get(CHANNEL + program)
+
+        (picture,) = page.elements.of("img")
+        assert picture["alt"] == "tents.png"
+        assert demo.visitor().get(picture["src"]).headers["content-type"].startswith("image/")
+        assert "roof.png" in page.text

@@ -43,6 +43,6 @@ def test_visitors_and_calendars_only_learn_of_the_endorsed_file(site: Website) -
     public = "".join(crawl(site.visitor(), "/", feed, *UNLINKED))
 
     assert "BEGIN:VCALENDAR" in public
-    assert set(re.findall(r"zebra ([\w:]+)", public)) <= {ENDORSED}
-    assert set(re.findall(r"/files/\d+", public)) <= {files[ENDORSED].path}
+    assert set(re.findall(r"zebra ([\w:]+)", public)) == {ENDORSED}
+    assert set(re.findall(r"/files/\d+", public)) == {files[ENDORSED].path}
     assert "/pictures/" not in public

@@ -21,7 +21,9 @@ from bot.ports import Transaction
 from bot.ports.messenger import BY_MAIL
 from tests.adapters.web.browsers import assert_accessible, context
 from tests.adapters.web.rig import Browser, Page, Website, website
+from tests.adapters.web.uploading import store_file
 from tests.rigs.finding import find_in
+from tests.rigs.sample_files import make_pdf
 from tests.scenarios.names import SOL
 from tests.standins.mail import MailHost, read_text
 
@@ -307,3 +309,17 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
 
 def test_the_address_of_the_form_leads_to_its_page(mail_site: Website) -> None:
     assert 'name="mail"' in mail_site.visitor().get("/sign-in/mail").html
+
+
+def test_a_mailed_link_leads_to_the_file_in_another_browser(mail_site: Website, host: MailHost) -> None:
+    file = store_file(mail_site, "update:3", "guide.pdf", make_pdf())
+    asking = mail_site.visitor()
+    form = asking.get(file.path).form("mail")
+    asking.post(form.action, {**form.fields, "mail": SOL})
+    mail_site.sends_what_is_due()
+    other = mail_site.visitor()
+
+    page = other.press(other.get(f"/sign-in?code={code(host)}"), "Sign in")
+
+    assert page.headers["refresh"] == f"0; url={file.path}"
+    assert other.get(file.path).body == make_pdf()
