@@ -9,39 +9,15 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from babel.dates import format_date
 
-from adapters import clock
-from adapters.formats import community
 from tests.rigs.waiting import until
-from tests.scenarios.people import Person, confirm, counted, do, find_draft
+from tests.scenarios.meeting_votes import certify_votes, go_to_eve_of_meeting, open_at_meeting, sign_up
+from tests.scenarios.people import Person, counted, find_draft
 from tests.scenarios.slack_person import labels
 from tests.scenarios.town import CHANNEL, TEAM, Town
 
 pytestmark = pytest.mark.lab
 SHARED = "Shared, not endorsed."
 TITLE = "The first 72 hours"
-
-
-def _until_meeting(stage: Town) -> timedelta:
-    """The time until the next global meeting."""
-    read = community.read_community(*community.find("logistics"))
-    now = stage.now
-    coming = (o.sittings[0].starts_at for o in clock.list_occurrences(read, now))
-    return next(at for at in coming if at > now) - now
-
-
-def _before_meeting(stage: Town) -> None:
-    """Moves to the day before the next meeting."""
-    stage.later(days=_until_meeting(stage).total_seconds() / 86400 - 1)
-
-
-def _registered(person: Person) -> Person:
-    """Registers a person's organisation for the next meeting."""
-    listed = re.search(
-        r"(\d+)\. (Global Logistics Meeting|Réunion logistique mondiale)", person.says("meetings")
-    )
-    assert listed
-    assert listed[2] in person.says(f"attend {listed[1]} online")
-    return person
 
 
 def _lead(stage: Town, platform: str) -> Person:
@@ -51,24 +27,9 @@ def _lead(stage: Town, platform: str) -> Person:
     return lead
 
 
-def _opens(stage: Town, *numbers: int) -> None:
-    for number in numbers:
-        assert "with the meeting" in do(stage.secretary, f"open {number}")
-    stage.later(days=1, hours=4)  # each opens at the planned time of its item
-    until(lambda: all("have voted" in stage.secretary.says(f"vote {number}") for number in numbers))
-
-
 def _closes(stage: Town, reader: Person, number: int) -> str:
     stage.later(days=5)
     return until(lambda: answer if "voted." in (answer := reader.says(f"result {number}")) else "")
-
-
-def _certified(stage: Town, *numbers: int) -> None:
-    """Lets the time for challenges pass without any."""
-    until(lambda: all("voted." in stage.secretary.says(f"result {number}") for number in numbers))
-    stage.later(days=5)
-    for number in numbers:
-        assert f": vote {number}" in confirm(stage.secretary, f"certify {number}")
 
 
 def _channel(stage: Town) -> str:
@@ -85,10 +46,10 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     lead = _lead(stage, "teams")
     stage.secretary.says("follow “global meeting” in en,fr", channel=CHANNEL)
     number = _sought(lead)
-    _before_meeting(stage)
-    slack, french = _registered(stage.delegate("slack")), _registered(stage.delegate("web", locale="fr-FR"))
-    _registered(lead)
-    _opens(stage, number)
+    go_to_eve_of_meeting(stage)
+    slack, french = sign_up(stage.delegate("slack")), sign_up(stage.delegate("web", locale="fr-FR"))
+    sign_up(lead)
+    open_at_meeting(stage, number)
     until(lambda: "Yes / Oui" in _buttons(stage))
     assert "Yes" in slack.presses("Yes / Oui", "Endorse the module?")
     assert counted(lead.says(f"vote {number} yes"))
@@ -103,7 +64,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert sought in result
     assert "est en train d’en décider" in french.says("livrables")
     assert "can be challenged until" in stage.secretary.says(f"certify {number}")
-    _certified(stage, number)
+    certify_votes(stage, number)
 
     badge = rf"{TITLE}, version 1 \(Training\)\. Endorsed by the global meeting: vote {number} of [\w ]+\."
     assert re.search(rf"1\. {badge}", lead.says("outputs"))
@@ -142,18 +103,18 @@ def test_an_endorsement_is_missed_declined_withdrawn_and_over(stage: Town) -> No
     stage.secretary.says("follow training in en,fr", channel=CHANNEL)
     lead.says("update training The module was tested in Dakar.")
     lead.says("output training Glossary")
-    _before_meeting(stage)
-    voters = [_registered(person) for person in (lead, stage.delegate("teams"), stage.delegate("web"))]
+    go_to_eve_of_meeting(stage)
+    voters = [sign_up(person) for person in (lead, stage.delegate("teams"), stage.delegate("web"))]
     day = _day(stage, days=300)
     given, declined, missed = (
         _moved(lead, f"on {what}") for what in (f"training until {day}", "Glossary", "procurement")
     )
-    _opens(stage, given, declined, missed)
+    open_at_meeting(stage, given, declined, missed)
     _cast(voters, given, "yes yes yes")
     _cast(voters, declined, "yes no no")
     _cast(voters, missed, "yes")
     assert "Too few votes" in _closes(stage, lead, missed)
-    _certified(stage, given, declined)
+    certify_votes(stage, given, declined)
 
     shown = lead.says("show training everything")
     endorsed = (
@@ -173,16 +134,16 @@ def _ends(stage: Town, lead: Person, day: str) -> None:
     """At the next meeting the mandate loses its endorsement, and the glossary gets one that ends soon."""
     stage.server.stop()
     stage.server.start()  # a start plans the next meetings of the calendar
-    _before_meeting(stage)
-    voters = [_registered(person) for person in (lead, stage.delegate("teams"), stage.delegate("web"))]
+    go_to_eve_of_meeting(stage)
+    voters = [sign_up(person) for person in (lead, stage.delegate("teams"), stage.delegate("web"))]
     soon = _day(stage, days=60)
     withdrawn, brief = _moved(lead, "on training withdrawing"), _moved(lead, f"on Glossary until {soon}")
-    _opens(stage, withdrawn, brief)
+    open_at_meeting(stage, withdrawn, brief)
     for number in (withdrawn, brief):
         _cast(voters, number, "yes yes abstain")
     assert "Still endorsed until the result is final." in _closes(stage, lead, withdrawn)
     assert f"until {_said(day)}" in voters[1].says("show training everything")
-    _certified(stage, withdrawn, brief)
+    certify_votes(stage, withdrawn, brief)
 
     shown = voters[2].says("show training everything")
     assert f"Mandate of Training, version 1. {SHARED} No longer endorsed: vote {withdrawn}" in shown

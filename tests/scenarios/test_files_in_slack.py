@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import json
+import urllib.request
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
+from io import BytesIO
 from typing import Any
 
 import pytest
+from PIL import Image
 
 from tests.rigs.sample_files import make_jpeg, make_pdf, make_xlsx
 from tests.rigs.waiting import until
@@ -17,6 +20,7 @@ from tests.scenarios.people import told
 from tests.scenarios.slack_person import SlackPerson, labels
 from tests.scenarios.town import CHANNEL, OTHER_CHANNEL, OTHER_TEAM, TEAM, Town, tokens
 from tests.standins import slack, teams
+from tests.standins.slack.blocks import list_pictures
 from tests.standins.slack.client import BOTH_EVENTS
 from tests.standins.slack.files import write_stub
 
@@ -78,6 +82,8 @@ def test_a_photo_and_a_spreadsheet_reach_every_chat_and_a_video_stays_a_link(
         stage, "(picture: tents.jpg)\nOpen in Slack\n📎 participants.xlsx · 1 KB · Open in Slack"
     )
     assert all(file["permalink"] in json.dumps(at_home.blocks) for file in files)
+    with urllib.request.urlopen(list_pictures(at_home.blocks)[0]["image_url"]) as picture:  # as a chat does
+        assert Image.open(BytesIO(picture.read())).size == (768, 1024)
     edits = len(at_home.versions)
     stage.lets_bot_look()
     stage.later(days=1)
