@@ -6,20 +6,24 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from bot.domain.files import KILOBYTE, LARGEST_FILE, MEGABYTE, FileProblem, FileState, StoredFile
-from bot.domain.keys import Key
+from bot.domain.expecting import expect
+from bot.domain.files import KILOBYTE, LARGEST_FILE, MEGABYTE, MOST_FILES, FileProblem, FileState, StoredFile
+from bot.domain.keys import Key, split_key
 from bot.phrases import Localizer, gettext_noop
+from bot.ports import Transaction
 from bot.views import Button, Link, Picture, Spans, Style, Text, join_sentences
 
 CLIP = "📎 "
 
 _REASONS = {
     FileProblem.TOO_LARGE: gettext_noop("Not kept: {name}, because it is larger than {limit}."),
-    FileProblem.TOO_MANY: gettext_noop("Not kept: {name}, because there are too many files."),
+    FileProblem.TOO_MANY: gettext_noop(
+        "Not kept: {name}, because the limit is {most} files, or one for an output."
+    ),
     FileProblem.EMPTY: gettext_noop("Not kept: {name}, because it is empty."),
     FileProblem.VIDEO: gettext_noop("Not kept: {name}, because Plenary stores no videos."),
-    FileProblem.HEIC: gettext_noop("Not kept: {name}, because it is a HEIC photo. Save it as JPEG."),
-    FileProblem.MACROS: gettext_noop("Not kept: {name}, because it contains macros. Save it without them."),
+    FileProblem.HEIC: gettext_noop("Not kept: {name}, because it is a HEIC photo and not a JPEG."),
+    FileProblem.MACROS: gettext_noop("Not kept: {name}, because it contains macros."),
     FileProblem.OTHER_TYPE: gettext_noop(
         "Not kept: {name}, because Plenary only stores pictures, PDF, Office, OpenDocument, CSV and text."
     ),
@@ -79,14 +83,13 @@ def _render_file(file: StoredFile, l10n: Localizer, url: str) -> Text | None:
 def render_outcome(files: Sequence[StoredFile], l10n: Localizer, *, is_posted: bool = True) -> list[Text]:
     """“Kept: tents.jpg. Not kept: drone.mp4, because …”. Nothing if there are no files."""
     accepted = _describe_posted(files, l10n) if is_posted else _describe_unposted(files, l10n)
-    refused = (say_not_kept(file, l10n) for file in files if file.problem)
-    note = join_sentences(*accepted, *refused)
+    note = join_sentences(*accepted, say_not_kept(files, l10n))
     return [l10n.paragraph(*note, style=Style.MUTED)] if note else []
 
 
 def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:
     if kept := [file for file in files if file.is_kept]:
-        yield l10n.say("Kept: {names}.", names=join_names(kept, l10n))
+        yield l10n.count("Kept: {names}.", "Kept: {names}.", len(kept), names=join_names(kept, l10n))
     if waiting := [file for file in files if file.is_waiting]:
         names = join_names(waiting, l10n)
         yield l10n.say("Still downloading: {names}. You will get a message if that fails.", names=names)
@@ -102,16 +105,39 @@ def join_names(files: Iterable[StoredFile], l10n: Localizer) -> str:
 
 
 def say_problem(name: str, problem: FileProblem, l10n: Localizer) -> Spans:
-    return l10n.say(_REASONS[problem], name=name, limit=write_size(LARGEST_FILE, l10n))
+    return l10n.say(_REASONS[problem], name=name, limit=write_size(LARGEST_FILE, l10n), most=MOST_FILES)
 
 
-def say_not_kept(file: StoredFile, l10n: Localizer) -> Spans:
-    """The reason, and whether readers still get a link."""
-    if file.problem is None:
-        return ()
-    reason = say_problem(name_file(file, l10n), file.problem, l10n)
-    link = l10n.say("It stays a link. Others may need access to open it.") if file.link else ()
-    return join_sentences(reason, link)
+def say_not_kept(files: Sequence[StoredFile], l10n: Localizer) -> Spans:
+    """The reason for each file that is not kept. Those of which readers still get a link come last."""
+    links_last = sorted(files, key=lambda file: bool(file.link))
+    reasons = [say_problem(name_file(file, l10n), file.problem, l10n) for file in links_last if file.problem]
+    links = sum(bool(file.problem and file.link) for file in files)
+    stay = l10n.count(
+        "It stays a link. Others may need access to open it.",
+        "They stay links. Others may need access to open them.",
+        links,
+    )
+    return join_sentences(*reasons, stay if links else ())
+
+
+def name_place(tx: Transaction, subject: str, l10n: Localizer) -> str:
+    """A sentence that says what a file is attached to."""
+    kind, number = split_key(subject)
+    match kind:
+        case Key.OUTPUT:
+            title = expect(tx.outputs.get(int(number))).title
+            version = subject.rpartition(":")[2]
+            return l10n.words("Attached to “{title}”, version {version}.", title=title, version=version)
+        case Key.UPDATE:
+            group = tx.groups.get(expect(tx.updates.get(int(number))).group_id)
+            return l10n.words("Attached to update {number} in {group}.", number=number, group=group)
+        case Key.VOTE:
+            return l10n.words("Attached to vote {number}.", number=number)
+        case Key.ITEM if item := tx.agenda.get(int(number)):
+            return l10n.words("Attached to the agenda item “{title}”.", title=item.title)
+        case _:
+            return l10n.words("Attached to the briefing.")
 
 
 def offer_upload(kind: Key, *numbers: int, l10n: Localizer) -> Button:

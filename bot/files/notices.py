@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.files import FileProblem
-from bot.files.cards import name_file, offer_upload_to, say_not_kept
+from bot.files.cards import name_file, name_place, offer_upload_to, say_not_kept
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
@@ -26,7 +26,7 @@ class FileNotStored(Notification):
         l10n = ctx.l10n
         title = l10n.words("{name} could not be stored", name=name_file(file, l10n))
         again = None if file.problem is FileProblem.VOTE_OPENED else offer_upload_to(subjects[0], l10n)
-        return l10n.card(title, l10n.paragraph(*say_not_kept(file, l10n)), again)
+        return l10n.card(title, l10n.paragraph(*say_not_kept([file], l10n)), again)
 
 
 class FileRemoved(Notification):
@@ -45,5 +45,9 @@ class FileRemoved(Notification):
         l10n = ctx.l10n
         return l10n.card(
             l10n.words("The secretariat has removed one of your files"),
-            l10n.text("You shared it {at}. Reason: {reason}", at=file.created_at, reason=file.removal_reason),
+            *(
+                l10n.paragraph(name_place(ctx.tx, subject, l10n))
+                for subject in ctx.tx.files.list_subjects(file.id)
+            ),
+            l10n.text("Reason: {reason}", reason=file.removal_reason),
         )

@@ -163,7 +163,9 @@ def test_a_background_has_five_files_at_most(club: FileClub) -> None:
 
     receipt = club.sends("Sam", "background meeting 1", PLAN)
 
-    assert "Not kept: Fair plan.pdf, because there are too many files." in read_view(receipt.view)
+    assert "Not kept: Fair plan.pdf, because the limit is 5 files, or one for an output." in read_view(
+        receipt.view
+    )
     assert sum(file.is_kept for file in club.list_files("meeting:1")) == MOST_FILES
 
 

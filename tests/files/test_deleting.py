@@ -135,6 +135,7 @@ def test_a_secretary_removes_a_file_and_its_hash_stays(club: FileClub) -> None:
     assert club.chats("Jo", "remove file 1 It is secret.").title != "Remove this file?"
 
     question = club.chats("Sam", "remove file 1 It shows a private address.")
+    assert "Attached to update 1 in Woodwork." in read_view(question)
     assert club.count_stored_bytes() > 0
     club.presses("Sam", question, "Remove the file")
     wait(club, 1)
@@ -163,6 +164,33 @@ def test_a_removal_is_repeated_in_a_restored_database(club: FileClub, line: str)
     club.do(lambda tx: remove_again(tx, removed, WORDS))
 
     assert club.count_stored_bytes() == 0
+
+
+@pytest.mark.usefixtures("message")
+def test_only_its_author_deletes_one_file_of_an_update(club: FileClub) -> None:
+    assert club.sends("Lee", "delete-file 1", {}).refused
+
+    club.presses("Kim", club.chats("Kim", "delete-file 1"), "Remove the file")
+    club.settle()
+
+    assert club.count_stored_bytes() == 0
+    assert "plan.pdf" not in club.read_all()
+    assert NEWS in club.read_all()
+
+
+def test_removing_the_file_of_a_version_names_the_version_and_its_vote(club: FileClub) -> None:
+    club.does("Sam", "meeting new Autumn date 2026-10-02 09:00")
+    club.sends("Jo", "output woodwork “Safety guide”", PLAN)
+    club.does("Sam", "motion meeting “Endorse the guide?” as endorsement on “Safety guide”")
+    assert club.sends("Jo", "delete-file 1", {}).refused
+
+    question = club.chats("Sam", "remove file 1 It has a phone number.")
+    club.presses("Sam", question, "Remove the file")
+    wait(club, 1)
+
+    assert "Attached to “Safety guide”, version 1.\nVote 1 is about this file." in read_view(question)
+    (told,) = club.find_sent("has removed one of your files")
+    assert "Attached to “Safety guide”, version 1.\nReason: It has a phone number." in told.text
 
 
 def test_only_its_sender_reads_a_file_that_is_not_posted(club: FileClub) -> None:

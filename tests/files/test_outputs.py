@@ -128,7 +128,7 @@ def test_a_file_without_words_can_become_a_version(club: FileClub) -> None:
 def test_a_further_file_is_named_as_not_kept(club: FileClub) -> None:
     receipt = club.sends("Jo", PUBLISH, GUIDE | FINAL)
 
-    assert "Kept: lathe-guide.pdf. Not kept: final.pdf, because there are too many" in read_view(receipt.view)
+    assert "Kept: lathe-guide.pdf. Not kept: final.pdf, because the limit is" in read_view(receipt.view)
     assert club.host.downloaded == ["lathe-guide.pdf"]
 
 

@@ -90,8 +90,8 @@ def test_a_sixth_file_stays_a_link_also_if_it_comes_later(club: FileClub) -> Non
     first = club.sends("Kim", f"update woodwork: {NEWS}", files)
     later = press(club, "Kim", club.sends("Kim", f"edit 1 {NEWS}", PLAN), "Save the update")
 
-    assert "Not kept: 6.pdf, because there are too many files." in read_view(first.view)
-    assert "Not kept: plan.pdf, because there are too many files." in read_view(later.view)
+    assert "Not kept: 6.pdf, because the limit is 5 files, or one for an output." in read_view(first.view)
+    assert "Not kept: plan.pdf, because the limit is 5 files, or one for an output." in read_view(later.view)
     assert list_kept(club) == club.host.downloaded == [*files][:5]
 
 
@@ -169,9 +169,17 @@ def test_a_file_without_words_can_begin_an_update_or_join_the_last_one(club: Fil
 
     added = press(club, "Kim", club.sends("Kim", "", {"list.xlsx": make_xlsx()}), "Add to my update")
 
-    assert "Kept: list.xlsx." in read_view(added.view)
+    assert added.view.title == "Posted to Woodwork"
+    assert "Kept: plan.pdf, list.xlsx." in read_view(added.view)
     assert "list.xlsx" in read_view(find_notice(club, NEWS))
     assert list_kept(club) == ["plan.pdf", "list.xlsx"]
+
+
+def test_several_files_that_stay_links_get_one_warning(club: FileClub) -> None:
+    receipt = club.sends("Kim", f"update woodwork: {NEWS}", {"one.mp4": b"1", "two.mov": b"2"})
+
+    assert "stores no videos. They stay links." in read_view(receipt.view)
+    assert read_view(receipt.view).count("Others may need access") == 1
 
 
 def test_an_announcement_keeps_its_file_through_the_question(club: FileClub) -> None:

@@ -164,7 +164,7 @@ def _write_answer(files: Sequence[StoredFile], refusal: Reply | None, l10n: Loca
         names = ", ".join(name_file(file, l10n) for file in files)
         return replace(refusal, view=refusal.view.add_notes(l10n.text("Not kept: {names}.", names=names)))
     kept = [file for file in files if file.is_kept]
-    reasons = [l10n.paragraph(*say_not_kept(file, l10n)) for file in files if not file.is_kept]
+    reasons = [l10n.paragraph(*say_not_kept([file], l10n)) for file in files if not file.is_kept]
     if not kept:
         body = reasons or [l10n.text("Choose a file first.")]
         return Reply(l10n.card(l10n.words("No file was added"), *body), refused=True)

@@ -94,7 +94,7 @@ def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
         case FileState.WAITING:
             return l10n.card(name, l10n.text("This file is not ready yet. Load this page again in a minute."))
         case FileState.NOT_KEPT:
-            return l10n.card(name, l10n.paragraph(*say_not_kept(file, l10n)), *lines)
+            return l10n.card(name, l10n.paragraph(*say_not_kept([file], l10n)), *lines)
         case FileState.REMOVED:
             fingerprint = l10n.paragraph("SHA-256 ", Code(file.sha256), style=Style.MUTED)
             title = l10n.words("This file has been removed")

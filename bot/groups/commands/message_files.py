@@ -21,6 +21,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
 from bot.domain.votes.remarks import LONGEST, Remark
 from bot.files.attaching import list_offered_files
+from bot.files.removal import remove_file
 from bot.groups import publishing
 from bot.requests import Reply
 from bot.votes import remarks
@@ -91,8 +92,7 @@ def _remove_stored(ctx: Context, removed: set[str]) -> bool:
     for file in deleted:
         kinds = {split_key(subject)[0] for subject in ctx.tx.files.list_subjects(file.id)}
         if kinds <= {Key.UPDATE} and file.removed_at is None:
-            ctx.tx.files.remove(file.id, "")
-            ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256)
+            remove_file(ctx, file)
     return bool(deleted)
 
 

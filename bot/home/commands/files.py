@@ -1,32 +1,30 @@
-"""Commands to add a file to an update, an output or a background, and to remove any file."""
+"""Commands to add a file to an update, an output or a background."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Iterator
 from datetime import timedelta
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form
-from bot.commands.proposals import CONFIRMED, EDIT, SURE
+from bot.commands.proposals import EDIT
 from bot.commands.registry import Router
 from bot.domain.backgrounds import About
-from bot.domain.files import MOST_FILES, StoredFile, split_extension
+from bot.domain.expecting import expect
+from bot.domain.files import MOST_FILES, split_extension
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.domain.votes.history import check_reason
 from bot.files.attaching import attach_offered_files, list_offered_files, list_offered_ids, write_file_ids
-from bot.files.cards import join_names, name_file, render_files
-from bot.files.notices import FileRemoved
+from bot.files.cards import join_names, render_files
 from bot.groups.cards.updates import name_update
+from bot.groups.commands.new_update import show_posted
 from bot.groups.commands.outputs import find_version_for_file, offer_publishing
 from bot.groups.commands.update_changes import find_editable_update
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
-from bot.views import Button, Element, Form
+from bot.views import Button
 
 router = Router()
 
@@ -34,7 +32,6 @@ ADD_FILE = "add-file"
 OFFER_FILES = "offer-files"
 RECENT = timedelta(days=1)
 """For this long, a file without a text may be meant for its sender's latest update."""
-MOST_OFFERED = 20
 
 
 def _find_subject(ctx: Context) -> tuple[str, str]:
@@ -76,8 +73,11 @@ def add_file(ctx: Context) -> Reply:
         raise Refusal("File storage is turned off here.", remedy="To share a file, put its link in the text.")
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
-    attach_offered_files(ctx, subject, most=1 if split_key(subject)[0] == Key.OUTPUT else MOST_FILES)
-    return ctx.show(title)
+    kind, number = split_key(subject)
+    attach_offered_files(ctx, subject, most=1 if kind == Key.OUTPUT else MOST_FILES)
+    return (
+        show_posted(ctx, expect(ctx.tx.updates.get(int(number)))) if kind == Key.UPDATE else ctx.show(title)
+    )
 
 
 @router.command(
@@ -110,70 +110,3 @@ def _offer_places(ctx: Context) -> Iterator[Button]:
         title = split_extension(list_offered_files(ctx)[0].name)[0]
         titled = Args.from_names({"title": title, **carried, EDIT: "yes"}).to_button()
         yield ctx.button("Publish an output", "output", *titled, form=True)
-
-
-def _list_removable(ctx: Context) -> list[tuple[str, str]]:
-    files = ctx.tx.files.list_latest_posted(MOST_OFFERED)
-    return [(str(file.id), _describe_file(ctx, file)) for file in files]
-
-
-def _describe_file(ctx: Context, file: StoredFile) -> str:
-    return f"{name_file(file, ctx.l10n)} · {ctx.tx.people.member(file.member_id).name}"
-
-
-def _find_removable(ctx: Context) -> StoredFile:
-    file = ctx.tx.files.lock(ctx.number("file"))
-    if file is None or not ctx.tx.files.list_subjects(file.id):
-        remedy = phrase("Its number is at the end of its link.")
-        raise Refusal("I cannot find file {word}.", word=ctx.text("file"), remedy=remedy)
-    if file.removed_at:
-        raise Refusal("File {number} has already been removed.", number=file.id)
-    return file
-
-
-def _warn_of_removal(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
-    return (
-        ctx.l10n.paragraph(_describe_file(ctx, file)),
-        ctx.muted("The file and its name will be deleted, and its hash will stay. You cannot undo this."),
-    )
-
-
-def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """It contains the warning, so that sending it needs no further question."""
-    if "file" not in ctx.values:
-        return build_form(ctx, ctx.command, values)
-    ctx.authorise(Action.ADMINISTER)
-    form = build_form(ctx, ctx.command, values, _warn_of_removal(ctx, _find_removable(ctx)))
-    return replace(form, args=(*form.args, (SURE, CONFIRMED)))
-
-
-@router.command(
-    "remove file",
-    Action.ADMINISTER,
-    summary="Remove a member’s file, with a reason",
-    example="remove file 7 It shows a private person.",
-    params=(
-        Param("file", Takes.NUMBER, "File", options=_list_removable, key=True),
-        Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it."),
-    ),
-    title="Remove a file",
-    submit="Remove the file",
-    form=_build_removal_form,
-    requires=_find_removable,
-)
-def remove_file(ctx: Context) -> Reply:
-    file = _find_removable(ctx)
-    reason = check_reason(ctx.text("reason"))
-    ctx.confirm(
-        ctx.l10n.words("Remove this file?"),
-        *_warn_of_removal(ctx, file),
-        ctx.l10n.text("Everybody reads your reason: {reason}", reason=reason),
-        yes=ctx.l10n.words("Remove the file"),
-        erases=True,
-    )
-    ctx.tx.files.remove(file.id, reason)
-    ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256, reason=ctx.quote(reason))
-    FileRemoved(file.id).send(
-        ctx.tx, {file.member_id} - {ctx.member.id}, key=join_key(FileRemoved.name, file.id)
-    )
-    return ctx.show(ctx.l10n.words("File {number} is removed", number=file.id))

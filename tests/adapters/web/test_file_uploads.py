@@ -111,7 +111,7 @@ def test_files_above_the_limit_are_named_and_then_the_page_has_no_form(
     page = upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(1, MOST_FILES + 2)})
 
     for name in ("5.txt", "6.txt"):
-        assert f"Not kept: {name}, because there are too many files." in page.text
+        assert f"Not kept: {name}, because the limit is 5 files, or one for an output." in page.text
     assert list_names(file_site) == [f"{n}.txt" for n in range(MOST_FILES)]
     assert "There is no room for another file" in author.get(PAGE).text
     assert not has_form(author.get(PAGE))
@@ -342,7 +342,10 @@ def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: 
 
     page = upload(lead, "output-3-1", {"standard.pdf": make_pdf(), "annex.pdf": make_pdf("Annex")})
 
-    assert "Kept: standard.pdf. Not kept: annex.pdf, because there are too many files." in page.text
+    assert (
+        "Kept: standard.pdf. Not kept: annex.pdf, because the limit is 5 files, or one for an output."
+        in page.text
+    )
     assert "/files/1" in [link["href"] for link in page.elements.of("a")]
     assert find_offers(page) == []
     assert "already been added to version 1" in lead.get("/files/add/output-3-1").text
