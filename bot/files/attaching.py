@@ -27,7 +27,7 @@ def list_offered_files(ctx: Context) -> list[StoredFile]:
     """The files that came with the request's message, and the sender's own that its button or form names."""
     carried = read_ids(ctx.request.args.by_name.get(FILE_IDS, ""))[:MOST_CARRIED]
     own = [file for file in ctx.tx.files.list_by_ids(carried) if file.member_id == ctx.member.id]
-    return [*dict.fromkeys((*own, *ctx.tx.files.list_by_ids(ctx.request.file_ids)))]
+    return sorted({*own, *ctx.tx.files.list_by_ids(ctx.request.file_ids)}, key=lambda file: file.id)
 
 
 def list_offered_ids(ctx: Context) -> tuple[int, ...]:

@@ -175,6 +175,39 @@ def test_a_file_without_words_can_begin_an_update_or_join_the_last_one(club: Fil
     assert list_kept(club) == ["plan.pdf", "list.xlsx"]
 
 
+@pytest.mark.parametrize(
+    "text", ["Both lists are attached for your review.", "lists", "update woodwork: Lists"]
+)
+def test_files_without_words_go_with_the_text_that_follows(club: FileClub, text: str) -> None:
+    club.sends("Kim", "", PLAN, expires=True)
+    question = club.sends("Kim", "", {"list.xlsx": make_xlsx()}, expires=True)
+    assert question.view.title == "Where should plan.pdf, list.xlsx go?"
+
+    answer = club.sends("Kim", text, {})
+    receipt = press(club, "Kim", answer, "Post it") if answer.is_question else answer
+
+    assert "Kept: plan.pdf, list.xlsx." in read_view(receipt.view)
+
+
+def test_a_later_update_does_not_take_along_an_old_file(club: FileClub) -> None:
+    club.sends("Kim", "", PLAN)
+    club.jump_to("09-03 09:00")
+
+    club.sends("Kim", f"update woodwork: {NEWS}", {})
+
+    assert club.list_files() == []
+
+
+def test_files_without_words_join_the_preview_before_them(club: FileClub) -> None:
+    club.sends("Kim", NEWS, PLAN)
+
+    preview = club.sends("Kim", "", {"list.xlsx": make_xlsx()})
+
+    receipt = read_view(press(club, "Kim", preview, "Post it").view)
+    assert NEWS in receipt
+    assert "Kept: plan.pdf, list.xlsx." in receipt
+
+
 def test_several_files_that_stay_links_get_one_warning(club: FileClub) -> None:
     receipt = club.sends("Kim", f"update woodwork: {NEWS}", {"one.mp4": b"1", "two.mov": b"2"})
 

@@ -51,7 +51,8 @@ class FileClub(ChatClub):
         self, name: str, text: str, files: dict[str, bytes], *, channel: str = "", expires: bool = False
     ) -> Request:
         """A chat message with files, by their names. Each file's source is its name too."""
-        self.chats(name, "me")  # introduces their account
+        if self.do(lambda tx: tx.accounts.get(IdentityKey(Platform.SLACK, "T1", name))) is None:
+            self.chats(name, "me")
         self.host.contents |= files
         links = tuple(Run(one, url=f"https://files.example/{one}") for one in files)
         downloads = tuple(

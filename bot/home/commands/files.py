@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.commands.command import Effect, Param, Takes
@@ -16,6 +17,7 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
+from bot.facts.questions import NEVER_MIND
 from bot.files.attaching import attach_offered_files, list_offered_files, list_offered_ids, write_file_ids
 from bot.files.cards import join_names, render_files
 from bot.groups.cards.updates import name_update
@@ -24,7 +26,7 @@ from bot.groups.commands.outputs import find_version_for_file, offer_publishing
 from bot.groups.commands.update_changes import find_editable_update
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
-from bot.views import Button
+from bot.views import Asks, Button, TextAnswer
 
 router = Router()
 
@@ -95,7 +97,9 @@ def offer_files(ctx: Context) -> Reply:
     if not files:
         raise Refusal("Only confirmed members can share files.")
     title = ctx.l10n.words("Where should {names} go?", names=join_names(files, ctx.l10n))
-    return Reply(ctx.l10n.card(title, *_offer_places(ctx)), is_question=True)
+    card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_offer_places(ctx))
+    text = TextAnswer("preview-update", "text", tuple(write_file_ids(list_offered_ids(ctx)).items()))
+    return Reply(replace(card, asks=Asks(NEVER_MIND, text)), is_question=True)
 
 
 def _offer_places(ctx: Context) -> Iterator[Button]:

@@ -21,13 +21,30 @@ from bot.files.cards import join_names, render_outcome
 from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
 from bot.service.messages.live_answers import add_slot
+from bot.service.parser.captions import list_awaiting_files
 from bot.views import Button, Card, Form, Text
 
 
 async def register_files(service: Service, request: Request, command: Command) -> Request:
-    """Returns the request with the ids of its files in place of their links, if the command keeps files."""
+    """Returns the request with the ids of its files in place of their links, if the command keeps files.
+
+    A typed message also takes along the files that were sent just before it without words.
+    """
+    if not (command.takes_files and service.stores_files(request)):
+        return request
+    registered = await _register_own_files(service, request, command)
+    is_typed = bool(request.written or request.args.line) and not (request.is_edit or request.author)
+    if not (is_typed and request.conversation.personal):
+        return registered
+    question = await service.read_or_register(
+        lambda tx: service.last_questions.recall(service.build_context(tx, request))
+    )
+    return replace(registered, file_ids=(*registered.file_ids, *list_awaiting_files(question)))
+
+
+async def _register_own_files(service: Service, request: Request, command: Command) -> Request:
     written = request.written
-    if not (written and written.downloads and command.takes_files and service.stores_files(request)):
+    if written is None or not written.downloads:
         return request
     downloads = written.downloads
     file_ids = await service.write(
@@ -113,7 +130,7 @@ def _is_unfinished(reply: Reply) -> bool:
 
 def _list_expiring(request: Request) -> list[int]:
     downloads = request.written.downloads if request.written and request.file_ids else ()
-    pairs = zip(request.file_ids, downloads, strict=True)
+    pairs = zip(request.file_ids, downloads, strict=False)  # earlier messages' files come last
     return [file_id for file_id, download in pairs if download.expires]
 
 

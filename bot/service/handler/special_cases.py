@@ -3,21 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.typed_words import split_texts
 from bot.domain.votes import stamps
-from bot.groups.commands.outputs import offer_publishing
-from bot.home.commands.files import OFFER_FILES
 from bot.meetings.course import lead_on
 from bot.meetings.room_questions import carries_question
 from bot.phrases import Localizer
 from bot.reading.intents import Intent, read_as_press
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Element
 from bot.votes.cards.ballots import render_ballot_options
 from bot.votes.cards.questions import say_question
@@ -25,8 +21,6 @@ from bot.votes.lookup import may_see
 
 START_PAGE = "home"
 """Runs if a request names no command."""
-FILES_ALONE = OFFER_FILES
-"""Runs if a message has files and no words."""
 OPEN_PAGE = "web"
 """Answers with a private link to a web page."""
 KEEPS_QUESTION_OPEN = frozenset({"thanks"})
@@ -68,36 +62,6 @@ def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
     if contact is None or ctx.is_allowed(Action.BASICS):
         return None
     return read_as_press(contact)
-
-
-def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent | Reply:
-    """Proposes the words next to a file as an update, unless they mean a command that has a use for it."""
-    written = ctx.request.written
-    if not (written and written.downloads and ctx.stores_files and ctx.is_allowed(Action.TAKE_PART)):
-        return meaning
-    if isinstance(meaning, Intent) and (command := ctx.commands.get(meaning.command)):
-        keeps_files = command.takes_files or any(param.shaped for param in command.params)
-        if meaning.is_certain or keeps_files:
-            return meaning
-    posting = Intent("preview-update", Args.from_names({"text": line}))
-    likeliest = next(iter(meaning.view.buttons), None) if isinstance(meaning, Reply) else None
-    return (
-        _read_as_output(ctx, likeliest, posting) if likeliest and likeliest.command == "output" else posting
-    )
-
-
-def _read_as_output(ctx: Context, suggestion: Button, posting: Intent) -> Intent:
-    """Offers both meanings. The output needs its form if the group is unknown, so it then comes second."""
-    suggested = Args.from_button(*suggestion.args).by_name
-    values = {name: suggested[name] for name in ("group", "title", "link") if name in suggested}
-    publishing = offer_publishing(ctx, ctx.tx.groups.all())
-    if publishing and publishing.args:
-        values.setdefault("group", publishing.args[0])
-    if "group" not in values:
-        form = replace(suggestion, args=Args.from_names({**values, EDIT: "yes"}).to_button())
-        return replace(posting, others=(form,))
-    update = ctx.button("Post as update", posting.command, *posting.args.to_button())
-    return Intent("output", Args.from_names(values), others=(update,))
 
 
 def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:
