@@ -234,7 +234,7 @@ class Measured:
         event.listen(engine, "before_cursor_execute", count)
         tracemalloc.start()
         try:
-            reader = Reader(tx, self.words, "https://x.test", TokenScope.MEMBERS)
+            reader = Reader(tx, self.words, "https://x.test", TokenScope.MEMBERS, has_public_board=False)
             return self.list.list_items(reader, Narrowing(limit=PART, cursor=cursor))
         finally:
             self.statements.append(len(asked))
