@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import count, takewhile
 from typing import Any, assert_never
-from urllib.parse import urlsplit
+from urllib.parse import quote, urlsplit
 
 from jinja2 import Environment
 from jinja2.filters import do_mark_safe
@@ -256,7 +256,8 @@ class Renderer:
 
     def _find_own_path(self, url: str) -> str:
         """A page may only load pictures from the host under which it was opened."""
-        return f"{self._root}{url}" if url.startswith("/") else urlsplit(url).path
+        path = f"{self._root}{url}" if url.startswith("/") else urlsplit(url).path
+        return "/" + quote(path.lstrip("/"), safe="/%")
 
     def fill(self) -> str:
         """The class of a filled button for the first one that asks, because a page has only one."""

@@ -79,7 +79,8 @@ text = st.one_of(letters, nasty)
 ANY = RandomViews(text, text)
 
 
-OURS_OR_NAMED = r"https?://[^/@\\]+\S*|/(?![/\\])\S*"
+OURS = r"/(?![/\\])\S*"
+OURS_OR_NAMED = rf"https?://[^/@\\]+\S*|{OURS}"
 r"""Valid addresses of links. Browsers read “//” and “/\” as the start of another host."""
 
 
@@ -88,8 +89,12 @@ r"""Valid addresses of links. Browsers read “//” and “/\” as the start o
 def test_a_view_brings_no_markup_of_its_own(view: Card | Form) -> None:
     page = written(view)
 
-    assert {tag for tag, _ in page.tags} <= set(TAGS.split())
-    assert {attribute for _, given in page.tags for attribute in given} <= set(ATTRIBUTES.split())
+    others = [(tag, given) for tag, given in page.tags if tag != "img"]
+    assert {tag for tag, _ in others} <= set(TAGS.split())
+    assert {attribute for _, given in others for attribute in given} <= set(ATTRIBUTES.split())
+    assert [given["alt"] for given in page.of("img")] == name_pictures(view)
+    assert all(given.keys() == {"src", "alt", "loading"} for given in page.of("img"))
+    assert all(re.fullmatch(OURS, given["src"]) for given in page.of("img"))
     assert {given["action"] for given in page.of("form")} <= {"/chat"}
     assert all(re.fullmatch(OURS_OR_NAMED, given["href"]) for given in page.of("a"))
 
@@ -102,13 +107,21 @@ def test_every_word_of_a_card_is_shown_as_it_is(card: Card) -> None:
 
     for words in (word for part in card.body for word in said(part)):
         assert words in shown
+    assert [given["alt"] for given in page.of("img")] == name_pictures(card)
     pressed = [json.loads(given["value"]) for given in page.of("button")]
     assert pressed == [[button.command, *button.args] for button in card.buttons]
 
 
+def name_pictures(view: Card | Form) -> list[str]:
+    parts = view.body if isinstance(view, Card) else view.intro
+    return [part.picture.link.text for part in parts if isinstance(part, Text) and part.picture]
+
+
 def said(element: Element) -> list[str]:
-    """The texts of an element."""
+    """The texts of an element. A page shows a picture instead of its line."""
     match element:
+        case Text(picture=Picture()) | Divider():
+            return []
         case Text(spans=spans):
             return [word(span) for span in spans]
         case Fields(pairs=pairs):
@@ -121,8 +134,6 @@ def said(element: Element) -> list[str]:
             return [word(span) for row in options for span in (row.label, *row.figures)]
         case Actions(buttons=buttons):
             return [button.label for button in buttons]
-        case Divider():
-            return []
 
 
 def word(span: Span) -> str:
