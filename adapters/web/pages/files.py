@@ -66,17 +66,27 @@ async def _find_readable(site: Site, request: HttpRequest, visit: Visit) -> Stor
 async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: StoredFile | None) -> Response:
     """A file that the reader may not see looks like one that does not exist."""
     l10n = visit.l10n
+    if file is None and visit.session is None:
+        return site.ask_to_sign_in(request)
     if file is None and not visit.sees:
-        return site.refuse(request, visit)
+        reason = l10n.text("You are not a confirmed member at the moment.")
+        return await _render(site, visit, l10n.card(l10n.words("Files are only for members"), reason), 403)
     if file is None:
         reason = l10n.text(
             "It may have been deleted together with its update, or the link may be incomplete."
         )
         card = l10n.card(l10n.words("This file is not available"), reason)
-        return await site.page(visit, "file.html", status=404, card=card, subject=None)
+        return await _render(site, visit, card, 404)
     subject = await site.store.read(lambda tx: _find_first_subject(tx, file, visit)) if visit.sees else None
-    card = _describe_file(file, l10n)
-    return await site.page(visit, "file.html", status=STATUSES[file.state], card=card, subject=subject)
+    return await _render(site, visit, _describe_file(file, l10n), STATUSES[file.state], subject)
+
+
+async def _render(
+    site: Site, visit: Visit, card: Card, status: int, subject: FileSubject | None = None
+) -> Response:
+    """As on other error pages, a change of language then leads to the first page."""
+    is_error = status != 200
+    return await site.page(visit, "file.html", status=status, card=card, subject=subject, is_error=is_error)
 
 
 def _find_first_subject(tx: Transaction, file: StoredFile, visit: Visit) -> FileSubject | None:

@@ -117,7 +117,24 @@ def test_a_file_without_content_gets_a_page_that_says_why(site: Website) -> None
         page = reader.get(path)
         assert page.status == status, path
         assert [missing for missing in words if missing not in page.html] == []
+        for address in (path, f"{path}/download"):
+            assert reader.press(reader.get(address), "Français").status == 200, address
+            reader.says("language en")
     assert "list.pdf" not in reader.get(removed.path).html
+
+
+def test_a_former_member_reads_that_files_are_only_for_members(site: Website) -> None:
+    file = store_file(site, "update:5", "guide.pdf", make_pdf())
+    former = post_update(site)
+    question = former.says("left me")
+    former.press(question, "Yes, I have left")
+
+    for path in (file.path, f"{file.path}/download", "/files/99"):
+        page = former.get(path)
+        assert page.status == 403
+        assert "Files are only for members" in page.text
+        assert "guide.pdf" not in page.html
+    assert former.press(page, "Français").status == 200
 
 
 def test_a_visitor_cannot_tell_a_members_file_from_a_missing_one(site: Website) -> None:
