@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 from collections import Counter
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 
@@ -16,7 +16,6 @@ from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.domain.files import FileProblem, FileState, StoredFile, clean_name, predict_problem, write_ids
-from bot.files.attaching import count_files
 from bot.home.commands.files import ADD_FILE
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
@@ -58,7 +57,9 @@ class Upload:
     subject: FileSubject
     attaching: asyncio.Lock
     files: list[StoredFile] = field(default_factory=list)
-    """what has become of each file that was sent"""
+    """what has become of each file that was sent, except those in `repeated`"""
+    repeated: list[tuple[str, str]] = field(default_factory=list)
+    """for each file whose content the subject already has: the name that was sent, and the name there"""
     _added: list[int] = field(default_factory=list)
 
     async def receive(self, body: MultipartBody) -> None:
@@ -91,36 +92,38 @@ class Upload:
     async def attach(self) -> Reply | None:
         """Attaches the files that are kept. Returns the refusal, if the member may no longer add any."""
         async with self.attaching:  # a retry must see what the attempt before it has attached
-            self.files = await self.site.store.read(self._compare_with_attached)
+            self._compare_with(await self._list_attached())
             new = [file.id for file in self.files if file.id in self._added]
             if not new:
                 return None
             args = Args.from_names({"subject": self.subject.key, FILE_IDS: write_ids(new)})
             reply = await self.site.dispatch(self.visit.request(secrets.token_hex(16), ADD_FILE, args))
-        attached = await self.site.store.read(lambda tx: tx.files.list_attached(self.subject.key))
-        by_id = {file.id: file for file in attached}
+        by_id = {file.id: file for file in await self._list_attached()}
         if not by_id.keys() >= set(new):
             return reply
         self.files = [by_id.get(file.id, file) for file in self.files]  # a chat may have taken the last place
         return None
 
-    def _compare_with_attached(self, tx: Transaction) -> list[StoredFile]:
-        """Replaces a file by an attached one with the same content, and refuses those above the limit."""
-        known = {file.sha256: file for file in tx.files.list_attached(self.subject.key) if file.is_kept}
-        room = self.subject.most - count_files(tx, self.subject.key)
+    async def _list_attached(self) -> Sequence[StoredFile]:
+        return await self.site.store.read(lambda tx: tx.files.list_attached(self.subject.key))
+
+    def _compare_with(self, attached: Sequence[StoredFile]) -> None:
+        """Leaves out files whose content is already there, and refuses those above the limit."""
+        known = {file.sha256: file for file in attached if file.is_kept}
+        room = self.subject.most - sum(file.takes_place for file in attached)
         files = []
         for file in self.files:
             if not file.is_kept:
                 files.append(file)
             elif file.sha256 in known:
-                files.append(known[file.sha256])
+                self.repeated.append((file.name, known[file.sha256].name))
             elif room > 0:
                 room -= 1
                 known[file.sha256] = file
                 files.append(file)
             else:
                 files.append(self._describe_refused(file.name, FileProblem.TOO_MANY))
-        return list(dict.fromkeys(files))
+        self.files = list(dict.fromkeys(files))
 
     async def delete_unattached(self) -> None:
         def delete(tx: Transaction) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -17,11 +16,11 @@ from adapters.web.file_subjects import FileSubject, find_subject
 from adapters.web.multipart_body import MultipartBody
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
-from adapters.web.uploads import Uploads, predict_problems
+from adapters.web.uploads import Upload, Uploads, predict_problems
 from adapters.web.visits import HERE, Visit
-from bot.domain.files import LARGEST_FILE, FileProblem, StoredFile
+from bot.domain.files import LARGEST_FILE, FileProblem
 from bot.files.attaching import count_files
-from bot.files.cards import name_file, render_file_links, render_outcome, say_not_kept, write_size
+from bot.files.cards import join_names, name_file, render_file_links, render_outcome, say_not_kept, write_size
 from bot.home.commands.files import ADD_FILE
 from bot.phrases import Localizer, gettext_noop
 from bot.requests import Args, Reply
@@ -144,7 +143,7 @@ async def _take_upload(site: Site, uploads: Uploads, request: HttpRequest) -> Re
             return JSONResponse(await predict_problems(await _open_form(request, visit, forms.LARGEST)))
         await upload.receive(await _open_form(request, visit, _count_allowed_bytes(subject)))
         refusal = await upload.attach()
-    reply = _write_answer(upload.files, refusal, l10n)
+    reply = _write_answer(upload, refusal, l10n)
     answer = Answer(reply, back=visit.path if reply.refused else subject.page)
     return await redirect_to_answer(site, visit, answer, goes_back=True)
 
@@ -158,15 +157,23 @@ async def _open_form(request: HttpRequest, visit: Visit, most: int) -> Multipart
     return body
 
 
-def _write_answer(files: Sequence[StoredFile], refusal: Reply | None, l10n: Localizer) -> Reply:
-    """Names every file as kept or not kept."""
+def _write_answer(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Reply:
+    """Names every file as kept, not kept or already there."""
+    files = upload.files
+    repeated = [_say_repeated(name, known, l10n) for name, known in upload.repeated]
     if refusal and isinstance(refusal.view, Card):
-        names = ", ".join(name_file(file, l10n) for file in files)
-        return replace(refusal, view=refusal.view.add_notes(l10n.text("Not kept: {names}.", names=names)))
+        not_kept = l10n.text("Not kept: {names}.", names=join_names(files, l10n))
+        return replace(refusal, view=refusal.view.add_notes(not_kept, *repeated))
     kept = [file for file in files if file.is_kept]
     reasons = [l10n.paragraph(*say_not_kept([file], l10n)) for file in files if not file.is_kept]
     if not kept:
-        body = reasons or [l10n.text("Choose a file first.")]
-        return Reply(l10n.card(l10n.words("No file was added"), *body), refused=True)
+        body = [*reasons, *repeated] or [l10n.text("Choose a file first.")]
+        return Reply(l10n.card(l10n.words("No file was added"), *body), refused=not repeated)
     title = l10n.count_words("{count} file added", "{count} files added", len(kept))
-    return Reply(l10n.card(title, *render_outcome(kept, l10n), *reasons))
+    return Reply(l10n.card(title, *render_outcome(kept, l10n), *reasons, *repeated))
+
+
+def _say_repeated(name: str, known: str, l10n: Localizer) -> Text:
+    if name == known:
+        return l10n.text("{name} was already there.", name=name)
+    return l10n.text("{name} is the same file as {other}, so it was not added.", name=name, other=known)

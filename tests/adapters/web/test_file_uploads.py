@@ -126,8 +126,19 @@ def test_a_file_that_is_sent_again_is_attached_once(file_site: Website, author: 
         pages = list(pool.map(lambda _: send_form(author, "update-8", body), range(uploads.AT_ONCE)))
     pages.append(send_form(author, "update-8", body))
 
-    assert all("Kept: guide.pdf, tents.jpg." in page.text for page in pages)
+    (first,) = [page for page in pages if "2 files added Kept: guide.pdf, tents.jpg." in page.text]
+    for page in pages:
+        assert "copy.pdf is the same file as guide.pdf" in page.text
+        assert ("No file was added guide.pdf was already there." in page.text) is (page is not first)
     assert sorted(list_names(file_site)) == ["guide.pdf", "tents.jpg"]
+
+
+def test_a_file_that_is_already_there_does_not_count_as_added(file_site: Website, author: Browser) -> None:
+    store_file(file_site, "update:8", "guide.pdf", make_pdf())
+
+    page = upload(author, "update-8", {"guide.pdf": make_pdf(), "a.txt": b"a", "b.txt": b"b"})
+
+    assert "2 files added Kept: a.txt, b.txt. guide.pdf was already there." in page.text
 
 
 @pytest.mark.parametrize(
