@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from adapters.web.visits import Visit
 from bot.domain.files import MOST_FILES
-from bot.domain.keys import Key
+from bot.domain.keys import Key, split_key
 from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import locate_background, was_discarded_unseen
 from bot.groups.cards.updates import name_update
@@ -27,6 +27,10 @@ class FileSubject:
     title: str
     page: str
     most: int = MOST_FILES
+
+    @property
+    def kind(self) -> str:
+        return split_key(self.key)[0]
 
 
 def find_subject(tx: Transaction, key: str, visit: Visit) -> FileSubject | None:

@@ -19,6 +19,7 @@ from adapters.web.site import Site
 from adapters.web.uploads import Upload, Uploads, predict_problems
 from adapters.web.visits import HERE, Visit
 from bot.domain.files import LARGEST_FILE, FileProblem
+from bot.domain.keys import Key
 from bot.files.attaching import count_files
 from bot.files.cards import join_names, name_file, render_file_links, render_outcome, say_not_kept, write_size
 from bot.home.commands.files import ADD_FILE
@@ -101,13 +102,17 @@ async def _check_space(site: Site, size: int, l10n: Localizer) -> Obstacle | Non
 async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localizer) -> Obstacle | None:
     if size <= _count_allowed_bytes(subject):
         return await _check_space(site, size, l10n)
-    limit = l10n.text("A file can have up to {limit}.", limit=write_size(LARGEST_FILE, l10n))
+    limit = l10n.text("Each file can be up to {limit}.", limit=write_size(LARGEST_FILE, l10n))
     card = l10n.card(l10n.words("This upload is too large"), limit, _say_most(subject, l10n))
     return Obstacle(card, 413, keeps_form=True)
 
 
 def _say_most(subject: FileSubject, l10n: Localizer) -> Text:
-    return l10n.count_text("The limit is {count} file.", "The limit is {count} files.", subject.most)
+    if subject.kind == Key.OUTPUT:
+        return l10n.text("A version has one file.")
+    return l10n.count_text(
+        "You can add up to {count} file.", "You can add up to {count} files.", subject.most
+    )
 
 
 def _count_allowed_bytes(subject: FileSubject) -> int:

@@ -20,6 +20,7 @@ from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.outputs import Output
 from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
+from bot.domain.votes.endorsements import Subject
 from bot.facts.endorsements import find_version_file
 from bot.facts.usage import uses_outputs
 from bot.groups.output_files import offer_version_file
@@ -29,6 +30,7 @@ from bot.minutes.search import EDITIONS
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card
+from bot.votes.endorsements import build_endorsement_buttons
 
 AT_ONCE = 10
 MOST_PAGES = 1000
@@ -200,18 +202,20 @@ def _build_piece(tx: Transaction, piece: Piece, visit: Visit, *, board: bool) ->
         return None
     card = search.render_piece(tx, piece, visit.member, visit.l10n, HERE, only_endorsed=not visit.sees)
     output = tx.outputs.get(piece.number) if piece.kind is PieceKind.OUTPUT and visit.sees else None
-    if card and output and (buttons := _offer_file_changes(tx, output, visit)):
+    if card and output and (buttons := _offer_next_steps(tx, output, visit)):
         return replace(card, body=(*card.body, Actions(buttons)))
     return card
 
 
-def _offer_file_changes(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
-    """The buttons for the file of the latest version."""
+def _offer_next_steps(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
+    """The buttons for the latest version: its file and its endorsement."""
     l10n = visit.l10n
-    adding = offer_version_file(tx, visit.find_asker(tx), output, l10n) if visit.stores_files else ()
+    reader = visit.find_asker(tx)
+    adding = offer_version_file(tx, reader, output, l10n) if visit.stores_files else ()
+    asking = build_endorsement_buttons(tx, reader, Subject.of_output(output), l10n)
     latest = find_version_file(tx, output.id, output.latest.number) if visit.runs else None
     removing = [l10n.button("Remove a file", "remove file", str(latest.id))] if latest else []
-    return (*adding, *removing)
+    return (*adding, *asking, *removing)
 
 
 def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:

@@ -55,9 +55,15 @@ def test_the_page_names_its_subject_its_files_and_the_limits(file_site: Website,
     page = author.get(PAGE)
 
     assert has_form(page)
-    for words in ("Training", "guide.pdf", "PDF, Office", "up to 20 MB", "5 files"):
+    for words in (
+        "Training",
+        "guide.pdf",
+        "PDF, Office",
+        "Each file can be up to 20 MB. You can add up to 5 files.",
+    ):
         assert words in page.text
     assert "Remove" not in page.text
+    assert "cannot replace" not in page.text
 
 
 def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
@@ -189,6 +195,10 @@ def test_without_storage_the_page_says_so_and_no_page_offers_it(site: Website) -
     assert not has_form(author.get(PAGE))
     assert upload(author, "update-8", {"guide.pdf": make_pdf()}).status == 403
     assert "/files/add" not in author.get("/updates/8").html
+    lead = sign_in(site, "Omar Haddad")
+    assert (
+        "add a file" not in lead.press(lead.get("/groups/service-provision/about"), "Publish an output").text
+    )
     assert_nothing_is_stored(site)
 
 
@@ -365,3 +375,18 @@ def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: 
         secretary.press(secretary.get("/outputs/3"), "Remove a file"), "reason", reason="It is wrong."
     )
     assert lead.get("/files/1").status == 410
+
+
+def test_the_pages_lead_from_publishing_an_output_to_asking_for_endorsement(file_site: Website) -> None:
+    lead = sign_in(file_site, "Omar Haddad")
+    form = lead.press(lead.get("/groups/service-provision/about"), "Publish an output")
+    assert "You can add a file in the next step." in form.text
+    lead.fills(form, "title", title="Fleet guide")
+    before = lead.get("/files/add/output-3-1")
+    assert "A version has one file. You cannot replace this file afterwards." in before.text
+
+    page = upload(lead, "output-3-1", {"fleet.pdf": make_pdf()})
+
+    assert "fleet.pdf" in lead.press(page, "Ask for endorsement").text
+    for reader in (sign_in(file_site, "Wei Lin Tan"), file_site.visitor()):
+        assert "Ask for endorsement" not in reader.get("/outputs/3").text
