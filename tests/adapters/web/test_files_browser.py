@@ -124,7 +124,7 @@ def test_a_refusal_appears_above_the_form_also_that_of_a_proxy(file_site: Websit
 
     page.get_by_role("button", name="Upload").click()
 
-    page.locator("#failure", has_text="Update 5 was withdrawn").wait_for()
+    page.locator("#failure", has_text="Update 8 was withdrawn").wait_for()
 
 
 def test_the_form_works_without_scripts(file_site: Website, chromium: Browser) -> None:
