@@ -271,6 +271,7 @@ FILES = (
     page("/files/add/update-{update}", c.FILE_NAME, CONFIRMED),
     part("/files/add/update-{update}", 'type="file"', only("group-member")),
     part("/files/add/update-{update}", '"remove file"', SECRETARY),
+    part("/files/add/update-{update}", '"delete-file"', only("group-member")),
     page("/files/add/vote-{leads_draft}", c.DRAFTS_FILE_NAME, LEAD),
     part("/files/add/item-{item}", 'type="file"', SECRETARY),
     upload("/files/add/update-{update}", "tents,40\n", "Kept: list.csv", only("group-member")),

@@ -87,7 +87,8 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
         return Obstacle(l10n.card(l10n.words("You cannot add a file here"), cause, *details), 403)
     if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.most:
         limit = _say_most(subject, l10n)
-        return Obstacle(l10n.card(l10n.words("There is no room for another file"), limit), 409)
+        remedy = l10n.text("To add another, remove one first.") if subject.kind == Key.UPDATE else None
+        return Obstacle(l10n.card(l10n.words("There is no room for another file"), limit, remedy), 409)
     return await _check_space(site, 0, l10n)
 
 

@@ -16,14 +16,17 @@ from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
+from bot.domain.files import MOST_FILES
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportState, Update
 from bot.domain.instants import to_local
+from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import find_report_deadline, list_coming_meetings
+from bot.files.attaching import count_files
 from bot.groups.cards import reports as cards
 from bot.groups.cards.news_requests import count_silent, offer_asking
 from bot.groups.news_requests import find_audience
@@ -87,6 +90,7 @@ def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | 
     return earlier | {
         "month": _name_month(meeting, l10n),
         "sent": report,
+        "has_room": report is not None and count_files(tx, Key.UPDATE.of(report.id)) < MOST_FILES,
         "badge": _name_progress(report, l10n),
         "tone": TONES.get(report.state, "") if report else "",
         "due": format_weekday(due, visit.zone, l10n.language),

@@ -45,14 +45,15 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     start = read_number(visit.query.get("from", ""))
     content = _take_fitting(everything[start:])
     end = start + len(content)
+    post = describe_post(tx, update, visit, actor, names_group=False)
     return {
-        **describe_post(tx, update, visit, actor, names_group=False),
+        **post,
         **_list_replies(tx, update, visit, actor, WHOLE_ROOM - weigh_html(content)),
         "title": cards.name_update(tx, update, visit.l10n),
         "slug": "" if group.id == tx.groups.plenary.id else group.slug,
         "group": group.title_in(visit.l10n.language),
         "content": content,
-        "removes_files": visit.runs and count_files(tx, Key.UPDATE.of(update.id)) > 0,
+        "removes_files": (visit.runs or post["is_own"]) and count_files(tx, Key.UPDATE.of(update.id)) > 0,
         "rest": end if everything[end:] else 0,
     }
 

@@ -9,10 +9,13 @@ from adapters.text.times import format_day_of, format_distance
 from adapters.web.render import render_prose
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
+from bot.domain.files import MOST_FILES
 from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.spelling import read_number
 from bot.domain.votes.remarks import Remark
+from bot.files.attaching import count_files
 from bot.groups.cards import updates as cards
 from bot.groups.cards.update_lists import fit_content
 from bot.ports import Transaction
@@ -73,6 +76,7 @@ def describe_post(
     is_shown = update.withdrawn_at is None
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
     runs_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
+    is_full = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MOST_FILES
     about = (
         cards.name_source(tx, update, l10n),
         tx.groups.get(update.group_id).name_in(l10n.language)
@@ -88,6 +92,8 @@ def describe_post(
         "about": " · ".join(filter(None, about)),
         "is_shown": is_shown,
         "is_own": is_own and not update.is_publication,
+        "is_full": is_full,
+        "removes_files": is_full,
         "hides": runs_group and not (is_own or update.is_publication),
     }
 

@@ -62,7 +62,7 @@ def test_the_page_names_its_subject_its_files_and_the_limits(file_site: Website,
         "Each file can be up to 20 MB. You can add up to 5 files.",
     ):
         assert words in page.text
-    assert "Remove" not in page.text
+    assert "Remove" not in sign_in(file_site, "Omar Haddad").get(PAGE).text
     assert "cannot replace" not in page.text
 
 
@@ -314,6 +314,30 @@ def test_only_the_author_of_an_update_or_report_is_offered_to_add_a_file(
     assert find_offers(lead.get("/updates/3")) == []  # its meeting is over
 
 
+def test_an_author_removes_a_file_to_make_room_for_another(file_site: Website, author: Browser) -> None:
+    upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(MOST_FILES)})
+    for path in ("/updates/8", "/groups/training"):
+        page = author.get(path)
+        assert find_offers(page) == [PAGE]
+        assert "Remove a file" in page.text
+        assert "Add a file" not in page.text
+    page = author.get(PAGE)
+    assert "To add another, remove one first." in page.text
+
+    page = author.press(author.press(page, "Remove"), "Remove the file")
+
+    assert has_form(page)
+    assert "0.txt" not in page.text
+    assert "Add a file" in author.get("/updates/8").text
+
+
+def test_a_report_with_five_files_is_not_offered_another(file_site: Website) -> None:
+    for n in range(MOST_FILES):
+        store_file(file_site, "update:5", f"{n}.txt", make_text(str(n)))
+
+    assert find_offers(file_site.member("Omar Haddad").get("/groups/service-provision/report")) == []
+
+
 def test_the_proposer_of_an_item_adds_a_file_from_the_meetings_page(file_site: Website) -> None:
     author = sign_in(file_site, "Grace Wanjiru")
     author.says("item “Customs delays”")
@@ -370,6 +394,7 @@ def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: 
     assert "/files/1" in [link["href"] for link in page.elements.of("a")]
     assert find_offers(page) == []
     assert "already been added to version 1" in lead.get("/files/add/output-3-1").text
+    assert "Remove" not in lead.get("/files/add/output-3-1").text
     secretary = sign_in(file_site, SECRETARY)
     secretary.fills(
         secretary.press(secretary.get("/outputs/3"), "Remove a file"), "reason", reason="It is wrong."
