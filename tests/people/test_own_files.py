@@ -51,6 +51,7 @@ def test_my_data_counts_my_kept_files_and_links_to_the_latest(office: Office) ->
     summary = office.chats(ANA, "my data")
 
     assert "4 files of yours are kept." in words(summary.body)
+    assert "and 1 more" in words(summary.body)
     assert list_links(summary) == [f"http://x.test{file.path}" for file in posted[3:0:-1]]
 
 
@@ -92,7 +93,7 @@ def test_the_secretariat_gets_a_list_that_names_nobody_and_follows_removals(offi
 
     assert [*told] == ["clerk"]
     assert told["clerk"].title == "A former member has left 2 files"
-    assert "📎 plan.pdf · 84 KB" in words(told["clerk"].body)
+    assert f"📎 plan.pdf · 84 KB · File {second.id}" in words(told["clerk"].body)
     assert "Reyes" not in repr(told["clerk"])
     assert first.secret not in repr(told["clerk"])
     form = office.presses("clerk", told["clerk"], f"Remove file {first.id}")

@@ -24,7 +24,7 @@ def render_own_files(tx: Transaction, member_id: int, l10n: Localizer, url: str)
     if not files:
         return []
     number = l10n.count_text("{count} file of yours is kept.", "{count} files of yours are kept.", len(files))
-    return [number, *render_file_links(files[:MOST_OWN], l10n, url)]
+    return [number, *render_file_links(files[:MOST_OWN], l10n, url), *l10n.count_more(len(files) - MOST_OWN)]
 
 
 def render_left_files(tx: Transaction, member_id: int, l10n: Localizer, url: str, before: int = 0) -> Card:
@@ -49,7 +49,9 @@ def render_left_files(tx: Transaction, member_id: int, l10n: Localizer, url: str
 def _offer_removal(file: StoredFile, l10n: Localizer, url: str) -> list[Element]:
     label = l10n.words("Remove file {number}", number=file.id)
     removal = Button(label, "remove file", (str(file.id),), form=True)
-    return [*render_file_links([file], l10n, url), Actions((removal,))]
+    (line,) = render_file_links([file], l10n, url)
+    number = l10n.words("File {number}", number=file.id)
+    return [l10n.paragraph(*line.spans, f" · {number}"), Actions((removal,))]
 
 
 class FilesLeftBehind(Notification):
