@@ -292,7 +292,9 @@ def test_a_typed_report_has_its_file(club: FileClub) -> None:
 def test_the_draft_of_a_report_keeps_its_file_until_somebody_sends_it(club: FileClub) -> None:
     club.does("Sam", MEETING)
     form = open_form(club, "Jo", club.sends("Jo", "report woodwork We built a bench.", PLAN))
+    assert "Files are only for members." in read_view(form)
     draft = club.fills_in("Jo", form, keep="yes")
+    assert "Files are only for members." in read_view(club.chats_form("Sam", "report woodwork"))
     assert "📎 plan.pdf" in read_view(draft.view)
 
     receipt = club.fills_in("Sam", club.chats_form("Sam", "report woodwork"), state="on-track")

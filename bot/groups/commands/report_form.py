@@ -133,7 +133,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     intro = (
         *_explain_saved(ctx, saved, has_text="text" in values),
         *(() if offered else (attached,)),
-        ctx.muted("What you write becomes public with the minutes."),
+        _explain_readers(ctx),
     )
     shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
     form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
@@ -145,6 +145,12 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         for field in form.inputs
     )
     return replace(form, title=ctx.l10n.words("{group}’s report", group=group), inputs=tuple(inputs))
+
+
+def _explain_readers(ctx: Context) -> Text:
+    if ctx.stores_files:
+        return ctx.muted("What you write becomes public with the minutes. Files are only for members.")
+    return ctx.muted("What you write becomes public with the minutes.")
 
 
 def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:

@@ -37,7 +37,7 @@ def render_meeting_files(tx: Transaction, meeting: Meeting, l10n: Localizer, url
             lines += (l10n.paragraph(Strong(title)), *files)
     if not lines:
         return []
-    note = l10n.text("Only members can open these files. They are not part of the agreed text.", Style.MUTED)
+    note = l10n.text("These files are not part of the agreed text.", Style.MUTED)
     return [l10n.text("Files", Style.HEADING), note, *lines]
 
 
