@@ -28,7 +28,7 @@ from bot.facts.versions import find_newer_version, waits_to_open
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Reply
-from bot.views import Asks, Button, Style, Text
+from bot.views import Asks, Button, Element, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE, render_undecided
 from bot.votes.cards.questions import is_for_whole_club, name_question
@@ -37,6 +37,7 @@ from bot.votes.cards.version_files import warn_of_public_file
 from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
+from bot.votes.missing_file import warn_of_missing_file
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
 from bot.votes.switching import find_switch_obstacle
 
@@ -147,20 +148,28 @@ def preview_draft(
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     who = () if isinstance(why_not, Button) else (why_not,)
-    public = warn_of_public_file(ctx.tx, vote, ctx.l10n) if ctx.has_public_board else []
+    notes = _render_file_notes(ctx, vote)
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.l10n, ctx.url)
     if not ctx.is_brief:
         title = name_draft(ctx.tx, vote, ctx.l10n)
         card = ctx.l10n.card(
-            title, *news, *drafts.render_draft(*about), *public, missing, *who, *buttons, discard
+            title, *news, *drafts.render_draft(*about), *notes, missing, *who, *buttons, discard
         )
     else:
         details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
         title = name_question(vote.rule, ctx.l10n)
         plan = drafts.render_plan(*about, is_short=add is not None)
-        card = ctx.l10n.card(title, *news, *plan, *public, missing, *who, *buttons, details, discard)
+        card = ctx.l10n.card(title, *news, *plan, *notes, missing, *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
+
+
+def _render_file_notes(ctx: Context, vote: Vote) -> list[Element]:
+    is_public = ctx.has_public_board
+    notes: list[Element] = [*warn_of_public_file(ctx.tx, vote, ctx.l10n)] if is_public else []
+    if ctx.stores_files:
+        notes += warn_of_missing_file(ctx.tx, ctx.actor, vote, ctx.l10n, has_public_board=is_public)
+    return notes
 
 
 def _add_hand_in(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button]:

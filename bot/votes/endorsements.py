@@ -33,7 +33,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Button, plain
-from bot.votes.cards.endorsements import say_with_number, write_endorsement_question
+from bot.votes.cards.endorsements import list_own_questions, say_with_number, write_endorsement_question
 
 ALL = 10_000
 """More than the number of updates of any group."""
@@ -179,14 +179,16 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
 
 def _translate_own_question(ctx: Context, question: Names, subject: Subject) -> Names:
     """Adds all languages to a question that Plenary has written. Other questions stay as they are."""
-    written = {
-        language: write_endorsement_question(ctx.tx, subject, ctx.localizers(language))
+    wordings = {
+        language: list_own_questions(ctx.tx, subject, ctx.localizers(language))
         for language in ctx.tx.community.languages
     }
     language, original = question[0]
-    if fold_text(written.pop(language, "")) != fold_text(original):
+    own = [fold_text(wording) for wording in wordings.pop(language, ())]
+    if fold_text(original) not in own:
         return question
-    return (question[0], *written.items())
+    position = own.index(fold_text(original))
+    return (question[0], *((other, texts[position]) for other, texts in wordings.items()))
 
 
 def _refuse_given(ctx: Context) -> None:

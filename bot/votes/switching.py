@@ -17,7 +17,12 @@ from bot.facts.routine import find_vote_item
 from bot.facts.versions import find_newer_version, is_on_closed_agenda
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
-from bot.votes.cards.endorsements import build_version_pattern, name_subject, write_endorsement_question
+from bot.votes.cards.endorsements import (
+    build_version_pattern,
+    list_own_questions,
+    name_subject,
+    write_endorsement_question,
+)
 from bot.votes.endorsements import find_moot, find_waiting_file, is_handed_in
 
 
@@ -71,7 +76,7 @@ def switch_item_title(tx: Transaction, vote: Vote, newer: Subject, localizers: L
 
 def _switch_question(tx: Transaction, text: str, older: Subject, newer: Subject, l10n: Localizer) -> str:
     """A question that somebody has typed keeps its words, because it can contain conditions."""
-    if text == write_endorsement_question(tx, older, l10n):
+    if text in list_own_questions(tx, older, l10n):
         return write_endorsement_question(tx, newer, l10n)
     words, link = split_link(text)
     title = re.escape(name_subject(tx, older, l10n))

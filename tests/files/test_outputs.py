@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.files import StoredFile
+from bot.domain.files import LARGEST_FILE, StoredFile
 from bot.domain.groups.outputs import Output
 from bot.facts.endorsements import find_version_file
 from bot.requests import Args, Reply
@@ -125,11 +125,80 @@ def test_a_file_without_words_can_become_a_version(club: FileClub) -> None:
     assert get_file(club, version=2).is_kept
 
 
-def test_a_further_file_is_named_as_not_kept(club: FileClub) -> None:
-    receipt = club.sends("Jo", PUBLISH, GUIDE | FINAL)
+def test_the_lead_chooses_one_of_several_files_before_anything_is_published(club: FileClub) -> None:
+    question = club.sends("Jo", PUBLISH, {**GUIDE, "clip.mp4": b"video", **FINAL})
+    assert "A version has one file" in read_view(question.view)
+    assert list_labels(question) == ["lathe-guide.pdf", "final.pdf"]
+    club.sends("Jo", "yes", {})
+    assert club.do(lambda tx: tx.outputs.list_latest()) == []
 
-    assert "Kept: lathe-guide.pdf. Not kept: final.pdf, because the limit is" in read_view(receipt.view)
-    assert club.host.downloaded == ["lathe-guide.pdf"]
+    receipt = read_view(press(club, question, "final.pdf").view)
+
+    assert "Kept: final.pdf." in receipt
+    assert "Not kept: lathe-guide.pdf, because a version has one file." in receipt
+    assert "Not kept: clip.mp4, because Plenary stores no videos." in receipt
+    assert "stays a link" not in receipt
+    assert [file.name for file in club.list_files("output:1:1")] == ["final.pdf"]
+    assert club.host.downloaded == ["final.pdf"]
+    for label in ("final.pdf", "lathe-guide.pdf"):
+        press(club, question, label)
+    assert (get_output(club).title, get_output(club).latest.number) == ("Lathe guide", 1)
+
+
+def test_the_chosen_file_gives_the_title_if_there_is_none(club: FileClub) -> None:
+    press(club, club.sends("Jo", "output woodwork", GUIDE | FINAL, expires=True), "final.pdf")
+
+    assert get_output(club).title == "final"
+    assert club.count_stored_bytes() == len(FINAL["final.pdf"])
+
+
+def test_several_files_are_refused_if_no_button_can_carry_the_link(club: FileClub) -> None:
+    refusal = club.sends("Jo", f"{PUBLISH} https://example.org/{'a' * 1500}", GUIDE | FINAL)
+
+    assert refusal.view.title == "A version has one file"
+    assert club.do(lambda tx: tx.outputs.list_latest()) == []
+
+
+def test_a_form_with_several_files_also_asks_which_one(club: FileClub) -> None:
+    club.chats("Jo", PUBLISH)
+    form = press(club, club.sends("Jo", "", GUIDE | FINAL), "Publish an output").view
+    warning = club.fills_in("Jo", form, group="woodwork", title="Lathe guide")
+
+    press(club, press(club, warning, "Publish the version"), "final.pdf")
+
+    assert get_file(club, version=2).name == "final.pdf"
+
+
+@pytest.mark.parametrize("size", [10, LARGEST_FILE + 1])
+def test_the_receipt_offers_to_add_a_file_if_its_own_was_not_kept(club: FileClub, size: int) -> None:
+    receipt = club.sends("Jo", PUBLISH, {"lathe-guide.pdf": b"x" * size})
+
+    assert "Not kept: lathe-guide.pdf" in read_view(receipt.view)
+    assert list_labels(receipt).count("Add a file") == 1
+
+
+def test_the_preview_of_an_endorsement_names_the_file(club: FileClub) -> None:
+    club.sends("Jo", PUBLISH, GUIDE)
+
+    preview = ask_for_endorsement(club)
+
+    assert "📎 lathe-guide.pdf" in read_view(preview.view)
+    assert "no stored file" not in read_view(preview.view)
+
+
+@pytest.mark.parametrize(
+    ("link", "files"), [("", {}), ("https://example.org/guide", {}), ("", {"guide.pdf": b"no PDF"})]
+)
+def test_the_preview_says_that_there_is_no_file_and_offers_to_add_one(
+    club: FileClub, link: str, files: dict[str, bytes]
+) -> None:
+    club.sends("Jo", f"{PUBLISH} {link}", files)
+
+    preview = ask_for_endorsement(club)
+
+    assert "Version 1 has no stored file. Nobody can add one once" in read_view(preview.view)
+    assert "Add a file" in list_labels(preview)
+    assert "Kept: final.pdf." in read_view(club.sends("Jo", ADD, FINAL).view)
 
 
 def test_nothing_is_downloaded_from_somebody_who_may_not_publish(club: FileClub) -> None:
@@ -165,16 +234,18 @@ def test_a_file_that_is_not_kept_leaves_the_place_free(club: FileClub) -> None:
     club.sends("Jo", ADD, FINAL)
 
     assert get_file(club).name == "final.pdf"
+    assert "lathe-guide.pdf" not in repr(find_notice(club))
 
 
 def test_no_file_can_be_added_once_endorsement_is_asked_for(club: FileClub) -> None:
     club.chats("Jo", PUBLISH)
-    ask_for_endorsement(club)
+    press(club, ask_for_endorsement(club), "Put it on the agenda")
 
     refusal = club.sends("Jo", ADD, GUIDE)
 
     assert "has been requested" in refusal.view.title
     assert "Add a file" not in list_labels(club.chats("Jo", "outputs"))
+    assert "Add a file" not in list_labels(club.chats("Jo", "drafts 1"))
     club.clicks("Jo", press(club, refusal, "Discard the draft").view.buttons[0])
     assert not club.sends("Jo", ADD, GUIDE).refused
 

@@ -129,7 +129,10 @@ def test_a_report_is_printed_even_if_its_item_was_not_reached(office: Office) ->
     assert "Opening" not in unreached
 
 
-@pytest.mark.parametrize("question", ["Endorse “Customs guide”?", "Endorse it for ports only?"])
+@pytest.mark.parametrize(
+    "question",
+    ["Endorse “Customs guide”?", "Endorse “Customs guide”, version 1?", "Endorse it for ports only?"],
+)
 def test_an_endorsement_is_a_statement_once_it_is_final(office: Office, question: str) -> None:
     held = HeldMeeting(office)
     held.says("lead", "output training “Customs guide” https://x.test/guide")

@@ -55,7 +55,7 @@ def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
 
 def _endorsed(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
     _result(office, sol, 1, "Passed. 2 for, 1 against")
-    until(lambda: "Endorse “Common vocabulary”?" in tom.opens("/chat").whole.text)
+    until(lambda: "Endorse “Common vocabulary”, version 1?" in tom.opens("/chat").whole.text)
     _vote(office, (ana, "Yes"), (marie, "Yes"), (tom, "Abstain"))
     office.later(5)
     _result(office, sol, 2, "Passed. 2 for, 0 against, 1 abstained.")

@@ -7,17 +7,28 @@ from hashlib import sha256
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.files import FileProblem, StoredFile
 from bot.facts.endorsements import find_version_file, is_endorsed_file
 from bot.facts.meetings import read_meeting
 from bot.minutes.cards.files import render_meeting_files
 from bot.minutes.cards.votes import render_votes
+from bot.views import plain
+from bot.votes.cards.endorsements import render_output
 from tests.rigs.office import NOW, WORDS
 from tests.rigs.outgoing import deliver
 from tests.rigs.reading import lines
 from tests.rigs.timely import Timely
 from tests.votes.endorsing import Endorsing
-from tests.votes.versions import TITLE, ask_for_endorsement, attach_file, hand_in, open_at_meeting, publish
+from tests.votes.versions import (
+    TITLE,
+    ask_for_endorsement,
+    attach_file,
+    get_vote,
+    hand_in,
+    open_at_meeting,
+    publish,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -108,6 +119,7 @@ def test_the_minutes_name_the_version_and_link_to_its_file(planned: Timely) -> N
     votes = planned.do(lambda tx: render_votes(tx, meeting, WORDS("en")))
 
     assert "http://x.test/files/1" in repr(files)
+    assert "Only members" not in repr(files), "Visitors of a public board can open an endorsed file."
     assert f"Endorsement of “{TITLE}”, version 1" in repr(votes)
     assert "guide.pdf" not in repr(votes)
 
@@ -116,7 +128,7 @@ def test_the_agenda_says_that_a_newer_version_exists(planned: Timely) -> None:
     publish(planned)
 
     for agenda in (lines(planned.chats("Cleo", "agenda")), planned.reads("Cleo", "agenda")):
-        assert f"Endorse “{TITLE}”? (version 1)" in agenda
+        assert f"Endorse “{TITLE}”, version 1?" in agenda
         assert "a newer version exists" in agenda
 
 
@@ -188,3 +200,27 @@ def test_only_a_public_board_makes_the_preview_warn(planned: Timely) -> None:
     publish(planned)
     attach(planned, "output:1:2", b"newer")
     assert PUBLIC in planned.reads("Ana", "switch-version 1")
+
+
+def test_only_the_latest_version_has_the_number_of_its_output(world: Endorsing) -> None:
+    world.decides("on 1")
+    world.says("lead", "output training “The first 72 hours”")
+
+    listed = world.run(lambda tx: render_output(tx, expect(tx.outputs.get(1)), WORDS("en"), ""))
+
+    assert [plain(line.spans).partition(" (")[0] for line in listed] == [
+        "1. The first 72 hours, version 2",
+        "The first 72 hours, version 1",
+    ]
+
+
+def test_a_stored_question_without_its_version_is_still_plenarys_own(publishers: Timely) -> None:
+    publish(publishers)
+    hand_in(publishers, publishers.chats("Ana", f'motion plenary "Endorse “{TITLE}”?" as endorsement on 1'))
+    assert f"Endorse “{TITLE}”? (version 1)" in lines(publishers.chats("Cleo", "agenda"))
+    assert len(get_vote(publishers).rule.question) > 1
+
+    publish(publishers)
+    publishers.says("Ana", "switch-version 1")
+
+    assert dict(get_vote(publishers).rule.question)["en"] == f"Endorse “{TITLE}”, version 2?"

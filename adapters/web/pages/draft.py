@@ -23,6 +23,7 @@ from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw
 from bot.votes.cards.version_files import warn_of_public_file
 from bot.votes.lookup import can_be_handed_in, has_right, may_change
+from bot.votes.missing_file import warn_of_missing_file
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
 
 
@@ -49,17 +50,23 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     opens = has_right(reader, MAY_OPEN, vote)
     obstacle = find_opening_obstacle(tx, vote) if opens else None
     why_not = l10n.explain(obstacle) if obstacle else None
+    is_public = site.board == "public"
+    missing_file = warn_of_missing_file(tx, reader, vote, l10n, has_public_board=is_public)
     remarks = (
         *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), l10n),
         *drafts.render_left_off(tx, vote, l10n),
-        *(warn_of_public_file(tx, vote, l10n) if site.board == "public" else ()),
+        *(warn_of_public_file(tx, vote, l10n) if is_public else ()),
     )
     return {
         "number": vote.id,
         "heading": drafting.name_draft(tx, vote, l10n),
         "group": group.title_in(l10n.language),
         "question": questions.say_question(vote.rule, l10n),
-        "about": (*render_subject(tx, vote, l10n, HERE), *backgrounds.render_whole(tx, vote, l10n, HERE)),
+        "about": (
+            *render_subject(tx, vote, l10n, HERE),
+            *(missing_file if visit.stores_files else ()),
+            *backgrounds.render_whole(tx, vote, l10n, HERE),
+        ),
         "until": _describe_window(tx, vote, profile, visit),
         "options": [name_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options],
         "means": next(iter(say_straw(vote.rule, l10n)), say_effect(vote.rule, group, l10n)),

@@ -35,7 +35,7 @@ from bot.votes.cards import (
     votes,
 )
 from bot.votes.cards.officers import offer_challenge
-from bot.votes.cards.version_files import list_members_lines
+from bot.votes.cards.version_files import hide_members_files
 from bot.votes.remarks import find_who_may_comment
 
 
@@ -89,8 +89,8 @@ def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | 
         return None
     result = channel_message.render_result(tx, vote, visit.l10n, HERE)
     files = render_files(tx.backgrounds.get(About.VOTE, vote.id).files, visit.l10n, HERE)
-    files += list_members_lines(tx, vote, visit.l10n, HERE)
-    public = tuple(element for element in result.body if element not in files)
+    body = hide_members_files(tx, vote, result.body, visit.l10n, HERE)
+    public = tuple(element for element in body if element not in files)
     nameless = hide_persons(keep_voters(public, visit.l10n))
     counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
     return _build_closed_page(tx, vote, counted, visit)

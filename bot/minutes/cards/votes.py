@@ -60,8 +60,9 @@ def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     question = write_question(vote, l10n)
     if not _seeks_endorsement(vote):
         return question
-    usual = endorsements.write_endorsement_question(tx, Subject.parse(vote.rule.subject), l10n)
-    return name_topic(tx, vote, l10n) if (l10n.language, usual) in vote.rule.question else question
+    usual = endorsements.list_own_questions(tx, Subject.parse(vote.rule.subject), l10n)
+    is_usual = dict(vote.rule.question).get(l10n.language) in usual
+    return name_topic(tx, vote, l10n) if is_usual else question
 
 
 def _seeks_endorsement(vote: Vote) -> bool:

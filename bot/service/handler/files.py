@@ -18,11 +18,12 @@ from bot.domain.policy import Action
 from bot.facts.people import find_account
 from bot.files.attaching import allow_download, write_file_ids
 from bot.files.cards import join_names, render_outcome
+from bot.groups.output_files import offer_replacement
 from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
 from bot.service.messages.live_answers import add_slot
 from bot.service.parser.captions import list_awaiting_files
-from bot.views import Button, Card, Form, Text
+from bot.views import Actions, Button, Card, Form, Text
 
 
 async def register_files(service: Service, request: Request, command: Command) -> Request:
@@ -145,9 +146,22 @@ def _add_note(ctx: Context, reply: Reply) -> Reply:
     notes = _write_notes(ctx, reply)
     view = reply.view
     if isinstance(view, Card):
-        noted = replace(reply, view=view.add_notes(*notes))
+        noted = replace(reply, view=_add_upload_button(ctx, view, reply.file_ids).add_notes(*notes))
         return add_slot(ctx, noted) if reply.quotes else noted
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
+
+
+def _add_upload_button(ctx: Context, card: Card, file_ids: Sequence[int]) -> Card:
+    """The handler could not know that the download would leave a version without its file."""
+    offered = offer_replacement(ctx, ctx.tx.files.list_by_ids(file_ids))
+    missing = tuple(button for button in offered if button not in card.buttons)
+    if not missing:
+        return card
+    match card.body:
+        case (*above, Actions() as last):
+            return replace(card, body=(*above, replace(last, buttons=(*missing, *last.buttons))))
+        case _:
+            return replace(card, body=(*card.body, Actions(missing)))
 
 
 def _write_notes(ctx: Context, reply: Reply) -> list[Text]:

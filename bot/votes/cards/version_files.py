@@ -2,24 +2,38 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
 from bot.domain.votes.endorsements import Subject, SubjectKind
 from bot.domain.votes.votes import Vote
-from bot.facts.endorsements import find_subject_file, is_endorsed_file
+from bot.facts.endorsements import find_endorsement, find_subject_file
 from bot.facts.vote_files import find_voted_file, list_vote_files
 from bot.files.cards import name_file, render_file_links
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Code, Style, Text
+from bot.views import Code, Element, Style, Text
 
 
 def render_version_file(
     tx: Transaction, subject: Subject, l10n: Localizer, url: str, *, is_public: bool = False
 ) -> list[Text]:
-    """The file, and the links to files that were not kept. Visitors only get an endorsed file."""
-    attached = tx.files.list_attached(str(subject)) if subject.kind is SubjectKind.OUTPUT else []
-    return render_file_links([f for f in attached if not is_public or is_endorsed_file(tx, f)], l10n, url)
+    """The file, or else the links to files that were not kept. Visitors only get an endorsed file."""
+    if subject.kind is not SubjectKind.OUTPUT:
+        return []
+    file = find_subject_file(tx, subject)
+    if not is_public:
+        return render_file_links([file] if file else tx.files.list_attached(str(subject)), l10n, url)
+    if file is None or not find_endorsement(tx, subject).is_endorsed:
+        return []
+    if file.is_kept:
+        return render_file_links([file], l10n, url)
+    return [render_removal(l10n)] if file.removed_at else []
+
+
+def render_removal(l10n: Localizer) -> Text:
+    return l10n.text("The file of this version has been removed.", Style.NOTICE)
 
 
 def find_reading_url(tx: Transaction, subject: Subject, url: str) -> str:
@@ -35,13 +49,13 @@ def find_reading_url(tx: Transaction, subject: Subject, url: str) -> str:
 def warn_of_public_file(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
     """For somebody who asks for an endorsement where the board is public."""
     file = find_voted_file(tx, vote)
-    if file is None or not file.is_kept or vote.rule.withdraws:
-        return []
-    return [
-        l10n.text(
-            "If this version is endorsed, its file becomes public: anybody can download it.", Style.NOTICE
-        )
-    ]
+    return [render_publicity(l10n)] if file and file.is_kept and not vote.rule.withdraws else []
+
+
+def render_publicity(l10n: Localizer) -> Text:
+    return l10n.text(
+        "If this version is endorsed, its file becomes public: anybody can download it.", Style.NOTICE
+    )
 
 
 def render_hashes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
@@ -56,12 +70,23 @@ def _render_hash(file: StoredFile, l10n: Localizer) -> Text:
     return l10n.text("SHA-256 of {name}: {hash}", Style.MUTED, name=name_file(file, l10n), hash=digest)
 
 
-def list_members_lines(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Text]:
-    """The lines about a vote's version and hashes that visitors must not see."""
-    files = (file for file in list_vote_files(tx, vote) if not is_endorsed_file(tx, file))
-    lines = [_render_hash(file, l10n) for file in files]
+def hide_members_files(
+    tx: Transaction, vote: Vote, body: Iterable[Element], l10n: Localizer, url: str
+) -> list[Element]:
+    """A result for visitors. It only keeps the file of an endorsed version, and that file's hash."""
+    hidden = render_hashes(tx, vote, l10n)
+    own: list[Text] = []
+    public: list[Text] = []
     if vote.rule.subject:
         subject = Subject.parse(vote.rule.subject)
+        own = render_version_file(tx, subject, l10n, url)
         public = render_version_file(tx, subject, l10n, url, is_public=True)
-        lines += (line for line in render_version_file(tx, subject, l10n, url) if line not in public)
-    return lines
+    if public and (voted := find_voted_file(tx, vote)):
+        hidden.remove(_render_hash(voted, l10n))
+    shown: list[Element] = []
+    for element in body:
+        if element in own:
+            shown += [line for line in public if line not in shown]
+        elif element not in hidden:
+            shown.append(element)
+    return shown

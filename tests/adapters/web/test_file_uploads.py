@@ -415,3 +415,17 @@ def test_the_pages_lead_from_publishing_an_output_to_asking_for_endorsement(file
     assert "fleet.pdf" in lead.press(page, "Ask for endorsement").text
     for reader in (sign_in(file_site, "Wei Lin Tan"), file_site.visitor()):
         assert "Ask for endorsement" not in reader.get("/outputs/3").text
+
+
+def test_the_draft_of_an_endorsement_offers_to_add_the_missing_file(file_site: Website) -> None:
+    lead = sign_in(file_site, "Omar Haddad")
+    form = lead.press(lead.get("/groups/service-provision/about"), "Publish an output")
+    lead.fills(form, "title", title="Fleet guide")
+
+    preview = lead.press(lead.get("/groups/service-provision/about"), "Ask for endorsement")
+
+    (vote,) = file_site.run(lambda tx: tx.votes.about_subject("output:3:1"))
+    for page in (preview, lead.get(f"/drafts/{vote.id}")):
+        assert "Version 1 has no stored file." in page.text
+        assert "its file becomes public" in page.text
+        assert "/files/add/output-3-1" in find_offers(page)

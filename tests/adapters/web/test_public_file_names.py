@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import partial
 
 from bot.ports import Transaction
 from tests.adapters.web.rig import Browser, Website
 from tests.adapters.web.uploading import AUTHOR, store_file
 from tests.rigs.finding import find_in
-from tests.rigs.sample_files import make_png
+from tests.rigs.sample_files import make_png, make_text
 
 ENDORSED = "output:1:2"
 UNLINKED = ("/calendar/meetings.ics", "/calendar/meetings/2.ics", "/meetings/1", "/meetings/2", "/votes/2")
@@ -46,3 +47,24 @@ def test_visitors_and_calendars_only_learn_of_the_endorsed_file(site: Website) -
     assert set(re.findall(r"zebra ([\w:]+)", public)) == {ENDORSED}
     assert set(re.findall(r"/files/\d+", public)) == {files[ENDORSED].path}
     assert "/pictures/" not in public
+
+
+def test_visitors_keep_the_hash_of_an_endorsed_file_that_was_removed(site: Website) -> None:
+    subjects = site.run(list_subjects)
+    files = {key: store_file(site, key, "zebra.txt", make_text(f"Text of {key}")) for key in subjects}
+    for file in files.values():
+        site.run(partial(remove_file, file_id=file.id))
+
+    public = "".join(crawl(site.visitor(), "/", *UNLINKED))
+
+    assert [key for key, file in files.items() if file.sha256 in public] == [ENDORSED]
+    (vote,) = site.run(lambda tx: tx.votes.about_subject(ENDORSED))
+    result = site.visitor().get(f"/votes/{vote.id}").text
+    assert "SHA-256 of the removed file" in result
+    assert "The file of this version has been removed." in result
+    assert "zebra" not in public
+    assert "names a patient" not in public
+
+
+def remove_file(tx: Transaction, file_id: int) -> None:
+    tx.files.remove(file_id, "It names a patient.")

@@ -1,0 +1,78 @@
+"""A version has one file. If a message has several, its sender chooses one before anything is published."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.commands.proposals import LONGEST_ONCE, ONCE
+from bot.domain.files import StoredFile, split_extension
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import hash_text, read_number
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.votes.endorsements import Subject
+from bot.files.attaching import attach_files, list_offered_files, list_offered_ids, write_file_ids
+from bot.files.cards import name_file, say_problem
+from bot.requests import Args, Reply
+from bot.views import Button, Spans, Style, Text, join_sentences
+
+CHOSEN_FILE = "chosen-file"
+
+
+def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
+    """The question with one button per file; None if there is nothing to choose."""
+    usable = _list_usable(ctx)
+    if len(usable) <= 1:
+        return None
+    if len(title) + len(link) > LONGEST_ARGUMENT:  # a button could not carry them
+        raise Refusal("A version has one file.", remedy="Send your message again with only that file.")
+    card = ctx.l10n.card(
+        ctx.l10n.words("Which file should {group} publish?", group=ctx.group()),
+        ctx.l10n.text("A version has one file, and cannot be withdrawn. I will not keep the others."),
+        *(_offer_file(ctx, file, title, link) for file in usable),
+    )
+    return Reply(card, is_question=True)
+
+
+def _list_usable(ctx: Context) -> list[StoredFile]:
+    """The files that can become the version's file. After a choice, that is only the chosen one."""
+    usable = [file for file in list_offered_files(ctx) if file.takes_place]
+    choice = ctx.request.args.by_name.get(CHOSEN_FILE)
+    if choice is None:
+        return usable
+    chosen = [file for file in usable if file.id == read_number(choice)]
+    if not chosen:
+        raise Refusal("I no longer have this file.", remedy="Send it again.").offer("Outputs", "outputs")
+    return chosen
+
+
+def _offer_file(ctx: Context, file: StoredFile, title: str, link: str) -> Button:
+    """If the message has no title, the output is named after the chosen file."""
+    written = ctx.request.written
+    is_untitled = written is not None and ctx.text("title") not in written.line
+    values = {
+        "group": ctx.group().slug,
+        "title": split_extension(file.name)[0] if is_untitled and file.name else title,
+        "link": link,
+        CHOSEN_FILE: str(file.id),
+        ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE],
+        **write_file_ids(list_offered_ids(ctx)),
+    }
+    return Button(name_file(file, ctx.l10n), ctx.command.name, Args.from_names(values).to_button())
+
+
+def attach_version_file(ctx: Context, subject: Subject) -> list[Text]:
+    """Attaches the one usable file, and returns the note about the others. Without one, all stay links."""
+    offered = list_offered_files(ctx)
+    attached = _list_usable(ctx) or offered
+    attach_files(ctx.tx, str(subject), (file.id for file in attached), most=1)
+    others = [file for file in offered if file not in attached and not ctx.tx.files.list_subjects(file.id)]
+    for file in others:
+        ctx.tx.files.delete(file.id)
+    note = join_sentences(*(_say_not_kept(ctx, file) for file in others))
+    return [ctx.l10n.paragraph(*note, style=Style.MUTED)] if note else []
+
+
+def _say_not_kept(ctx: Context, file: StoredFile) -> Spans:
+    name = name_file(file, ctx.l10n)
+    if file.problem:
+        return say_problem(name, file.problem, ctx.l10n)
+    return ctx.l10n.say("Not kept: {name}, because a version has one file.", name=name)

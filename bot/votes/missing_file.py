@@ -1,0 +1,78 @@
+"""A version without a stored file: whether it can still get one, and the warning before its endorsement."""
+
+from __future__ import annotations
+
+from bot.domain.expecting import expect
+from bot.domain.groups.outputs import Output
+from bot.domain.keys import Key
+from bot.domain.policy import Action, Actor, Target, is_allowed
+from bot.domain.refusal import Refusal
+from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.endorsements import find_subject_file, find_version_file
+from bot.files.cards import offer_upload
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Actions, Button, Element, Style
+from bot.votes.cards.version_files import render_publicity
+from bot.votes.lookup import is_private, may_change
+
+
+def warn_of_missing_file(
+    tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer, *, has_public_board: bool
+) -> list[Element]:
+    """With *Add a file*, if the reader still can. The caller checks that storage is on."""
+    if not vote.rule.subject or vote.rule.withdraws:
+        return []
+    subject = Subject.parse(vote.rule.subject)
+    if subject.kind is not SubjectKind.OUTPUT or find_subject_file(tx, subject):
+        return []
+    warning = l10n.text(
+        "Version {version} has no stored file. "
+        "Nobody can add one once the vote is proposed for the agenda or opens.",
+        Style.NOTICE,
+        version=subject.version,
+    )
+    upload = offer_subject_file(tx, actor, subject, l10n)
+    if not upload:
+        return [warning]
+    return [warning, *([render_publicity(l10n)] if has_public_board else ()), Actions(upload)]
+
+
+def offer_subject_file(
+    tx: Transaction, actor: Actor, subject: Subject, l10n: Localizer
+) -> tuple[Button, ...]:
+    """*Add a file* for a version of an output, if the reader can."""
+    output = expect(tx.outputs.get(int(subject.key)))
+    may_add = is_allowed(actor, Action.RUN_GROUP, Target(group_id=output.group_id))
+    if not may_add or find_upload_obstacle(tx, actor, output, subject.version):
+        return ()
+    return (offer_upload(Key.OUTPUT, output.id, subject.version, l10n=l10n),)
+
+
+def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version: int) -> Refusal | None:
+    if find_version_file(tx, output.id, version):
+        return Refusal(
+            "A file has already been added to version {version}.",
+            version=version,
+            remedy="To share another file, publish a new version.",
+        )
+    votes = tx.votes.about_subject(str(Subject.of_output(output, version)))
+    asked = [vote for vote in votes if _is_request(tx, vote)]
+    if not asked:
+        return None
+    refusal = Refusal(
+        "Endorsement of version {version} has been requested, so it cannot get a file now.",
+        version=version,
+        remedy="To share another file, publish a new version.",
+    )
+    if len(asked) == 1 and asked[0].state is VoteState.DRAFT and may_change(tx, actor, asked[0]):
+        refusal.offer("Discard the draft", "discard", str(asked[0].id))
+    return refusal
+
+
+def _is_request(tx: Transaction, vote: Vote) -> bool:
+    """A request that was cancelled before it opened does not count, nor does a private draft."""
+    if vote.state is VoteState.VOID:
+        return vote.opened_at is not None
+    return not is_private(tx, vote)
