@@ -38,7 +38,9 @@ from tests.rigs.databases import postgres
 from tests.rigs.sample_files import make_pdf, make_png, stream
 from tests.scenarios.pages import Page
 
-UPLOADS, DOWNLOADS, STORED = 10, 30, 15
+UPLOADS = 10
+DOWNLOADS = 30
+STORED = 15
 """Files of 20 MB. The stored ones and the uploads together are the usual quota."""
 PAUSE = 0.05
 """Seconds between a receipt and the next ballot."""

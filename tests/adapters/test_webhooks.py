@@ -104,7 +104,8 @@ def test_news_come_signed_small_and_in_their_order(office: Office) -> None:
 
 def test_updates_and_reports_are_news_without_their_text(office: Office) -> None:
     with receiving(Receiver()) as tool:
-        room, tools = Room(office), Tools(office, tool)
+        room = Room(office)
+        tools = Tools(office, tool)
         room.says("ana", "update We met in Dakar.")
         office.confirms("lead", "hide update 1 It is wrong.")
         room.reports("lead", "We met in Goma.")
@@ -124,7 +125,8 @@ def test_updates_and_reports_are_news_without_their_text(office: Office) -> None
 
 def test_news_of_an_update_has_no_name_of_its_files(office: Office) -> None:
     with receiving(Receiver()) as tool:
-        room, tools = Room(office), Tools(office, tool)
+        room = Room(office)
+        tools = Tools(office, tool)
         room.says("ana", "update We met in Dakar.")
         office.do(lambda tx: attach_file(tx, "update:1", "attendance.pdf", "ana"))
         room.says("ana", "edit 1 We met in Goma.")

@@ -61,7 +61,8 @@ def await_update(town: Town, words: str, team: str = TEAM, channel: str = CHANNE
 def test_a_photo_and_a_spreadsheet_reach_every_chat_and_a_video_stays_a_link(
     stage: Town, circle: Circle
 ) -> None:
-    author, sheet = circle.slack, make_xlsx()
+    author = circle.slack
+    sheet = make_xlsx()
     far = stage.delegate("slack", team=OTHER_TEAM)
     far.says(f"join {GROUP}")
     stage.makes_lead(far, GROUP)
@@ -128,7 +129,8 @@ def test_nothing_is_downloaded_from_a_stranger_or_for_a_reply(stage: Town, circl
 
 
 def test_a_suggested_file_is_downloaded_when_its_author_agrees(stage: Town, circle: Circle) -> None:
-    author, colleague = circle.slack, stage.delegate("slack")
+    author = circle.slack
+    colleague = stage.delegate("slack")
     message, _ = author.client.talk(author.user, CHANNEL, TENTS, files=[upload(author)])
 
     colleague.client.shortcut(colleague.user, message, "post_as_update")
@@ -243,7 +245,8 @@ def test_a_file_that_is_deleted_from_its_message_is_deleted_everywhere(stage: To
 
 @pytest.mark.lab
 def test_a_kill_during_a_download_loses_neither_the_text_nor_a_file(stage: Town, circle: Circle) -> None:
-    author, plan = circle.slack, make_pdf("Plan", size=3_000_000)
+    author = circle.slack
+    plan = make_pdf("Plan", size=3_000_000)
     author.client.say(author.user, f"update {GROUP}: The guide", files=[upload(author)])
     told(author, "Kept: guide.pdf")
     stage.slack.downloads.stalled.add("plan.pdf")

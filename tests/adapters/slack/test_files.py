@@ -60,7 +60,8 @@ def test_a_file_can_be_downloaded_from_every_kind_of_message(here: Scene) -> Non
 
 
 def test_a_file_that_only_the_second_event_has_can_be_downloaded(here: Scene) -> None:
-    first, second = upload(here.slack), upload(here.slack, "plan.txt")
+    first = upload(here.slack)
+    second = upload(here.slack, "plan.txt")
 
     def drop_second(payload: dict[str, Any]) -> None:
         if payload["event"]["type"] == "message":
@@ -101,7 +102,8 @@ def test_without_the_scope_files_stay_links(here: Scene) -> None:
 
 
 def test_a_stub_of_slack_connect_gets_its_name_and_an_external_one_its_link(here: Scene) -> None:
-    file, external = upload(here.slack), upload(here.slack, "Plan")
+    file = upload(here.slack)
+    external = upload(here.slack, "Plan")
     here.slack.world.files[external["id"]].about["is_external"] = True
 
     here.people.mention("UANN", "C1", "update The stock", files=[write_stub(external), write_stub(file)])

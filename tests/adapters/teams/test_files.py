@@ -122,7 +122,8 @@ def test_a_document_on_another_host_is_not_fetched(
 def test_a_new_download_url_is_no_edit_but_another_picture_is(
     fake: FakeTeams, bot: Bot, teams: Client, ann: User
 ) -> None:
-    document, picture = fake.files.attach("stock.txt", CONTENT), fake.files.paste(b"first")
+    document = fake.files.attach("stock.txt", CONTENT)
+    picture = fake.files.paste(b"first")
     typed = teams.message(ann, "update The stock", activity={"attachments": [document, picture]})
     before = list_downloads(bot)
     until(lambda: fake.personal(ann))

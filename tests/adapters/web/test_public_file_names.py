@@ -28,7 +28,8 @@ def list_subjects(tx: Transaction) -> list[str]:
 
 def crawl(browser: Browser, *paths: str) -> Iterator[str]:
     """The content of these pages, and of all that can be reached from them."""
-    seen, waiting = set(paths), list(paths)
+    seen = set(paths)
+    waiting = list(paths)
     while waiting:
         content = browser.get(waiting.pop()).body.decode(errors="replace")
         linked = set(re.findall(r'href="(/(?!static/)[^"?#]*)', content)) - seen
