@@ -75,7 +75,7 @@ def test_a_result_still_comes_and_comes_once_when_the_bot_dies_at_the_close(town
 
     def results() -> int:
         shown = (town.slack.text_of(m) for m in town.slack.messages("T0HOME001", "C0GENERAL"))
-        return sum(text.startswith(question) and "Passed." in text for text in shown)
+        return sum(text.startswith("Passed. 1 for") and question in text for text in shown)
 
     until(results)  # may have to wait for the end of a lease of one minute
     town.outlives_leases()
