@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import pytest
+from sqlalchemy import NullPool, create_engine, select
 
+from store.schema.outgoing import senders
 from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
 from tests.scenarios.teams_person import TeamsPerson
@@ -37,6 +39,11 @@ def _reads(person: TeamsPerson, what: str) -> bool:
     return any(what in text for text in person.reads())
 
 
+def _is_tenant_paused(stage: Town) -> bool:
+    with create_engine(stage.server.database_url, poolclass=NullPool).connect() as connection:
+        return any("429" in (trouble or "") for trouble in connection.scalars(select(senders.c.trouble)))
+
+
 def test_a_limit_that_microsoft_sets_in_one_tenant_holds_back_no_other(stage: Town) -> None:
     home = stage.delegate("teams")
     first, second, third = _partners(stage, 3)
@@ -45,6 +52,7 @@ def test_a_limit_that_microsoft_sets_in_one_tenant_holds_back_no_other(stage: To
         stage.teams.fail(429, "send", conversation=chat.id, retry_after=20, times=ALWAYS)
         _asks(stage, busy, "Count the tents")
         until(lambda refused=refused: stage.server.log.read_text("utf-8").count("status 429") > refused)
+    until(lambda: _is_tenant_paused(stage))  # one refused message can be in the log twice
 
     _asks(stage, third, "Count the trucks")
     _asks(stage, home, "Count the boats")
