@@ -10,9 +10,11 @@ from bot.commands.rich_text import offer_as_update
 from bot.domain.files import LARGEST_FILE, FileState
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import FILE_IDS, Args, Reply
+from bot.service.messages.live_answers import render_answer
 from bot.views import Button, Card, Form, Text
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
+from tests.rigs.office import WORDS
 from tests.rigs.sample_files import make_jpeg, make_pdf, make_xlsx
 
 PLAN = {"plan.pdf": make_pdf()}
@@ -82,6 +84,16 @@ def test_the_text_is_posted_although_its_file_is_not_kept(
     assert receipt.title == "Posted to Woodwork"
     assert f"Not kept: {name}, because {reason}." in read_view(receipt)
     assert club.count_stored_bytes() == 0
+
+
+def test_a_receipt_still_offers_an_upload_when_it_follows_an_edit(club: FileClub) -> None:
+    receipt = club.sends("Kim", f"update woodwork: {NEWS}", {})
+    press(club, "Kim", club.sends("Kim", "edit 1 It works.", {}), "Save the update")
+
+    redrawn = club.do(lambda tx: render_answer(tx, receipt.slot.key, WORDS, ""))
+
+    assert read_view(redrawn).endswith("[Edit] [Add a file] [Withdraw]")
+    assert "It works." in read_view(redrawn)
 
 
 def test_a_sixth_file_stays_a_link_also_if_it_comes_later(club: FileClub) -> None:
