@@ -73,7 +73,9 @@ class CompoundFile:
         if entry.size >= _SMALL_STREAM:
             return self._read_chain(entry.start)
         content = bytearray()
-        for number in _follow(self._small_table, entry.start) if entry.size else ():
+        if not entry.size:
+            return content
+        for number in _follow(self._small_table, entry.start):
             _visit(self._seen_small, number)
             content += self._small_sectors[number * _SMALL_SECTOR : (number + 1) * _SMALL_SECTOR]
         return content
