@@ -129,10 +129,16 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
     if remark and remark.stands:
         links = tuple(Run(file.name or file.link, url=file.link) for file in added)
         _change_remark(ctx, remark, add_files(change(remark.markdown), links))
-        for file in () if has_changed else added:
-            ctx.tx.files.delete(file.id)
+        if not has_changed:
+            _delete_unposted(ctx, added)
         has_changed = True
     return has_changed
+
+
+def _delete_unposted(ctx: Context, files: Sequence[StoredFile]) -> None:
+    for file in files:
+        if not ctx.tx.files.list_subjects(file.id):
+            ctx.tx.files.delete(file.id)
 
 
 def _change_update(ctx: Context, update: Update, content: UpdateContent) -> None:
