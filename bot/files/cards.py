@@ -140,10 +140,6 @@ def name_place(tx: Transaction, subject: str, l10n: Localizer) -> str:
             return l10n.words("Attached to the briefing.")
 
 
-def offer_upload(kind: Key, *numbers: int, l10n: Localizer) -> Button:
-    return offer_upload_to(kind.of(*numbers), l10n)
-
-
-def offer_upload_to(subject: str, l10n: Localizer) -> Button:
+def offer_upload(subject: str, l10n: Localizer) -> Button:
     """The button that opens the page on which a file is added to a subject such as "update:12"."""
     return l10n.button("Add a file", "web", f"files/add/{subject.replace(':', '-')}")

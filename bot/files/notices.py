@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.files import FileProblem
-from bot.files.cards import name_file, name_place, offer_upload_to, say_not_kept
+from bot.files.cards import name_file, name_place, offer_upload, say_not_kept
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
@@ -25,7 +25,7 @@ class FileNotStored(Notification):
             return None
         l10n = ctx.l10n
         title = l10n.words("{name} could not be stored", name=name_file(file, l10n))
-        again = None if file.problem is FileProblem.VOTE_OPENED else offer_upload_to(subjects[0], l10n)
+        again = None if file.problem is FileProblem.VOTE_OPENED else offer_upload(subjects[0], l10n)
         return l10n.card(title, l10n.paragraph(*say_not_kept([file], l10n)), again)
 
 

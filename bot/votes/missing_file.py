@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bot.domain.expecting import expect
 from bot.domain.groups.outputs import Output
-from bot.domain.keys import Key
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal
 from bot.domain.votes.endorsements import Subject, SubjectKind
@@ -47,7 +46,7 @@ def offer_subject_file(
     may_add = is_allowed(actor, Action.RUN_GROUP, Target(group_id=output.group_id))
     if not may_add or find_upload_obstacle(tx, actor, output, subject.version):
         return ()
-    return (offer_upload(Key.OUTPUT, output.id, subject.version, l10n=l10n),)
+    return (offer_upload(str(subject), l10n),)
 
 
 def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version: int) -> Refusal | None:

@@ -137,7 +137,7 @@ def item(ctx: Context) -> Reply:
         cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
         *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
-        offer_upload(Key.ITEM, proposed.id, l10n=ctx.l10n) if ctx.stores_files else None,
+        offer_upload(Key.ITEM.of(proposed.id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 

@@ -24,7 +24,7 @@ from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, l
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.files.attaching import attach_offered_files, list_offered_files
-from bot.files.cards import name_file, offer_upload_to
+from bot.files.cards import name_file, offer_upload
 from bot.meetings.commands.agenda_items import add_item, refuse_closed
 from bot.meetings.item_choice import find_item
 from bot.meetings.meeting_choice import find_meeting, require_planned
@@ -78,7 +78,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _link_upload(ctx: Context, about: About, subject_id: int) -> list[Text]:
     """A link, because a form has no input for files, and a button would close it."""
-    upload = offer_upload_to(about.of(subject_id), ctx.l10n)
+    upload = offer_upload(about.of(subject_id), ctx.l10n)
     return [ctx.l10n.paragraph(Link(upload.label, f"{ctx.url}/{upload.page}"))] if ctx.stores_files else []
 
 
@@ -222,7 +222,7 @@ def _save(
         _warn_of_links(ctx, saved),
         note,
         _offer_way_back(ctx, about, subject_id),
-        offer_upload_to(about.of(subject_id), ctx.l10n) if ctx.stores_files else None,
+        offer_upload(about.of(subject_id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),
     )
 
@@ -317,7 +317,7 @@ def paper(ctx: Context) -> Reply:
     )
     if linked.url or files:
         return _save(ctx, about, subject_id, title, replace(stored, papers=papers), note)
-    upload = replace(offer_upload_to(about.of(subject_id), ctx.l10n), style=Style.PRIMARY)
+    upload = replace(offer_upload(about.of(subject_id), ctx.l10n), style=Style.PRIMARY)
     return ctx.show(ctx.l10n.words("Now add your file"), ctx.l10n.paragraph(title), note, upload)
 
 
