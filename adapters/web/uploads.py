@@ -110,7 +110,7 @@ class Upload:
     def _compare_with(self, attached: Sequence[StoredFile]) -> None:
         """Leaves out files whose content is already there, and refuses those above the limit."""
         known = {file.sha256: file for file in attached if file.is_kept}
-        room = self.subject.most - sum(file.takes_place for file in attached)
+        room = self.subject.most - sum(file.is_kept_or_waiting for file in attached)
         files = []
         for file in self.files:
             if not file.is_kept:

@@ -118,7 +118,9 @@ def _name_after_file(ctx: Context) -> dict[str, str]:
     """A required title from the name of the first file that is stored, or else of any other."""
     if all(param.name != "title" for param in ctx.command.required):
         return {}
-    files = sorted(ctx.tx.files.list_by_ids(ctx.request.file_ids), key=lambda file: not file.takes_place)
+    files = sorted(
+        ctx.tx.files.list_by_ids(ctx.request.file_ids), key=lambda file: not file.is_kept_or_waiting
+    )
     return {"title": split_extension(files[0].name)[0]} if files and files[0].name else {}
 
 

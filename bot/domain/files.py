@@ -90,14 +90,14 @@ class StoredFile:
         return self.state is FileState.WAITING
 
     @property
-    def takes_place(self) -> bool:
-        """Whether it counts as one of `MOST_FILES`."""
+    def is_kept_or_waiting(self) -> bool:
+        """Only such a file counts towards `MOST_FILES`."""
         return self.is_kept or self.is_waiting
 
     @property
     def is_listed(self) -> bool:
         """Whether readers see a line for it: a link, or the reason why the secretariat has removed it."""
-        return self.takes_place or bool(self.link or self.removal_reason)
+        return self.is_kept_or_waiting or bool(self.link or self.removal_reason)
 
     @property
     def is_picture(self) -> bool:

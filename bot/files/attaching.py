@@ -40,7 +40,7 @@ def list_attached_ids(tx: Transaction, subject: str) -> tuple[int, ...]:
 
 def count_files(tx: Transaction, subject: str) -> int:
     """How many files of a subject count towards its limit."""
-    return sum(file.takes_place for file in tx.files.list_attached(subject))
+    return sum(file.is_kept_or_waiting for file in tx.files.list_attached(subject))
 
 
 def attach_offered_files(ctx: Context, subject: str, most: int = MOST_FILES) -> None:
@@ -53,7 +53,7 @@ def attach_files(tx: Transaction, subject: str, file_ids: Iterable[int], most: i
         file = tx.files.lock(file_id)
         if file is None or subject in tx.files.list_subjects(file_id):
             continue
-        if file.takes_place and count_files(tx, subject) >= most:
+        if file.is_kept_or_waiting and count_files(tx, subject) >= most:
             _refuse_extra_file(tx, file)
         tx.files.attach(subject, file_id)
         allow_download(tx, file_id)

@@ -96,7 +96,7 @@ def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[S
 
 
 def _describe_unposted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:
-    if accepted := [file for file in files if file.takes_place]:
+    if accepted := [file for file in files if file.is_kept_or_waiting]:
         yield (CLIP, join_names(accepted, l10n))
 
 

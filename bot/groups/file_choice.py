@@ -34,7 +34,7 @@ def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
 
 def _list_usable(ctx: Context) -> list[StoredFile]:
     """The files that can become the version's file. After a choice, that is only the chosen one."""
-    usable = [file for file in list_offered_files(ctx) if file.takes_place]
+    usable = [file for file in list_offered_files(ctx) if file.is_kept_or_waiting]
     choice = ctx.request.args.by_name.get(CHOSEN_FILE)
     if choice is None:
         return usable

@@ -189,7 +189,7 @@ def describe_update(reader: Reader, update: Update) -> schemas.Update:
 def _describe_files(reader: Reader, subject: str) -> list[schemas.File]:
     """The files of a subject that the token may read. One that is not kept only appears if it has a link."""
     attached = reader.tx.files.list_attached(subject)
-    listed = (file for file in attached if file.takes_place or file.link)
+    listed = (file for file in attached if file.is_kept_or_waiting or file.link)
     return [_describe_file(reader, file) for file in listed if reader.may_read(file)]
 
 
@@ -200,7 +200,7 @@ def _describe_file(reader: Reader, file: StoredFile) -> schemas.File:
         size=file.size if file.is_kept else None,
         media_type=file.media_type if file.is_kept else None,
         sha256=file.sha256 if file.is_kept else None,
-        url=f"{reader.url}/api/v1{file.path}" if file.takes_place else file.link,
+        url=f"{reader.url}/api/v1{file.path}" if file.is_kept_or_waiting else file.link,
     )
 
 

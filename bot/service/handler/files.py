@@ -67,7 +67,7 @@ def _add_rows(ctx: Context, downloads: Sequence[Download]) -> tuple[int, ...]:
     files = ctx.tx.files.list_by_origin(owner.id, origin)
     for download in downloads:
         if download.id not in files:
-            has_room = sum(file.takes_place for file in files.values()) < MOST_FILES
+            has_room = sum(file.is_kept_or_waiting for file in files.values()) < MOST_FILES
             files[download.id] = _add_row(ctx, owner, origin, download, has_room=has_room)
     return tuple(files[download.id].id for download in downloads)
 

@@ -51,5 +51,5 @@ def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> li
 def warn_of_lost_files(tx: Transaction, draft: Vote, l10n: Localizer) -> list[Text]:
     """Names the files that go with a discarded draft. The vote that it repeats keeps its own."""
     files = tx.backgrounds.get(About.VOTE, draft.id).files
-    lost = [file for file in files if file.takes_place and len(tx.files.list_subjects(file.id)) == 1]
+    lost = [file for file in files if file.is_kept_or_waiting and len(tx.files.list_subjects(file.id)) == 1]
     return [l10n.text("These files will be deleted: {names}", names=join_names(lost, l10n))] if lost else []

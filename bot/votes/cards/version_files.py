@@ -39,7 +39,7 @@ def render_removal(l10n: Localizer) -> Text:
 def find_reading_url(tx: Transaction, subject: Subject, url: str) -> str:
     """Where members read a version of an output: its file, or else a link. It is empty without both."""
     file = find_subject_file(tx, subject)
-    if file and file.takes_place:
+    if file and file.is_kept_or_waiting:
         return f"{url}{file.path}"
     output = tx.outputs.get(int(subject.key))
     not_kept = (file.link for file in tx.files.list_attached(str(subject)) if file.link)
