@@ -268,6 +268,7 @@ class RemarkFileNotShared(Notification):
         return ctx.l10n.card(
             ctx.l10n.words("Your file stays in its thread"),
             ctx.l10n.text(
-                "A reply keeps no files, so people outside that channel do not get it. Write a link instead."
+                "A reply cannot have files, so people outside that channel will not see yours. "
+                "Add a link instead."
             ),
         )

@@ -103,7 +103,7 @@ def remove_any_file(ctx: Context) -> Reply:
     FileRemoved(file.id).send(
         ctx.tx, {file.member_id} - {ctx.member.id}, key=join_key(FileRemoved.name, file.id)
     )
-    return ctx.show(ctx.l10n.words("The file is removed"))
+    return ctx.show(ctx.l10n.words("File removed"))
 
 
 def _find_deletable(ctx: Context) -> StoredFile:
@@ -141,4 +141,4 @@ def delete_file(ctx: Context) -> Reply:
         erases=True,
     )
     remove_file(ctx, file)
-    return ctx.show(ctx.l10n.words("The file is removed"))
+    return ctx.show(ctx.l10n.words("File removed"))
