@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import timedelta
 
 import pytest
 
 from bot.domain.files import FileProblem
+from bot.files import downloads
 from bot.files.downloads import LEASE, MOST_ATTEMPTS
 from bot.ports import Uncertain
-from bot.ports.files import FileNotKept
+from bot.ports.files import Content, FileNotKept
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
 from tests.rigs.sample_files import make_pdf
@@ -62,3 +64,24 @@ def test_the_sender_gets_a_message_if_every_attempt_fails(club: FileClub, failur
     assert [button.page for button in message.buttons] == ["files/add/update-1"]
     assert len(club.host.downloaded) == MOST_ATTEMPTS
     assert "files.example" in club.read_all(), "the channel shows the link"
+
+
+def test_a_receipt_does_not_wait_for_a_slow_download_and_its_failure_is_reported(
+    club: FileClub, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    has_answered = asyncio.Event()
+
+    async def download_slowly(*_: object) -> Content:
+        await has_answered.wait()
+        yield b"<html></html>"
+
+    monkeypatch.setattr(downloads, "WAIT_SECONDS", 0.01)
+    monkeypatch.setattr(club.host, "download", download_slowly)
+
+    receipt = club.sends("Kim", LINE, PLAN)
+    has_answered.set()
+    run_later(club)
+
+    assert "Still downloading: plan.pdf." in read_view(receipt.view)
+    (message,) = club.find_sent("plan.pdf could not be stored")
+    assert "its content does not match its name" in message.text

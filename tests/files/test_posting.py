@@ -293,6 +293,26 @@ def test_a_file_that_the_platform_does_not_hand_over_stays_a_link(club: FileClub
     assert "https://files.example/plan.pdf" in club.do(lambda tx: tx.updates.get(1)).text
 
 
+def test_a_receipt_in_a_teams_channel_says_how_to_add_a_document(club: FileClub) -> None:
+    message = club.write_message("Kim", f"update woodwork: {NEWS}", {}, channel="C1")
+
+    receipt = club.replies(replace(message, hides_files=True)).view
+
+    assert "Add them after posting." in read_view(receipt)
+    assert "Add a file" in [button.label for button in receipt.buttons]
+
+
+def test_a_posted_file_is_not_lost_if_another_update_has_no_room_for_it(club: FileClub) -> None:
+    club.sends("Kim", "update woodwork: The plan.", PLAN)
+    club.sends("Kim", f"update woodwork: {NEWS}", {f"{n}.pdf": make_pdf(str(n)) for n in range(5)})
+    adding = Args.from_names({"subject": "update:2", FILE_IDS: "1"})
+
+    reply = club.clicks("Kim", Button("", "add-file", adding.to_button()))
+
+    assert reply.view.title == "Too many files: plan.pdf does not fit"
+    assert club.read_file(*club.list_files()) == PLAN["plan.pdf"]
+
+
 def test_a_typed_report_has_its_file(club: FileClub) -> None:
     club.does("Sam", MEETING)
     receipt = club.sends("Jo", "report woodwork on track: We built a bench.", PLAN)
