@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from adapters.formats import community
+from adapters.program.community_loading import load_named_community
 from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
-from adapters.program.startup import load_named_community
 from bot.groups.cards.report_messages import ReportReminder
 from bot.people import founding
 from bot.ports import Transaction

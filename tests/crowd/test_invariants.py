@@ -11,7 +11,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from adapters.program import startup
+from adapters.program import community_loading
 from adapters.web import submissions
 from adapters.web.pages import meeting as meeting_page
 from bot.domain import policy
@@ -304,9 +304,9 @@ def remind_late(patch: pytest.MonkeyPatch) -> None:
 def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:
     def set_up_once(tx: Any, *settings: Any) -> None:
         if not tx.people.find_by_name(founding.NAMES[0]):
-            startup._set_up_community(tx, *settings)
+            community_loading.set_up_community(tx, *settings)
 
-    patch.setattr(world, "_set_up_community", set_up_once)
+    patch.setattr(world, "set_up_community", set_up_once)
 
 
 def cancel_instead_of_moving(patch: pytest.MonkeyPatch) -> None:

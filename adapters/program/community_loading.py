@@ -1,0 +1,51 @@
+"""Prepares the community at every start."""
+
+from __future__ import annotations
+
+import logging
+
+from adapters.clock import list_occurrences
+from adapters.formats import community
+from adapters.program import client_secrets
+from adapters.program.settings import Settings
+from bot.facts.client_secrets import plan_secret_warnings
+from bot.facts.minutes import plan_indexing
+from bot.facts.prompts import replan_prompts
+from bot.groups.joining import represent_leads
+from bot.meetings.calendar import plan_calendar
+from bot.people import founding, identities
+from bot.people.code_mails import welcome_secretary
+from bot.phrases import Localizers
+from bot.ports import Transaction
+
+log = logging.getLogger("plenary")
+
+
+def load_named_community(tx: Transaction, settings: Settings) -> None:
+    """Loads the community in the settings, unless an operator has loaded another one in its place."""
+    if tx.find_replaced_setting() == settings.community:
+        log.info("PLENARY_COMMUNITY names %s; the community that was loaded since stays", settings.community)
+        return
+    source, label = community.find(settings.community)
+    file = community.read_community(source, label, may_be_unclear=tx.has_loaded(source))
+    if "community" in settings.model_fields_set or founding.is_same_community(tx, file):
+        founding.load_community(tx, file, source)
+
+
+def set_up_community(tx: Transaction, settings: Settings, localizers: Localizers, url: str, key: str) -> None:
+    """Makes sure that the record has our key, and that a community, its meetings and a secretary exist."""
+    tx.record.set_public_key(key)
+    load_named_community(tx, settings)
+    plan_calendar(tx, list_occurrences)
+    replan_prompts(tx)
+    plan_indexing(tx)
+    plan_secret_warnings(tx, client_secrets.list_secrets(settings))
+    identities.rename_ids(tx, localizers)
+    for group in tx.groups.all():  # earlier versions named leads without their organisations
+        represent_leads(tx, group)
+    for member in founding.name_secretaries(tx, settings.secretary_keys(), localizers):
+        if member.mail and settings.mail_server:
+            welcome_secretary(tx, member.id)
+        if member.mail:
+            how = "the address" if settings.mail_server else "a code from “plenary invite-secretary”"
+            log.warning("first secretary: enter %s at %s/sign-in", how, url)
