@@ -10,11 +10,11 @@ from datetime import datetime
 from typing import Any
 
 from adapters.demo import slack, teams
-from adapters.demo.cast import CAST, Persona
+from adapters.demo.cast import Persona
+from adapters.demo.messenger import CastMessenger, find_conversation
 from bot.domain.people.people import Platform
 from bot.phrases import Localizers
 from bot.ports import Address
-from bot.ports.rosters import Entrance, RosterPage
 from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.service.dispatch import Dispatch
 from bot.views import Card
@@ -53,8 +53,8 @@ class Message:
     typed: str = ""
 
 
-class Chats:
-    """The latest messages of each conversation, and open forms. Implements `Messenger` and `RosterReader`."""
+class Chats(CastMessenger):
+    """The latest messages of each conversation, and open forms."""
 
     def __init__(self, dispatch: Dispatch, localizers: Localizers, now: Callable[[], datetime]) -> None:
         self._dispatch = dispatch
@@ -71,25 +71,12 @@ class Chats:
         """grows with every change, so that open pages notice it"""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        return str(self._add(_find_conversation(address), payloads=self._write(card, address)))
+        return str(self._add(find_conversation(address).id, payloads=self._write(card, address)))
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
-        if message := self._find(_find_conversation(address), int(reference)):
+        if message := self._find(find_conversation(address).id, int(reference)):
             message.payloads, message.own = self._write(card, address), {}
             self.version += 1
-
-    async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        """Finds nothing, because no delivery is ever interrupted."""
-        return ""
-
-    async def find_entrance(self, address: Address) -> Entrance:  # noqa: ARG002
-        """No link could open an invented channel."""
-        return Entrance()
-
-    async def list_members(self, address: Address, cursor: str) -> RosterPage:  # noqa: ARG002
-        """Everybody of the cast is in the channels of their own workspace."""
-        here = (persona for persona in CAST if (persona.platform, persona.tenant) == address.connection)
-        return RosterPage([persona.session.identity.user for persona in here])
 
     async def show(self, chat: Chat) -> Sequence[tuple[Message, Payload]]:
         """The messages of a chat, each in the form that this person sees."""
@@ -190,10 +177,3 @@ class Chats:
             return reply
 
         return dispatch
-
-
-def _find_conversation(address: Address) -> str:
-    """The id of the conversation in which a message appears."""
-    sessions = (persona.session for persona in CAST)
-    own = (session.conversation.id for session in sessions if address.person == session.identity)
-    return next(own, address.conversation.id)

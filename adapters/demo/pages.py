@@ -19,8 +19,9 @@ from adapters.demo import slack, teams
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from adapters.demo.chats import Chat
 from adapters.demo.panes import build_pane, find_page, number_chat
-from adapters.demo.stage import YEAR, Stage, find_close
+from adapters.demo.stage import YEAR, find_close
 from adapters.demo.tour import BRIEFING, CHATS, MEETING, STEPS, VOTE, Tour
+from adapters.demo.web_stage import WebStage
 from adapters.web import session
 from adapters.web.language import A_YEAR
 from adapters.web.pages.board import build_board
@@ -40,7 +41,7 @@ PEOPLE = {persona.session.identity.user: persona.name for persona in CAST}
 class Demo:
     """Implements `adapters.web.site.Demo`."""
 
-    def __init__(self, stage: Stage) -> None:
+    def __init__(self, stage: WebStage) -> None:
         self.stage = stage
         self._tour = Tour(stage)
 

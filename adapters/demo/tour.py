@@ -9,8 +9,8 @@ from functools import partial
 
 from adapters.demo.cast import CHANNELS, LEAD, NEWCOMER, Persona
 from adapters.demo.chats import Chat
-from adapters.demo.stage import Stage
 from adapters.demo.story import PRESENT, Line
+from adapters.demo.web_stage import WebStage
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
 from bot.domain.people.people import Member
@@ -125,7 +125,7 @@ CHATS = {
 class Tour:
     """Leads through the steps. The clock and the store say how far it has come."""
 
-    def __init__(self, stage: Stage) -> None:
+    def __init__(self, stage: WebStage) -> None:
         self._stage = stage
         self._language = ""
         self.has_read = False

@@ -10,7 +10,8 @@ from unittest.mock import Mock
 import pytest
 from starlette.routing import Match, Route
 
-from adapters.demo import Demo, Stage
+from adapters.demo.pages import Demo
+from adapters.demo.web_stage import WebStage
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.web.site import BoardFor
 from tests.rights.readers import BOARDS, READERS
@@ -83,7 +84,7 @@ def test_the_route_of_every_platform_is_listed() -> None:
 
 
 def test_only_the_demonstration_has_its_routes(web_world: WebWorld, client: WebClient) -> None:
-    demonstration = build_web(web_world.office, "public", Demo(Mock(Stage)))
+    demonstration = build_web(web_world.office, "public", Demo(Mock(WebStage)))
     usual = name_routes(list_routes(client.webs["public"]))
 
     assert name_routes(list_routes(demonstration)) - usual == DEMO_ROUTES

@@ -19,7 +19,7 @@ from starlette.routing import BaseRoute, Mount, Route
 
 from adapters.chat.installing import Installer, Installing
 from adapters.chat.rate_limits import Limits
-from adapters.demo import Demo
+from adapters.demo.pages import Demo
 from adapters.encryption.vault import Vault
 from adapters.program.readiness import Readiness
 from adapters.program.server import Front

@@ -233,7 +233,7 @@ def test_a_page_says_that_the_clock_is_moving(demo: Website, monkeypatch: pytest
     browser, _ = become(demo, 10)
     token = browser.get("/").form("token").fields["token"]
     with monkeypatch.context() as patch:
-        patch.setattr("adapters.demo.stage.AT_ONCE", 0)
+        patch.setattr("adapters.demo.web_stage.AT_ONCE", 0)
         page = browser.post("/demo/step/close", {"token": token})
 
     assert "The clock is moving" in page.text
