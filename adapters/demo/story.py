@@ -11,7 +11,7 @@ from importlib.resources import files
 from adapters.chat.form_values import predict_untouched
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from bot.domain.keys import Key
-from bot.domain.people.people import Platform
+from bot.domain.people.people import Member, Platform
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Request, split_command
 from bot.views import Form, View
@@ -85,3 +85,9 @@ def register(tx: Transaction, organisations: Mapping[str, str], cast: Iterable[P
         if persona.office:
             tx.people.grant(member.id, persona.office)
         tx.log.append("demonstration", Key.MEMBER.of(member.id), {"member": member.id})
+
+
+def find_member(tx: Transaction, persona: Persona) -> Member | None:
+    """The member that a persona is, unless a visitor has erased them."""
+    identity = tx.accounts.get(persona.session.identity)
+    return tx.people.member(identity.member_id) if identity else None

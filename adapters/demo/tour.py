@@ -9,7 +9,7 @@ from functools import partial
 
 from adapters.demo.cast import CHANNELS, LEAD, NEWCOMER, Persona
 from adapters.demo.chats import Chat
-from adapters.demo.story import PRESENT, Line
+from adapters.demo.story import PRESENT, Line, find_member
 from adapters.demo.web_stage import WebStage
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
@@ -141,7 +141,7 @@ class Tour:
         return [
             task
             for task in STEPS[place].tasks
-            if (member := _find_member(tx, task.persona))
+            if (member := find_member(tx, task.persona))
             and not (task.is_done(tx, member) or (task is READ and self.has_read))
         ]
 
@@ -171,15 +171,9 @@ class Tour:
             await stage.move(STEPS[passed + 1].at)
 
 
-def _find_member(tx: Transaction, persona: Persona) -> Member | None:
-    """The member that a persona is, unless a visitor has erased them."""
-    identity = tx.accounts.get(persona.session.identity)
-    return tx.people.member(identity.member_id) if identity else None
-
-
 def _set_language(tx: Transaction, language: str) -> None:
     for persona, (_, channel) in CHATS.items():
-        if member := _find_member(tx, persona):
+        if member := find_member(tx, persona):
             tx.people.set(member.id, language=language)
         if conversation := tx.conversations.get(channel.conversation):
             tx.conversations.follow(conversation.id, conversation.follows, (language,))
