@@ -4,10 +4,14 @@ INSTALL := requirements/install .venv
 PORT ?= 3978
 UV ?= $(BIN)/uv
 
-.PHONY: install demo test test-slow test-installed test-all lab release crowd simulate faults lint bench mutate texts lock
+.PHONY: install chat demo test test-slow test-installed test-all lab release crowd simulate faults lint bench mutate texts lock
 
 # Installs the command .venv/bin/plenary.
 install: .venv/.runtime
+
+# Talk to Plenary in this terminal, in an invented community.
+chat: install
+	@exec $(BIN)/plenary chat
 
 # A demo with invented people and a clock that you can move: make demo PORT=8080
 demo: install

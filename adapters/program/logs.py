@@ -7,6 +7,7 @@ import logging
 import re
 import sys
 from datetime import UTC, datetime
+from typing import TextIO
 
 FIELDS = ("reference", "command", "duty", "timer", "reason", "setting", "address", "version")
 _SECRET = re.compile(
@@ -84,9 +85,11 @@ def _find_disk_error(error: object) -> BaseException | None:
     return None
 
 
-def configure_logging(level: int = logging.INFO, *, is_plain: bool = False) -> None:
-    """Writes all logs to standard output. Plain lines are only warnings, errors and the program's own."""
-    handler = logging.StreamHandler(sys.stdout)
+def configure_logging(
+    level: int = logging.INFO, *, is_plain: bool = False, stream: TextIO | None = None
+) -> None:
+    """Logs to `stream` or standard output. Plain lines are only warnings, errors and the program's own."""
+    handler = logging.StreamHandler(stream or sys.stdout)
     handler.setFormatter(PlainLines() if is_plain else JsonLines())
     if is_plain:
         handler.addFilter(lambda record: record.levelno >= logging.WARNING or record.name == "plenary")

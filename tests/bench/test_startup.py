@@ -25,6 +25,7 @@ HEAVY = {
     "icalendar",
     "msal",
     "msrest",
+    "prompt_toolkit",
     "typst",
 }
 

@@ -12,6 +12,7 @@ import docx
 import pytest
 import vobject
 
+from tests.adapters.terminal.rig import read_manual_script
 from tests.rigs.finding import find_in
 from tests.rigs.server import INHERITED
 from tests.rigs.waiting import PATIENCE
@@ -30,6 +31,17 @@ def test_it_sets_up_a_community_and_finds_no_problem(plenary: Path, tmp_path: Pa
 
     assert "plenary serve" in run("setup", "--secretary", "sol@example.org", "--yes")
     assert "Everything works" in run("doctor")
+
+
+def test_a_piped_script_joins_posts_gets_a_reminder_and_votes(plenary: Path, tmp_path: Path) -> None:
+    output = subprocess.check_output(
+        [plenary, "chat"], input=read_manual_script(), cwd=tmp_path, env=INHERITED, encoding="utf-8"
+    )
+
+    assert "Welcome to Training" in output
+    assert "Posted to Training" in output
+    assert "to Wei Lin: Are you coming to the global meeting?" in output
+    assert "You voted Yes" in output
 
 
 def test_it_leads_members_in_slack_and_teams_from_joining_to_the_minutes(town: Town) -> None:

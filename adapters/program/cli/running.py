@@ -23,6 +23,7 @@ WaitOption = Annotated[
 ]
 WeeksOption = Annotated[int, typer.Option(help="Weeks to look ahead.", min=1, max=104)]
 LinesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per reminder.")]
+MessagesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per message.")]
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
@@ -37,10 +38,23 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         program.demo(port)
 
     @app.command()
+    def chat(json: MessagesOption = False) -> None:
+        """Talk to Plenary in this terminal, in the demo's invented community.
+
+        It needs no setup, and sends and keeps nothing. With lines on standard input it prints the
+        conversation and ends. The exit code is then 1 if a line was refused.
+        """
+        raise typer.Exit(program.chat(as_json=json))
+
+    @app.command()
     def tick() -> None:
         """Run the scheduler once: close due votes, plan reminders and send the outbox."""
         program.tick()
 
+    _add_checks(app, program)
+
+
+def _add_checks(app: typer.Typer, program: Program) -> None:
     @app.command()
     def report(weeks: WeeksOption = 4, json: LinesOption = False) -> None:
         """List the coming reminders, and what will be erased; changes nothing."""

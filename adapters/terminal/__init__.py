@@ -1,0 +1,1 @@
+"""`plenary chat`: the demonstration's community in a terminal."""

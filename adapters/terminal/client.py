@@ -1,0 +1,76 @@
+"""Turns a typed line, a button or a form into a `Request`, and the `Reply` into a message.
+
+This is the smallest use of `Dispatcher`. The adapters for Slack, Teams and the web do the same.
+"""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from adapters.chat.addressing import drop_slash_command
+from adapters.demo.cast import Persona
+from adapters.terminal.messenger import CardMessenger, Message
+from bot.requests import Args, ConversationKey, Hints, Reply, Request, split_command
+from bot.service.dispatch import Dispatch
+from bot.views import Button, Form
+
+
+@dataclass(frozen=True, slots=True)
+class Client:
+    """One person in one conversation."""
+
+    dispatch: Dispatch
+    messenger: CardMessenger
+    now: Callable[[], datetime]
+    person: Persona
+    conversation: ConversationKey
+
+    async def say(self, line: str) -> Reply:
+        """Sends a line, with or without `/wg` before it. In a channel, every line is meant for Plenary."""
+        command, args = split_command(line)
+        request = replace(self._build_request(command, args), is_addressed=not self.conversation.personal)
+        return await self._send(drop_slash_command(request))
+
+    async def press(self, button: Button, message: Message | None) -> Reply:
+        """Presses a button of a message, or of a form."""
+        request = self._build_request(button.command, Args.from_button(*button.args))
+        from_step = message is None or message.card.is_step
+        return await self._send(replace(request, clicked_at=self.now(), from_step=from_step), message)
+
+    async def submit(self, form: Form, answers: Mapping[str, str]) -> Reply:
+        request = self._build_request(form.command, Args.from_form({**dict(form.args), **answers}))
+        return await self._send(replace(request, form=request.id, from_step=True))
+
+    def _build_request(self, command: str, args: Args) -> Request:
+        return Request(
+            id=secrets.token_hex(8),
+            identity=self.person.session.identity,
+            conversation=self.conversation,
+            command=command,
+            args=args,
+            hints=Hints(name=self.person.name),
+            in_chat=True,
+        )
+
+    async def _send(self, request: Request, pressed: Message | None = None) -> Reply:
+        """Dispatches the request. If the reply is a card, it becomes a message; the caller shows a form."""
+        reply = await self.dispatch(request)
+        if pressed and reply.pressed_card:
+            pressed.card = reply.pressed_card
+        if isinstance(reply.view, Form) or reply.posted:  # what is `posted` arrives through the messenger
+            return reply
+        if pressed and (reply.replaces or reply.settles):
+            message = pressed
+            message.card = reply.view
+            message.read_by.discard(self.person)
+        else:
+            message = Message(
+                reply.view, self.conversation, self.now(), None if reply.public else self.person
+            )
+            self.messenger.messages.append(message)
+        message.is_reply = True
+        message.is_refusal = reply.refused
+        return reply

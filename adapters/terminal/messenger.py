@@ -1,0 +1,63 @@
+"""A messenger that keeps the cards themselves, for the terminal to show."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from adapters.demo.cast import CAST, Persona
+from adapters.demo.messenger import CastMessenger, find_conversation
+from bot.ports import Address
+from bot.requests import ConversationKey
+from bot.views import Card
+
+
+@dataclass(slots=True, eq=False)
+class Message:
+    card: Card
+    conversation: ConversationKey
+    at: datetime
+    only_for: Persona | None = None
+    """who alone sees it, if it is a private answer in a channel"""
+    is_reply: bool = False
+    """whether it answers a request. Other messages come from the outbox"""
+    is_refusal: bool = False
+    read_by: set[Persona] = field(default_factory=set)
+    first_card: Card = field(init=False)
+    """how it read before any edit"""
+
+    def __post_init__(self) -> None:
+        self.first_card = self.card
+
+
+class CardMessenger(CastMessenger):
+    """All messages of all conversations, the oldest first. A message's reference is its index."""
+
+    def __init__(self, now: Callable[[], datetime]) -> None:
+        self._now = now
+        self.messages: list[Message] = []
+
+    async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
+        self.messages.append(Message(card, find_conversation(address), self._now()))
+        return str(len(self.messages) - 1)
+
+    async def edit(self, address: Address, reference: str, card: Card) -> None:  # noqa: ARG002
+        self.messages[int(reference)].card = card
+
+    def list_visible(self, reader: Persona, conversation: ConversationKey) -> list[Message]:
+        """What the reader sees in a conversation, together with their private messages."""
+        places = (conversation, reader.session.conversation)
+        return [
+            message
+            for message in self.messages
+            if message.conversation in places and message.only_for in (None, reader)
+        ]
+
+    def list_unread(self, reader: Persona, conversation: ConversationKey) -> list[Message]:
+        visible = self.list_visible(reader, conversation)
+        return [message for message in visible if reader not in message.read_by]
+
+    def mark_all_read(self) -> None:
+        for message in self.messages:
+            message.read_by.update(CAST)

@@ -1,0 +1,60 @@
+"""The screen of a person at a terminal, with history, completion and colour."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from prompt_toolkit import PromptSession, print_formatted_text
+from prompt_toolkit.completion import CompleteEvent, Completer, Completion
+from prompt_toolkit.document import Document
+from prompt_toolkit.formatted_text import FormattedText
+from prompt_toolkit.styles import Style
+
+from adapters.terminal.directives import Directive
+from adapters.terminal.entries import Completions, Entry, Fragment, Kind, Look
+from bot.domain.spelling import strip_accents
+
+_STYLE = Style.from_dict(
+    {
+        Look.STRONG: "bold",
+        Look.MUTED: "ansibrightblack",
+        Look.NOTICE: "ansiyellow",
+        Look.CODE: "ansigreen",
+        Look.NUMBER: "ansicyan bold",
+        "prompt": "ansimagenta bold",
+    }
+)
+"""The terminal's own colours, which suit its background. With `NO_COLOR`, prompt_toolkit leaves them out."""
+
+
+class _LineCompleter(Completer):
+    def __init__(self, completions: Completions) -> None:
+        self._completions = completions
+
+    def get_completions(self, document: Document, complete_event: CompleteEvent) -> Iterator[Completion]:  # noqa: ARG002
+        typed = document.text_before_cursor
+        for line, explanation in self._completions.items():
+            if strip_accents(line).startswith(strip_accents(typed)):
+                yield Completion(line, -len(typed), display_meta=explanation)
+
+
+class InteractiveScreen:
+    """Implements `Screen`."""
+
+    def __init__(self) -> None:
+        self._session = PromptSession[str](style=_STYLE, complete_while_typing=False)
+
+    def show(self, entry: Entry) -> None:
+        if entry.kind is Kind.TYPED:  # it is still where it was typed
+            return
+        fragments = [Fragment(Look.MUTED, entry.prefix), *entry.fragments]
+        styled = FormattedText((f"class:{look}", text) for look, text in fragments)
+        print_formatted_text(styled, style=_STYLE)
+
+    async def read(self, prompt: str, completions: Completions) -> str:
+        """Ctrl+C drops the line, and leaves a form."""
+        try:
+            styled = FormattedText([("class:prompt", prompt)])
+            return await self._session.prompt_async(styled, completer=_LineCompleter(completions))
+        except KeyboardInterrupt:
+            return Directive.CANCEL
