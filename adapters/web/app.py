@@ -43,6 +43,7 @@ from adapters.web.pages import (
     own_data,
     participation,
     people,
+    poll,
     privacy,
     profile,
     record,
@@ -66,8 +67,8 @@ from bot.service.messages.button_check import FindRefused
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
-    profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk, agenda_editor,
-    group_about, group_people, add_file,
+    poll, profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk,
+    agenda_editor, group_about, group_people, add_file,
 )  # fmt: skip
 """The modules with `routes(site)`. The first route that matches a request gets it."""
 FOR_EVER = "public, max-age=31536000, immutable"

@@ -165,6 +165,7 @@ GROUPS = (
     page("/updates/{update}", c.UPDATE, CONFIRMED),
     page("/updates/{report}", c.REPORT, CONFIRMED),
     part("/updates/{hidden_update}", c.HIDDEN_UPDATE, NOBODY),
+    page("/polls/{poll}", c.POLL, IN_GROUP | SECRETARY),
     page("/calls/{call}", c.CALL_LINK, CONFIRMED),
 )
 
@@ -377,6 +378,7 @@ SECRETS = {
     c.DRAFT_MINUTES: MEMBERS,
     c.UPDATE: MEMBERS,
     c.UPDATE_WITHOUT_REPORT: MEMBERS,
+    c.POLL: IN_GROUP | SECRETARY,
     c.REPORT: MEMBERS,
     c.UNPUBLISHED_REPORT: MEMBERS,
     c.REPORT_DRAFT: REPORTERS,

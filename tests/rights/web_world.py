@@ -207,6 +207,8 @@ class WebWorld:
         self._say("lead", f"hide update {hidden} It names a person.")
         self._post("report", "secretary", f"report procurement needs help: {contents.REPORT}")
         self._keep_report_draft()
+        self._say("group-member", f"askgroup training “{contents.POLL}?” Rice, Beans")
+        self.places["poll"] = "1"
         vote = self._open_vote("open_group_vote", "lead", f"training “{contents.OPEN_GROUP_VOTE}?”")
         self._say("group-member", f"comment {vote} {contents.COMMENT}?")
         self._draft_vote("leads_draft", "lead", f"training “{contents.LEADS_DRAFT}?”")

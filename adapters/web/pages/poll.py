@@ -1,0 +1,28 @@
+"""The page of a quick poll that asks a group or all members."""
+
+from __future__ import annotations
+
+from starlette.routing import Route
+
+from adapters.web.site import Site
+from adapters.web.visits import Visit
+from bot.domain.expecting import expect
+from bot.facts.groups import is_in_poll
+from bot.ports import Transaction
+from bot.views import Card
+from bot.votes.cards.quick_polls import render_poll
+
+
+def routes(site: Site) -> list[Route]:
+    return [site.route("/polls/{number:int}", "poll.html", _render_poll, confirmed=True)]
+
+
+def _render_poll(tx: Transaction, visit: Visit, number: int) -> Card | None:
+    """Only the people whom it asks, its author and the secretariat can see a poll."""
+    poll = tx.quick_polls.get(number)
+    if poll is None or poll.group_id is None:
+        return None
+    member = expect(visit.member)
+    if not (visit.runs or is_in_poll(tx, poll, member)):
+        return None
+    return render_poll(tx, poll, visit.l10n, member.id)
