@@ -28,6 +28,13 @@ class Conversations(Subject):
     def get_by_id(self, conversation_id: int) -> Conversation | None:
         return self._first(_read_conversation, select(conversations).filter_by(id=conversation_id))
 
+    def add_if_new(self, key: ConversationKey) -> None:
+        if self.get(key) is None:
+            place = {"platform": key.platform.value, "tenant": key.tenant, "external": key.id}
+            self._sql.insert_if_new(
+                conversations, **place, personal=key.personal, reference="", zone="", languages=[]
+            )
+
     def park(self, key: ConversationKey, reason: str) -> None:
         """Marks a conversation as unreachable until somebody writes there."""
         if conversation := self.get(key):

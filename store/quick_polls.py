@@ -34,6 +34,7 @@ class QuickPolls(Subject):
         allows_additions: bool = False,
         dates: bool = False,
         group_id: int | None = None,
+        via: str | None = None,
     ) -> QuickPoll:
         """Stores a new poll, which is open from now on."""
         values = {
@@ -49,6 +50,7 @@ class QuickPolls(Subject):
             "opened_at": self._sql.now,
             "closes_at": closes_at,
             "group_id": group_id,
+            "via": via,
         }
         poll = _read_poll(self._sql.add(quick_polls, **values))
         self._store_counts(poll, {})

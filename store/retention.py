@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple
 
 from bot.domain.expecting import expect
 from bot.domain.people.retention import Kept, Periods
+from bot.domain.tools.tokens import POSTING_DAY
 from store.people import has_office, has_seat
 from store.requests import KEEP_ANSWERS
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
@@ -18,6 +19,7 @@ from store.schema.meetings import minute_versions
 from store.schema.outgoing import deliveries, enquiries, questions, slots, timers
 from store.schema.people import calendar_entries, identities, members, reads
 from store.schema.record import requests
+from store.schema.tools import token_posts
 from store.schema.votes import clicks, remarks, votes
 from store.slots import IS_ANSWER
 from store.statements.sql import Sql
@@ -44,10 +46,14 @@ class Retention(Subject):
     def prune(self, periods: Periods, limit: int) -> bool:
         """Deletes some expired rows; returns whether there may be more.
 
-        Answers to requests always expire after a day.
+        Answers to requests and the idempotency keys of tokens always expire after a day.
         """
         now = self._sql.now
-        old = [*_expired_rows(periods, now), (requests, requests.c.at < now - KEEP_ANSWERS)]
+        old = [
+            *_expired_rows(periods, now),
+            (requests, requests.c.at < now - KEEP_ANSWERS),
+            (token_posts, token_posts.c.at < now - POSTING_DAY),
+        ]
         return any(_delete(self._sql, table, condition, limit) == limit for table, condition in old)
 
 

@@ -1,4 +1,4 @@
-"""Tokens with which other tools read the API."""
+"""Tokens with which other tools use the API."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from functools import partial
 from sqlalchemy import delete, select
 
 from bot.domain.spelling import hash_text
-from bot.domain.tools.tokens import Token, TokenScope
-from store.schema.tools import tokens
+from bot.domain.tools.tokens import POSTING_DAY, Token, TokenPost, TokenScope
+from store.schema.tools import token_posts, tokens
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
@@ -18,9 +18,19 @@ from store.statements.subject import Subject
 class Tokens(Subject):
     """Tokens, stored by the hashes of their secrets."""
 
-    def add(self, name: str, sees: TokenScope, secret: str, member_id: int, ends_at: datetime) -> Token:
+    def add(
+        self,
+        name: str,
+        sees: TokenScope,
+        secret: str,
+        member_id: int,
+        ends_at: datetime,
+        *,
+        can_post: bool = False,
+    ) -> Token:
         new = {"name": name, "sees": sees, "hash": hash_text(secret), "member_id": member_id}
-        return _read_token(self._sql.add(tokens, **new, made_at=self._sql.now, ends_at=ends_at))
+        row = self._sql.add(tokens, **new, can_post=can_post, made_at=self._sql.now, ends_at=ends_at)
+        return _read_token(row)
 
     def list_since(self, since: datetime) -> Sequence[Token]:
         """Tokens that expire after an instant, in order of creation."""
@@ -42,6 +52,23 @@ class Tokens(Subject):
 
     def mark_used(self, token_id: int) -> None:
         self._sql.update(tokens, token_id, used_at=self._sql.now)
+
+    def lock(self, token_id: int) -> Token | None:
+        """Returns the token unless it has ended. Its other requests wait for this transaction."""
+        valid = select(tokens).where(tokens.c.id == token_id, tokens.c.ends_at > self._sql.now)
+        row = self._sql.lock_rows(valid).first()
+        return None if row is None else _read_token(row)
+
+    def list_recent_posts(self, token_id: int) -> Sequence[TokenPost]:
+        """A token's successful requests of the last 24 hours, oldest first."""
+        recent = token_posts.c.token_id == token_id, token_posts.c.at > self._sql.now - POSTING_DAY
+        query = select(token_posts).where(*recent).order_by(token_posts.c.at)
+        return self._list(partial(read_row, TokenPost), query)
+
+    def add_post(self, token_id: int, post: TokenPost) -> None:
+        """Replaces an expired row with the same key."""
+        values = {"key": post.key, "digest": post.digest, "subject": post.subject, "at": post.at}
+        self._sql.upsert(token_posts, ("token_id", "key"), token_id=token_id, **values)
 
 
 _read_token = partial(read_row, Token)

@@ -167,3 +167,13 @@ def mention(tx: Transaction, member_id: int) -> Person:
     accounts = (identity.key for identity in tx.accounts.of_member(member_id) if not identity.is_closed)
     references = tuple((key.platform.value, key.tenant, key.user) for key in accounts)
     return Person(tx.people.member(member_id).name, references)
+
+
+def say_via(via: str | None, l10n: Localizer) -> str:
+    """“via Nightly build” for the post of an API token; otherwise an empty string."""
+    return l10n.words("via {tool}", tool=via) if via else ""
+
+
+def add_via(name: str, via: str | None, l10n: Localizer) -> str:
+    """“Pia Novak via Nightly build”, or the name alone."""
+    return f"{name} {say_via(via, l10n)}" if via else name

@@ -82,12 +82,12 @@ def post_announcement(ctx: Context, group: Group, text: str) -> Update:
     tx.groups.lock(group.id)
     for latest in tx.updates.list_by_author(ctx.member.id, 1):
         is_same = latest.is_announcement and (latest.group_id, latest.text) == (group.id, text)
-        if is_same and latest.posted_at > ctx.now - AGAIN:
+        if is_same and ctx.may_repeat(latest.via) and latest.posted_at > ctx.now - AGAIN:
             attach_offered_files(ctx, Key.UPDATE.of(latest.id))
             return latest
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
     home = ctx.member.organisation_id or tx.organisations.all()[0].id
-    update = tx.updates.add(group.id, ctx.member.id, home, text, None, is_announcement=True)
+    update = tx.updates.add(group.id, ctx.member.id, home, text, None, is_announcement=True, via=ctx.via)
     key = Key.UPDATE.of(update.id)
     attach_offered_files(ctx, key)
     ctx.log("update-posted", key, group=group.slug)

@@ -89,7 +89,9 @@ def _list_asked_groups(ctx: Context) -> Sequence[Group]:
 
 
 def require_destination(ctx: Context) -> None:
-    """Refuses a named group in which the sender could not post, even after joining it."""
+    """Refuses a named group in which the sender could not post, even after joining it. A token joins none."""
     group = ctx.optional_group()
-    if group and ctx.is_allowed(Action.TAKE_PART) and not ctx.request.is_edit:
+    if group and ctx.request.token:
+        require_group(ctx, group)
+    elif group and ctx.is_allowed(Action.TAKE_PART) and not ctx.request.is_edit:
         list_destinations(ctx, group)

@@ -37,7 +37,8 @@ _REPLACED = "replaces"
 def post_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
     """Posts an update, unless the reader has just posted the same."""
     if latest := next(iter(ctx.tx.updates.list_latest(group.id, 1)), None):
-        is_same = latest.member_id == ctx.member.id and _says_the_same(latest, content)
+        is_own = latest.member_id == ctx.member.id and ctx.may_repeat(latest.via)
+        is_same = is_own and _says_the_same(latest, content)
         has_files = set(content.file_ids) <= set(list_attached_ids(ctx.tx, Key.UPDATE.of(latest.id)))
         if is_same and has_files and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
             return latest
@@ -55,7 +56,7 @@ def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str |
     meeting_id = meeting.id if meeting else None
     home = ctx.own_organisation().id
     update = ctx.tx.updates.add(
-        group.id, ctx.member.id, home, content.text, meeting_id, content.objective, origin=origin
+        group.id, ctx.member.id, home, content.text, meeting_id, content.objective, origin=origin, via=ctx.via
     )
     attach_files(ctx.tx, Key.UPDATE.of(update.id), content.file_ids)
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)

@@ -167,6 +167,7 @@ updates = table(
     Column("is_deleted", Flag),
     Column("output_id", Id),
     Column("output_version", Integer),
+    Column("via", Text),
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
     Index(None, "organisation_id", "group_id", "posted_at"),

@@ -80,7 +80,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "mandate_drafts": Holding(Kept.WORK, words="content"),
     "deliveries_made": Holding(Kept.WORK),
     "updates": Holding(
-        Kept.WORK, own="origin", words="text request links hidden", codes="kind state left_out"
+        Kept.WORK, own="origin", words="text request links hidden via", codes="kind state left_out"
     ),
     "update_drafts": _erased_with_member(Kept.MESSAGES, words="text", codes="origin file_ids"),
     "report_drafts": Holding(Kept.WORDINGS, words="text request links", codes="state left_out file_ids"),
@@ -147,13 +147,14 @@ HOLDINGS: Mapping[str, Holding] = {
     "counted": Holding(codes="choice"),
     "reruns": Holding(),
     "lots": Holding(),
-    "quick_polls": Holding(Kept.WORK, words="question options"),
+    "quick_polls": Holding(Kept.WORK, words="question options via"),
     "quick_answers": _erased_with_member(Kept.WORK, codes="choices"),
     "quick_additions": Holding(Kept.WORK),
     "quick_counts": Holding(),
     "subjects": Holding(codes="subject"),
     # other tools
     "tokens": Holding(Kept.WORK, words="name", codes="sees hash"),
+    "token_posts": Holding(codes="key digest subject"),
     "webhooks": Holding(Kept.WORK, codes="address news secret trouble"),
     # what is due, and what happened
     "deliveries": _erased_with_member(

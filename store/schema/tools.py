@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from sqlalchemy import Column, ForeignKey, Integer, UniqueConstraint, text
+from sqlalchemy import Column, ForeignKey, Integer, Text, UniqueConstraint, text
 
 from bot.domain.tools.tokens import TokenScope
 from bot.domain.tools.webhooks import KINDS
 from store.schema.record import events
-from store.schema.types import Id, Json, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
 
 tokens = table(
     "tokens",
@@ -19,9 +19,20 @@ tokens = table(
     instant("made_at"),
     instant("ends_at"),
     instant_if_any("used_at"),
+    Column("can_post", Flag, nullable=False, server_default="0"),
     UniqueConstraint("hash"),
     numbered=True,
 )
+
+token_posts = table(
+    "token_posts",
+    Column("token_id", Id, primary_key=True, autoincrement=False),
+    Column("key", Text, primary_key=True),
+    words("digest"),
+    words("subject"),
+    instant("at"),
+)
+"""What each token has posted in the last day. Rows only expire, so `token_id` has no foreign key."""
 
 
 webhooks = table(

@@ -214,6 +214,7 @@ quick_polls = table(
     Column("rewordings", Integer, nullable=False, server_default="0"),
     Column("allows_additions", Flag, nullable=False, server_default="0"),
     Column("is_closed_by_secretary", Flag, nullable=False, server_default="0"),
+    Column("via", Text),
     numbered=True,
 )
 

@@ -23,8 +23,10 @@ WITHOUT_ORGANISATION = ("unconfirmed", "left", "left-and-back")
 """
 INSIDERS = ("member", "group-member", "delegate", "focal-point", "lead", "chair", "secretary")
 """The group is Training. The chair and the secretary do not belong to an organisation."""
-TOKENS = ("public-token", "members-token", "leavers-token", "revoked-token", "expired-token")
-"""The last three were made `as members`. A token stops when its maker leaves."""
+_VALID_TOKENS = ("public-token", "members-token", "posting-token")
+_ENDED_TOKENS = ("leavers-token", "leavers-posting-token", "revoked-token", "expired-token")
+"""They could read what members read. A token stops when its maker leaves."""
+TOKENS = (*_VALID_TOKENS, *_ENDED_TOKENS)
 READERS = (*WITHOUT_SESSION, *WITHOUT_ORGANISATION, *INSIDERS, *TOKENS)
 
 
@@ -53,5 +55,7 @@ UNLESS_OFF = only(*READERS, boards=["members", "public"])
 """Everybody, unless the board is off."""
 BOARD_READERS = IF_PUBLIC | (SIGNED_IN & UNLESS_OFF)
 
-MEMBERS_TOKEN = only("members-token")
+ENDED_TOKENS = only(*_ENDED_TOKENS)
+POSTING_TOKEN = only("posting-token")
+MEMBERS_TOKEN = POSTING_TOKEN | only("members-token")
 ANY_TOKEN = MEMBERS_TOKEN | only("public-token")

@@ -16,12 +16,14 @@ from tests.rights.readers import (
     CHAIR,
     CONFIRMED,
     DELEGATE,
+    ENDED_TOKENS,
     EVERYBODY,
     IF_PUBLIC,
     IN_GROUP,
     LEAD,
     MEMBERS_TOKEN,
     NOBODY,
+    POSTING_TOKEN,
     SECRETARY,
     SIGNED_IN,
     UNLESS_OFF,
@@ -58,6 +60,11 @@ def part(address: str, words: str, who: Who) -> Row:
 def form(address: str, fields: dict[str, str], table: str, who: Who) -> Row:
     """A form that changes a table if `who` sends it."""
     return Row(Request("POST", address, fields), who, table=table)
+
+
+def api_post(address: str, fields: dict[str, str], table: str, who: Who) -> Row:
+    """A JSON body that changes a table if `who` sends it."""
+    return Row(Request("POST", address, fields, is_json=True), who, table=table)
 
 
 def upload(address: str, content: str, words: str, who: Who) -> Row:
@@ -254,7 +261,6 @@ MINUTES = (
     page("/notes/{published}/2/members.en.pdf", "Spring meeting", CONFIRMED),
 )
 
-ENDED_TOKENS = only("leavers-token", "revoked-token", "expired-token")
 PUBLIC_FILE_READERS = CONFIRMED | MEMBERS_TOKEN | (BOARD_READERS - ENDED_TOKENS)
 
 FILES = (
@@ -334,6 +340,9 @@ API = (
     page("/api/v1/outputs/{shared_output}", c.SHARED_FILE_NAME, MEMBERS_TOKEN),
     part("/api/v1/calls", c.CALL_LINK, MEMBERS_TOKEN),
     page("/api/v1/calls/{call}", c.CALL_LINK, MEMBERS_TOKEN),
+    api_post("/api/v1/announcements", {"group": "everybody", "text": "Closed"}, "updates", POSTING_TOKEN),
+    api_post("/api/v1/polls", {"group": "training", "question": "Lunch?"}, "quick_polls", POSTING_TOKEN),
+    api_post("/api/v1/updates", {"group": "training", "text": "From outside"}, "updates", NOBODY),
 )
 
 ROWS = (

@@ -5,11 +5,13 @@ from __future__ import annotations
 import asyncio
 import html
 import io
+import json
 import secrets
 import sqlite3
 import zipfile
 from collections.abc import Iterator, Mapping, MutableMapping
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from typing import Any, cast
 from unittest.mock import Mock
 from urllib.parse import quote, urlencode
@@ -50,6 +52,7 @@ class Request:
     fields: Mapping[str, str] = field(default_factory=dict)
     upload: str = ""
     """the content of a file that is sent with the fields"""
+    is_json: bool = False
 
 
 @dataclass
@@ -169,7 +172,8 @@ class WebClient:
         async def send(message: MutableMapping[str, Any]) -> None:
             if message["type"] == "http.response.start":
                 response.status = message["status"]
-                response.location = dict(message["headers"]).get(b"location", b"").decode()
+                if response.status != HTTPStatus.CREATED:
+                    response.location = dict(message["headers"]).get(b"location", b"").decode()
                 return
             response.body += message.get("body", b"")
             if not message.get("more_body") or response.body.endswith(HEARTBEAT):
@@ -215,6 +219,8 @@ def _write_body(request: Request, reader: Credentials) -> tuple[str, bytes]:
     """The type and content of a form, with the hidden fields that the reader's own pages would have."""
     if request.method == "GET":
         return "", b""
+    if request.is_json:
+        return "application/json", json.dumps(request.fields).encode()
     fields = {**request.fields, "token": session.form_token(reader.cookie), "once": secrets.token_hex(8)}
     if not request.upload:
         return "application/x-www-form-urlencoded", urlencode(fields).encode()

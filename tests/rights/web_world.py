@@ -262,6 +262,8 @@ class WebWorld:
         self._make_token("public-token", "as public")
         self._make_token("members-token", "as members")
         self._make_token("leavers-token", "as members", maker="left")
+        self._make_token("posting-token", "as posting")
+        self._make_token("leavers-posting-token", "as posting", maker="left")
         self._make_token("expired-token", f"as members until {tomorrow:%Y-%m-%d}")
         self.office.now += timedelta(days=2)
 

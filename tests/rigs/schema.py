@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sized
 from datetime import date, datetime
 from typing import Any
 
@@ -19,7 +20,7 @@ TYPES: Mapping[str, Callable[[Any], bool]] = {
 }
 WORDS = {
     "type", "anyOf", "$ref", "enum", "format", "items", "properties", "required", "additionalProperties",
-    "title", "description", "default",
+    "title", "description", "default", "minLength", "maxLength", "minItems", "maxItems",
 }  # fmt: skip
 
 
@@ -37,11 +38,19 @@ def wrong(value: Any, schema: Json, whole: Json, at: str = "$") -> Iterator[str]
     if "enum" in schema and value not in schema["enum"]:
         yield f"{at}: {value!r} is not in {schema['enum']}"
     yield from _odd_instant(value, schema.get("format", ""), at)
+    if isinstance(value, str) and not _has_length(value, schema, "minLength", "maxLength"):
+        yield f"{at}: {value!r} is too short or too long"
+    if isinstance(value, list) and not _has_length(value, schema, "minItems", "maxItems"):
+        yield f"{at}: {value!r} has too few or too many items"
     if isinstance(value, list):
         for place, one in enumerate(value):
             yield from wrong(one, schema.get("items", {}), whole, f"{at}[{place}]")
     if isinstance(value, dict):
         yield from _fields(value, schema, whole, at)
+
+
+def _has_length(value: Sized, schema: Json, least: str, most: str) -> bool:
+    return schema.get(least, 0) <= len(value) <= schema.get(most, math.inf)
 
 
 def _odd_instant(value: Any, form: str, at: str) -> Iterator[str]:

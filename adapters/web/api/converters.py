@@ -180,6 +180,7 @@ def describe_update(reader: Reader, update: Update) -> schemas.Update:
         request=update.request or None,
         links=list(update.links),
         files=_describe_files(reader, Key.UPDATE.of(update.id)),
+        via=update.via,
         worth=schemas.Worth.SHARED,
         notice=reader.notice(schemas.Worth.SHARED),
         url=f"{reader.url}/updates/{update.id}",

@@ -28,12 +28,14 @@ from adapters.chat.asgi import Refused
 from adapters.chat.rate_limits import Limits
 from adapters.web.api.converters import Reader
 from adapters.web.api.openapi import HIDDEN, describe_api
+from adapters.web.api.posting import Unprocessable, submit_post
+from adapters.web.api.posts import POSTS, Post
 from adapters.web.api.resources import RESOURCES, Resource, Wrong
 from adapters.web.api.schemas import Problem
 from adapters.web.file_responses import STATUSES, send_file
 from adapters.web.site import Site
 from bot.domain.files import FileState, StoredFile
-from bot.domain.tools.tokens import Token
+from bot.domain.tools.tokens import Token, TokenEnded
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.sending.buckets import Rate
 
@@ -42,6 +44,8 @@ log = logging.getLogger("plenary.api")
 TOKEN, ADDRESS = Rate(burst=60, per_second=1), Rate(burst=240, per_second=5)
 """Limits for one token, and for one address with any tokens."""
 
+_ENDED = "this token is unknown or has ended"
+_ONLY_READS = "this token only reads; a secretary can create one that posts: “token NAME as posting”"
 _WITHOUT_CONTENT = {
     FileState.WAITING: "this file is still arriving; ask again in a minute",
     FileState.NOT_KEPT: "this file was not kept",
@@ -65,7 +69,8 @@ def mount_api(api: Api) -> Mount:
             compressed(f"/{resource.name}", api.serve_list(resource)),
             compressed(f"/{resource.name}/{{id}}", api.serve_item(resource)),
         ]
-    errors = (Refused, Wrong, HTTPException, Overloaded, Exception)
+    paths += [Route(f"/{kind.route}", partial(api.serve_post, kind), methods=["POST"]) for kind in POSTS]
+    errors = (Refused, Wrong, Unprocessable, HTTPException, Overloaded, Exception)
     return Mount("/api/v1", Starlette(routes=paths, exception_handlers=dict.fromkeys(errors, _answer_error)))
 
 
@@ -105,6 +110,27 @@ class Api:
 
         return await self._serve(request, find_file, partial(send_file, request, self.site.files))
 
+    async def serve_post(self, kind: type[Post], request: HttpRequest) -> Response:
+        secret = self._read_secret(request)
+        token = await self.site.store.read(lambda tx: _find_token(tx, secret))
+        if not token.can_post:
+            raise Refused(403, _ONLY_READS)
+        try:
+            created = await submit_post(self.site, kind, token, request)
+        except TokenEnded:
+            raise _refuse_token(_ENDED) from None
+        headers = {"location": created.url, "cache-control": "no-store"}
+        return Response(created.model_dump_json(), 201, headers, "application/json")
+
+    def _read_secret(self, request: HttpRequest) -> str:
+        """Counts the request towards the rate limits."""
+        scheme, _, secret = request.headers.get("authorization", "").partition(" ")
+        if wait := self.limits.take(secret, request.client.host if request.client else ""):
+            raise Refused(429, "too many requests", wait)
+        if scheme.lower() != "bearer" or not secret:
+            raise _refuse_token("send a token: “Authorization: Bearer plenary_…”")
+        return secret.strip()
+
     async def _serve_json(self, read: Read, request: HttpRequest) -> Response:
         def write(reader: Reader) -> bytes:
             return read(request, reader).model_dump_json().encode()
@@ -114,18 +140,10 @@ class Api:
     async def _serve(
         self, request: HttpRequest, read: Callable[[Reader], T], send: Callable[[T], Response]
     ) -> Response:
-        scheme, _, secret = request.headers.get("authorization", "").partition(" ")
-        if wait := self.limits.take(secret, request.client.host if request.client else ""):
-            raise Refused(429, "too many requests", wait)
-        if scheme.lower() != "bearer" or not secret:
-            raise _refuse_token("send a token: “Authorization: Bearer plenary_…”")
+        secret = self._read_secret(request)
 
         def find(tx: Transaction) -> tuple[T, Token, bool]:
-            token = tx.tokens.find_by_secret(secret.strip())
-            if token is None:
-                raise _refuse_token("this token is unknown or has ended")
-            if not tx.people.member(token.member_id).is_in_community:
-                raise _refuse_token("the person responsible for this token has left; ask the secretariat")
+            token = _find_token(tx, secret)
             site = self.site
             content = read(Reader(tx, site.localizers, site.url, token.sees, site.board == "public"))
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
@@ -140,6 +158,18 @@ class Api:
     async def _note_use(self, token: Token) -> None:
         with suppress(Overloaded, CommitUnknown):
             await self.site.store.run(lambda tx: tx.tokens.mark_used(token.id))
+
+
+def _find_token(tx: Transaction, secret: str) -> Token:
+    token = tx.tokens.find_by_secret(secret)
+    if token is None:
+        raise _refuse_token(_ENDED)
+    owner = tx.people.member(token.member_id)
+    if token.can_post and not token.posts_for(owner):  # a replica with an older version has ended the office
+        raise _refuse_token(_ENDED)
+    if not owner.is_in_community:
+        raise _refuse_token("the person responsible for this token has left; ask the secretariat")
+    return token
 
 
 def _read_params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # noqa: ANN401 - the resource's own type
@@ -201,8 +231,10 @@ async def _answer_error(_: HttpRequest, error: Exception) -> Response:
             return _send_problem(error.status, error.reason, headers=headers)
         case Wrong():
             return _send_problem(400, f"{error.parameter}: {error}", error.parameter)
+        case Unprocessable():
+            return _send_problem(422, str(error), error.parameter or None)
         case HTTPException():
-            what = "/api/v1/openapi.json says what can be read"
+            what = "/api/v1/openapi.json says what can be read and posted"
             return _send_problem(error.status_code, what, headers=error.headers)
         case Overloaded():
             return _send_problem(503, "too busy just now", headers={"retry-after": "2"})

@@ -132,6 +132,7 @@ class Update(Weighed):
     request: str | None = Field(description="What a report asks of the meeting.")
     links: list[str] = Field(description="The slides and papers of a report.")
     files: list[File]
+    via: str | None = Field(description="The name of the token that posted it.")
     url: str
 
 
@@ -250,10 +251,17 @@ class Results(Page[Result]):
     """A part of the results."""
 
 
+class Created(Shape):
+    """What a token has posted."""
+
+    id: int = Field(description="Updates and announcements share their ids, and are read at `/updates/{id}`.")
+    url: str = Field(description="Its page, for members who are signed in.")
+
+
 class Problem(Shape):
     """Why a request failed (RFC 9457)."""
 
     title: str
     status: int
     detail: str
-    parameter: str | None = Field(None, description="The parameter that is wrong.")
+    parameter: str | None = Field(None, description="The parameter, field or header that is wrong.")

@@ -67,6 +67,8 @@ class Update:
     output_id: int | None = None
     output_version: int | None = None
     """the version whose publication it announces. Its text is then Plenary's, for short quotations"""
+    via: str | None = None
+    """the name of the API token that posted it"""
 
     @property
     def is_publication(self) -> bool:

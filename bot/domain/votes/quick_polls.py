@@ -64,6 +64,8 @@ class QuickPoll:
     """whether anybody may add an option"""
     is_closed_by_secretary: bool = False
     """whether a secretary has closed somebody else's poll early"""
+    via: str | None = None
+    """the name of the API token that posted it"""
 
     @property
     def by_number(self) -> Mapping[int, str]:
@@ -123,6 +125,10 @@ def choose_close(now: datetime, dates: Iterable[datetime]) -> datetime:
     """The close of a poll that was given none. It leaves time to plan the first of its dates."""
     closes = (at - min(NOTICE, (at - now) / 4) for at in dates if at > now)
     return max(min([now + OPEN_FOR, *(at.replace(second=0, microsecond=0) for at in closes)]), now + SHORTEST)
+
+
+def has_repeats(options: Sequence[str]) -> bool:
+    return len(set(map(_fold_option, options))) < len(options)
 
 
 def check_options(options: Sequence[str]) -> tuple[str, ...]:

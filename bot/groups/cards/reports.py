@@ -12,7 +12,7 @@ from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import Subject
-from bot.facts.people import name_in_document, name_organisation
+from bot.facts.people import add_via, name_in_document, name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
 from bot.files.cards import render_files
 from bot.groups.cards.replies import offer_reply
@@ -112,7 +112,7 @@ def write_day(tx: Transaction, update: Update, l10n: Localizer) -> str:
 def name_author(tx: Transaction, update: Update, l10n: Localizer) -> str:
     """“Pia Novak, Fraser Aid”, or the name alone."""
     name = name_in_document(tx.people.member(update.member_id), l10n)
-    names = (name, name_organisation(tx, update.organisation_id))
+    names = (add_via(name, update.via, l10n), name_organisation(tx, update.organisation_id))
     return ", ".join(filter(None, names))
 
 

@@ -107,7 +107,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def announce(ctx: Context) -> Reply:
     group = _choose_group(ctx)
     _, text = _split_audience(ctx)
-    if not ctx.is_sure:
+    if not ctx.agrees_to_recipients:
         _ask_first(ctx, group, text)
     return show_posted(ctx, post_announcement(ctx, group, text))
 

@@ -133,8 +133,8 @@ def suggest_writing(ctx: Context, refusal: Refusal, group: Group | None = None) 
 
 
 def is_nothing(ctx: Context, text: str) -> bool:
-    """Whether a text says “nothing to report” in any language."""
-    return ctx.means("update", "nothing to report", text)
+    """Whether a text says “nothing to report” in any language. A token's never does: it sends no reports."""
+    return not ctx.request.token and ctx.means("update", "nothing to report", text)
 
 
 def check_content(ctx: Context, group: Group, written: UpdateContent) -> UpdateContent:
@@ -189,7 +189,7 @@ def show_posted(ctx: Context, update: Update, *offers: Text | Button | None) -> 
         *offer_changes(ctx, update),
     )
     file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
-    return Reply(card, quotes=Key.POSTED.of(update.id), file_ids=file_ids)
+    return Reply(card, quotes=Key.POSTED.of(update.id), file_ids=file_ids, created=Key.UPDATE.of(update.id))
 
 
 def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:

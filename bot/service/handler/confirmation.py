@@ -56,7 +56,8 @@ def find_confirmation(ctx: Context) -> Proposal | None:
         return _find_changed_question(ctx)
     proposal = ctx.proposals[-1] if ctx.proposals else None
     is_guess = ctx.request.is_guess and not ctx.command.only_shows
-    if is_guess or (not ctx.command.never_asks and _count_readers(ctx, proposal) >= MANY):
+    asks_if_many = not (ctx.command.never_asks or ctx.agrees_to_recipients)
+    if is_guess or (asks_if_many and _count_readers(ctx, proposal) >= MANY):
         return proposal or _propose_values(ctx)
     return None
 

@@ -66,10 +66,12 @@ def _render_token(tx: Transaction, token: Token, l10n: Localizer) -> Iterator[El
     )
     facts = (l10n.words(SEES[token.sees]), " · ", *ends, " · ", *used)
     yield l10n.paragraph(*facts, style=Style.MUTED)
+    maker = tx.people.member(token.member_id)
+    person = Person(maker.name)
+    if token.can_post:
+        yield l10n.text("It posts in the name of {person}.", Style.MUTED, person=person)
     buttons = [l10n.button("End token {number}", "tools", "stop", "token", number, number=number)]
-    if has_left(tx, token):
-        maker = tx.people.member(token.member_id)
-        person = Person(maker.name)
+    if has_left(tx, token) and not token.can_post:
         yield l10n.text("{person} created it and has left the secretariat.", Style.NOTICE, person=person)
         if not maker.is_in_community:
             yield l10n.text("It reads nothing until you keep it. That person may still know its secret.")

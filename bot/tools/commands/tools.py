@@ -18,7 +18,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, USUAL, TokenScope
+from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, MOST_POSTS, POSTING, USUAL, TokenScope
 from bot.domain.tools.webhooks import SECRET, SECRET_BYTES, TRIED, News, Trouble, find_objection
 from bot.facts.usage import uses_mandates
 from bot.phrases import gettext_noop
@@ -81,6 +81,9 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
     token = ctx.tx.tokens.get(number)
     if token is None:
         raise _refuse_unknown()
+    if step is Step.KEEP and token.can_post:
+        refusal = Refusal("A token that posts cannot be taken over.", remedy="Create your own token.")
+        raise refusal.offer("See tools", "tools")
     if step is Step.KEEP:
         ctx.tx.tokens.set_owner(token.id, ctx.member.id)
         ctx.log("token-kept", Key.TOKEN.of(token.id))
@@ -133,6 +136,11 @@ PREFIX = "plenary_"
 """A prefix by which secret scanners recognise our tokens."""
 
 
+def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
+    reading = [(scope.value, ctx.l10n.words(SEES[scope])) for scope in TokenScope]
+    return [*reading, (POSTING, ctx.l10n.words("What all members see, and it can post"))]
+
+
 @router.command(
     "token",
     Action.ADMINISTER,
@@ -146,7 +154,7 @@ PREFIX = "plenary_"
             "It can read",
             optional=True,
             after="as",
-            options=lambda ctx: [(scope.value, ctx.l10n.words(SEES[scope])) for scope in TokenScope],
+            options=_list_scopes,
         ),
         Param(
             "until",
@@ -163,16 +171,26 @@ PREFIX = "plenary_"
 )
 def token(ctx: Context) -> Reply:
     """Makes a token. Its secret is shown only here."""
-    name, sees, ends_at = _read_token_name(ctx), _read_scope(ctx), _read_end(ctx)
+    name = _read_token_name(ctx)
+    scope = _read_scope(ctx)
+    ends_at = _read_end(ctx)
+    can_post = scope == POSTING
+    sees = TokenScope.MEMBERS if can_post else TokenScope(scope)
     ctx.secret, secret = True, PREFIX + secrets.token_urlsafe(32)
-    added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at)
-    ctx.log("token-made", Key.TOKEN.of(added.id), sees=sees.value)
+    added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at, can_post=can_post)
+    ctx.log("token-made", Key.TOKEN.of(added.id), sees=scope)
+    posts = ctx.l10n.text(
+        "It posts updates, announcements and polls in your name, up to {most} a day. "
+        "It ends if you leave the secretariat.",
+        most=MOST_POSTS,
+    )
     return ctx.done(
         "New token",
         ctx.l10n.text("Pass this on privately, for {name}:", name=Strong(name)),
         ctx.l10n.paragraph(Code(secret)),
         ctx.l10n.text("I show it only once.", Style.NOTICE),
         ctx.l10n.text("{sees}, until {at}.", sees=ctx.l10n.words(SEES[sees]), at=ends_at),
+        posts if can_post else None,
         ctx.l10n.text("How to read here: {url}", Style.MUTED, url=ctx.page("/api/v1/openapi.json")),
         ctx.button("See tools", "tools"),
     )
@@ -188,10 +206,10 @@ def _read_token_name(ctx: Context) -> str:
 
 
 @name_parameter("sees")
-def _read_scope(ctx: Context) -> TokenScope:
+def _read_scope(ctx: Context) -> str:
     word = fold_text(ctx.text("sees"))
     unknown = gettext_noop("I do not know “{word}” here.")
-    return ctx.choose("sees", TokenScope, word, unknown) if word else TokenScope.PUBLIC
+    return str(ctx.choose("sees", (*TokenScope, POSTING), word, unknown) if word else TokenScope.PUBLIC)
 
 
 @name_parameter("until")

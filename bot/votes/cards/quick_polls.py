@@ -11,6 +11,7 @@ from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.people.people import Member
 from bot.domain.votes.drafts import split_link
 from bot.domain.votes.quick_polls import MOST_OPTIONS, QuickPoll, Tally
+from bot.facts.people import add_via, say_via
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.votes.cards.poll_options import join_spans, name_addition, name_options, render_choice, render_rows
@@ -58,7 +59,8 @@ def _render_closed(
     yield render_result(poll, tally, tx.now, l10n)
     yield from render_rows(tx, poll, tally, zone, l10n)
     secrecy = (_name_secrecy(poll, l10n),)
-    facts = views.join_facts(secrecy, _say_answers(tally.people, l10n), l10n.say("poll closed"))
+    via = (say_via(poll.via, l10n),) if poll.via else ()
+    facts = views.join_facts(secrecy, via, _say_answers(tally.people, l10n), l10n.say("poll closed"))
     yield l10n.paragraph(*facts, style=views.Style.MUTED)
     plans = poll.dates and may_plan(tx, poll, reader.id if reader else None)
     calls = offer_call_after_poll(tx, poll, tally, zone, l10n) if plans else ()
@@ -181,7 +183,7 @@ def _render_footer(
     facts = views.join_facts(
         _say_how_many(poll, l10n),
         (_name_secrecy(poll, l10n),),
-        _say_who_asks(tx, poll, asker.name, l10n),
+        _say_who_asks(tx, poll, add_via(asker.name, poll.via, l10n), l10n),
         _say_answers(people, l10n),
         l10n.say("closes {at}", at=poll.closes_at),
     )

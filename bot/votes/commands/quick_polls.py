@@ -21,7 +21,14 @@ from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
 from bot.domain.text_limits import LONGEST_ARGUMENT
-from bot.domain.votes.quick_polls import LONGEST, SHORTEST, QuickPoll, check_options, choose_close
+from bot.domain.votes.quick_polls import (
+    LONGEST,
+    SHORTEST,
+    QuickPoll,
+    check_options,
+    choose_close,
+    has_repeats,
+)
 from bot.domain.votes.rule import draft_rule
 from bot.phrases import gettext_noop
 from bot.ports.timers import TimerKind
@@ -35,6 +42,7 @@ from bot.votes.commands.motions import (
     CLOSES,
     OPTIONS,
     QUESTION,
+    check_question,
     is_group_asked_about,
     read_question,
     refuse_unable,
@@ -68,8 +76,8 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         flags = (earlier.several, earlier.most_choices, earlier.anonymous, earlier.allows_additions)
         has_flags = flags == (several, most_choices, anonymous, allows_additions)
         is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
-        if is_alike and content == (question, checked, group_id, here):
-            return Reply(cards.render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
+        if is_alike and ctx.may_repeat(earlier.via) and content == (question, checked, group_id, here):
+            return _show_posted(ctx, earlier)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
@@ -82,6 +90,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         allows_additions=allows_additions,
         dates=bool(dates),
         group_id=group_id,
+        via=ctx.via,
     )
     sends_messages = group is not None and _is_led_by_reader(ctx, group) and are_days(ctx, options)
     if sends_messages:
@@ -154,7 +163,11 @@ def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     plan_close(ctx, poll)
     for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
         ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
-    return Reply(cards.render_poll(ctx.tx, poll, ctx.l10n), posted=True)
+    return _show_posted(ctx, poll)
+
+
+def _show_posted(ctx: Context, poll: QuickPoll) -> Reply:
+    return Reply(cards.render_poll(ctx.tx, poll, ctx.l10n), posted=True, created=Key.POLL.of(poll.id))
 
 
 @name_parameter("closes")
@@ -203,7 +216,7 @@ def _require_askable_group(ctx: Context) -> None:
     if group is None:
         return
     has_straw_polls = any(profile.straw for profile in list_profiles(ctx.tx, group))
-    if has_straw_polls and not _asks_as_member(ctx, group):
+    if has_straw_polls and not ctx.request.token and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
         require_active(group, ctx.language)
     else:
@@ -231,6 +244,8 @@ def _require_askable_group(ctx: Context) -> None:
 )
 def poll(ctx: Context) -> Reply:
     """Asks the people of this conversation at once, or drafts a straw poll of a group's organisations."""
+    if ctx.request.token:
+        return _ask_for_token(ctx)
     group = ctx.optional_group() or _find_group_asked_here(ctx)
     if group and _looks_for_date(ctx):
         return ask_people(ctx, *read_question(ctx), group if _is_led_by_reader(ctx, group) else None)
@@ -257,6 +272,15 @@ def poll(ctx: Context) -> Reply:
     instead = _offer_quick_poll(ctx, group, question, options)
     prefers_poll = are_days(ctx, options) and not are_dates(ctx, options)  # dates get here only on purpose
     return preview_draft(ctx, draft, profile, instead, prefers_other=prefers_poll)
+
+
+def _ask_for_token(ctx: Context) -> Reply:
+    """A token asks the group's people. Its question and its options are never split or merged."""
+    options = ctx.text("options").splitlines() or name_yes_no(ctx)
+    with name_parameter("options"):
+        if has_repeats(write_instants(ctx, options) or options):
+            raise Refusal("Two options are the same.")
+    return ask_people(ctx, check_question(ctx), options, ctx.group())
 
 
 def _looks_for_date(ctx: Context) -> bool:

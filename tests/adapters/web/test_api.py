@@ -16,6 +16,7 @@ from bot.domain.meetings.decisions import EntryKind
 from bot.domain.tools.tokens import TokenScope
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
+from tests.adapters.web.api_client import read_api_example
 from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Page, Website, website
 from tests.adapters.web.uploading import store_file
 from tests.rigs.digest import digest
@@ -76,7 +77,8 @@ def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> No
     described = data(get(api_site, "openapi.json"))
     read = 0
     assert "*/*" in described["paths"].pop("/files/{id}")["get"]["responses"]["200"]["content"]
-    for path, methods in described["paths"].items():
+    readable = {path: methods for path, methods in described["paths"].items() if "get" in methods}
+    for path, methods in readable.items():
         schema = methods["get"]["responses"]["200"]["content"]["application/json"]["schema"]
         name = path.split("/")[1]
         several = every(api_site, name, sees)
@@ -85,7 +87,7 @@ def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> No
             assert list(wrong(data(get(api_site, one, sees)), schema, described)) == [], one
             read += 1
     assert read > 20
-    assert {path.split("/")[1] for path in described["paths"]} == {*LISTS, "calls", "outputs"}
+    assert {path.split("/")[1] for path in readable} == {*LISTS, "calls", "outputs"}
 
 
 def test_a_list_in_small_parts_is_the_list(api_site: Website) -> None:
@@ -154,8 +156,7 @@ def test_the_examples_of_the_manual_work_as_they_stand(api_site: Website) -> Non
 
     assert {re.split(r"[/?]", path)[0] for path in paths} == set(LISTS)
     assert [path for path in paths if get(api_site, path.replace("/12", "/1")).status != 200] == []
-    shown = json.loads(re.findall(r"```json\n(.*?)```", manual, re.DOTALL)[0])
-    assert list(shown) == list(every(api_site, "decisions")[0])
+    assert list(read_api_example("Read")) == list(every(api_site, "decisions")[0])
 
 
 def test_a_list_can_be_narrowed(api_site: Website) -> None:
@@ -326,8 +327,7 @@ def test_an_update_lists_its_files_and_a_token_downloads_them(api_site: Website)
         ("drone.mp4", "not-kept", None, None, None, "https://files.example/drone"),
         ("late.pdf", "waiting", None, None, None, "http://127.0.0.1/api/v1/files/5"),
     ]
-    shown = re.findall(r"```json\n(.*?)```", (ROOT / "docs" / "api.md").read_text("utf-8"), re.DOTALL)[1]
-    assert list(json.loads(shown)) == list(report["files"][0])
+    assert list(read_api_example("Download a file")) == list(report["files"][0])
     download = get(api_site, "files/1")
     assert (download.body, download.headers["content-length"]) == (content, "5000")
     assert get(api_site, "files/1", range="bytes=4000-").body == content[4000:]

@@ -1,0 +1,125 @@
+"""What a token can post: the JSON of each route, and the form fields that its command gets."""
+
+from __future__ import annotations
+
+import re
+from abc import abstractmethod
+from datetime import UTC, datetime
+from typing import Annotated, ClassVar, Self
+
+from pydantic import AfterValidator, AwareDatetime, BaseModel, ConfigDict, Field, model_validator
+
+from bot.domain.text_limits import LIMIT
+from bot.domain.votes.drafts import LONGEST_OPTION, LONGEST_QUESTION
+from bot.domain.votes.quick_polls import MOST_OPTIONS
+
+EVERYBODY = "everybody"
+"""Stands for the plenary group, whose id differs between communities."""
+
+_CONTROL_CODE = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
+
+
+def _check_text(text: str) -> str:
+    if _CONTROL_CODE.search(text):
+        raise ValueError("it contains a control character")
+    if not text.strip():
+        raise ValueError("it is empty")
+    return text
+
+
+def _check_line(text: str) -> str:
+    if len(text.strip().splitlines()) > 1:
+        raise ValueError("it contains a line break")
+    return _check_text(text).strip()
+
+
+def _convert_to_utc(at: datetime) -> datetime:
+    try:
+        return at.astimezone(UTC)
+    except OverflowError:
+        raise ValueError("the year is out of range") from None
+
+
+Markdown = Annotated[str, Field(min_length=1, max_length=LIMIT), AfterValidator(_check_text)]
+Question = Annotated[str, Field(min_length=1, max_length=LONGEST_QUESTION), AfterValidator(_check_line)]
+Option = Annotated[str, Field(min_length=1, max_length=LONGEST_OPTION), AfterValidator(_check_line)]
+Options = Annotated[list[Option], Field(min_length=2, max_length=MOST_OPTIONS)]
+Deadline = Annotated[AwareDatetime, AfterValidator(_convert_to_utc)]
+
+
+class Post(BaseModel):
+    """The body of a request that posts something."""
+
+    model_config = ConfigDict(extra="forbid", frozen=True, strict=True)
+
+    route: ClassVar[str]
+    command: ClassVar[str]
+
+    group: str = Field(description=f"The `id` of a group, or `{EVERYBODY}` for all members.")
+
+    @abstractmethod
+    def to_fields(self) -> dict[str, str]:
+        """The inputs of the command's form, without the group."""
+
+
+class NewUpdate(Post):
+    """Posts an update to a group that the token's owner is in."""
+
+    route = "updates"
+    command = "update"
+
+    group: str = Field(description="The `id` of a group.")
+    text: Markdown = Field(description="In Markdown.")
+    objective: int | None = Field(None, ge=1, le=9999, description="Its number in the group's mandate.")
+
+    def to_fields(self) -> dict[str, str]:
+        return {"text": self.text, "objective": str(self.objective or "")}
+
+
+class NewAnnouncement(Post):
+    """Sends an announcement to a group or to all members, however many people that is."""
+
+    route = "announcements"
+    command = "announce"
+
+    text: Markdown = Field(description="In Markdown. The first line is also the subject of the email.")
+
+    def to_fields(self) -> dict[str, str]:
+        return {"text": self.text}
+
+
+class NewPoll(Post):
+    """Starts a poll among the people of a group, or among all members. It decides nothing."""
+
+    route = "polls"
+    command = "poll"
+
+    question: Question = Field(description="One line.")
+    options: Options | None = Field(None, description="One line each. The default is Yes and No.")
+    closes_at: Deadline | None = Field(None, description="RFC 3339. Seconds are ignored.")
+    several: bool = Field(default=False, description="Whether a person may choose several options.")
+    limit: int | None = Field(None, ge=1, le=MOST_OPTIONS, description="The most options per person.")
+    anonymous: bool = Field(default=False, description="Whether the voters' names are hidden.")
+    additions: bool = Field(default=False, description="Whether anybody may add an option.")
+
+    @model_validator(mode="after")
+    def _check_limit(self) -> Self:
+        if self.limit and "several" in self.model_fields_set and self.several != (self.limit > 1):
+            raise ValueError("`several` contradicts `limit`")
+        return self
+
+    def to_fields(self) -> dict[str, str]:
+        flags = {"several": self.several, "anonymous": self.anonymous, "additions": self.additions}
+        return {
+            "question": self.question,
+            "options": "\n".join(self.options or ()),
+            "closes": f"{self.closes_at:%Y-%m-%d %H:%M} UTC" if self.closes_at else "",
+            "limit": str(self.limit or ""),
+            **{name: "yes" for name, is_set in flags.items() if is_set},
+        }
+
+
+POSTS: tuple[type[Post], ...] = (NewUpdate, NewAnnouncement, NewPoll)
+
+FIELD_NAMES = {"closes": "closes_at"}
+"""The JSON field for each parameter of a command that has another name."""

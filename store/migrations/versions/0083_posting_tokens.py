@@ -1,0 +1,26 @@
+"""Adds tokens that can post, their recent posts, and the token's name on an update or a poll."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0083"
+down_revision = "0082"
+
+big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+
+
+def upgrade() -> None:
+    op.add_column("tokens", sa.Column("can_post", sa.Integer, nullable=False, server_default="0"))
+    op.add_column("updates", sa.Column("via", sa.Text, nullable=True))
+    op.add_column("quick_polls", sa.Column("via", sa.Text, nullable=True))
+    op.create_table(
+        "token_posts",
+        sa.Column("token_id", big, primary_key=True, autoincrement=False),
+        sa.Column("key", sa.Text, primary_key=True),
+        sa.Column("digest", sa.Text, nullable=False),
+        sa.Column("subject", sa.Text, nullable=False),
+        sa.Column("at", big, nullable=False),
+        sqlite_strict=True,
+    )
